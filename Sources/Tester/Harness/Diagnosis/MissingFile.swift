@@ -2,8 +2,8 @@
 ///
 ///     FileNotFoundError: [Errno 2] No such file or directory: 'logs/node'
 ///
-/// Nodes run in `LocalMachine.workingFolder`. If the path may be relative, the report on a node
-/// that ended during its start points that out.
+/// Nodes run in `LocalMachine.workingFolder`, which is `/tmp`, so a relative path often misses its
+/// file. If a node ends during its start, its report points out a path that may be relative.
 struct MissingFile {
     /// The phrases of runtimes that make a path absolute before they print it, as in
     /// `python3: can't open file '/tmp/node.py': [Errno 2] No such file or directory`.
@@ -27,7 +27,8 @@ struct MissingFile {
 
     /// Reads a line; nil unless it is about a missing file.
     init?(_ line: Substring) {
-        // A shell that misses a relative program: `./start.sh: 2: ./node: not found`
+        // A shell that cannot find a program by its relative path:
+        // `./start.sh: 2: ./node: not found`
         if line.contains(" ./") && line.hasSuffix("not found") {
             path = ""
             isResolved = false
@@ -55,11 +56,13 @@ struct MissingFile {
     /// the program.
     ///
     /// A path that is printed as absolute may still have been relative: `python3 node.py` prints
-    /// `/tmp/node.py` if it runs in `/tmp`. That is ruled out if an argument is the absolute path.
+    /// `/tmp/node.py` if it runs in `/tmp`. That is ruled out for `python3 /tmp/node.py`, where an
+    /// argument is the absolute path.
     func mayBeRelative(among arguments: [String]) -> Bool {
-        guard path.hasPrefix("/") else { return true }
+        let isPrintedAsAbsolute = path.hasPrefix("/")
+        guard isPrintedAsAbsolute else { return true }
 
-        // On macOS, the working folder is a link to a longer path, so it need not be a prefix.
+        // On macOS, `/tmp` is a link to `/private/tmp`, so the folder need not be a prefix.
         let isInWorkingFolder = path.contains(LocalMachine.workingFolder)
         let isArgument = arguments.contains(String(path))
         return isResolved && isInWorkingFolder && !isArgument

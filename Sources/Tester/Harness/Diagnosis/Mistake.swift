@@ -7,6 +7,10 @@ import Text
 ///     n0 printed a line that has not ended for a second:
 ///         {"src":"n0","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}
 ///     End each message with a newline, and flush the output after it.
+///
+/// A node is a user's program under test. It exchanges JSON messages with other nodes, with the
+/// tester's *clients*, and with key-value *services*. A *challenge* is an exercise, which may limit
+/// the number of messages and the latency.
 package struct Mistake: Hashable, Sendable {
     /// The kind of mistake, the worst first. A node's first mistake of each kind is reported in
     /// full. The raw values are stored with the results of a run.
@@ -78,7 +82,7 @@ package struct Mistake: Hashable, Sendable {
         case repeatedIdentifier = "repeated-identifier"
         /// A value that comes back in another form.
         case changedValue = "changed-value"
-        /// A `cas` whose comparison is ignored.
+        /// A `cas` (compare-and-set) whose comparison is ignored.
         case ignoredComparison = "ignored-comparison"
         /// An existing key that a node reports as missing.
         case missingKey = "missing-key"
@@ -137,7 +141,7 @@ package struct Mistake: Hashable, Sendable {
     ) {
         self.kind = kind
         self.node = node
-        at = instant
+        self.at = instant
         self.finding = Self.shortened(finding)
         self.evidence = evidence.map(Self.shortened)
         self.advice = Self.shortened(advice)
@@ -149,7 +153,7 @@ package struct Mistake: Hashable, Sendable {
     }
 }
 
-/// The weight of each kind in a verdict.
+/// The classes of kinds, by which a report decides what to show and whether a run passes.
 extension Mistake.Kind {
     /// The kinds that explain a wrong result regardless of other mistakes.
     private static let decisive: Set = [
@@ -196,8 +200,8 @@ extension Mistake.Kind {
     /// True if the mistake may be a mere consequence of a decisive mistake.
     var isConsequence: Bool { Self.consequences.contains(self) }
 
-    /// The words after the node's name in the sentence that withdraws such a mistake; nil if it
-    /// cannot prove false.
+    /// The words after the node's name in the sentence that withdraws a mistake of this kind. Only
+    /// two kinds have their own words: those that a node disproves by merely being late.
     var withdrawalText: String? {
         switch self {
         case .unfinishedLine: "has ended its line after all, so it was only late"
@@ -219,7 +223,8 @@ extension Mistake: CustomStringConvertible {
     package var clause: String { "\(node) \(finding)" }
 
     /// The sentence that withdraws the mistake if it proves false, such as
-    /// `n0 has ended its line after all, so it was only late.`
+    /// `n0 has ended its line after all, so it was only late.` A kind without words of its own gets
+    /// a general sentence.
     package var withdrawalSentence: String {
         "\(node) \(kind.withdrawalText ?? "is cleared by the rest of the run")."
     }
@@ -237,9 +242,10 @@ extension Mistake: CustomStringConvertible {
     /// The mistake in at most five lines: the finding, the evidence, and the advice.
     package var description: String {
         let indentedEvidence = shownEvidence.map { "    \($0)" }
+        let withoutFullStop = sentence.dropLast()
         let punctuation = indentedEvidence.isEmpty ? "." : ":"
 
-        var lines = ["\(sentence.dropLast())\(punctuation)"]
+        var lines = ["\(withoutFullStop)\(punctuation)"]
         lines += indentedEvidence
         lines.append(advice)
         return lines.joined(separator: "\n")

@@ -1,8 +1,9 @@
 import Checkers
 import Maelstrom
 
-/// Finds the numbers in the body of a message that might be values: plain numbers, digits in
-/// strings, and the keys of objects.
+/// Finds the numbers in the body of a message that might be *values*, the numbers that clients ask
+/// nodes to broadcast or to add to a set. It finds plain numbers, digits in strings, and the keys
+/// of objects.
 ///
 /// It groups the numbers by their *place* in the body. A message of the type `gossip` may have:
 ///
@@ -30,7 +31,8 @@ struct NumberFinder: Sendable {
     let nodeNames: Set<String>
 
     /// Returns the places that contain numbers. A path repeats if, for example, several objects in
-    /// a list have the same key.
+    /// a list have the same key. The reserved members `type`, `msg_id` and `in_reply_to` are
+    /// skipped.
     func places(in body: JSONObject) -> [Place] {
         var places: [Place] = []
         for member in body.members where !JSONObject.isReserved(member.key) {
@@ -53,6 +55,7 @@ struct NumberFinder: Sendable {
             }
 
         case .array(let elements):
+            // The whole numbers share one place. Every other element is searched by itself.
             let elementPath = path + ["[]"]
             let numbers: [Int] = elements.compactMap(\.integer)
             places.append(Place(path: elementPath, numbers: numbers))

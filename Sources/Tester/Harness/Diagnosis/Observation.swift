@@ -15,7 +15,7 @@ package struct Observation: Hashable, Sendable {
         case standardError = "stderr"
         /// Requests that never got a reply.
         case openRequests = "open-requests"
-        /// Values that nodes lack, and the messages that carried them.
+        /// Broadcast values or set elements that nodes lack, and the messages that carried them.
         case missingValues = "missing-values"
         /// A wrong result, and the messages that led to it.
         case wrongResult = "wrong-result"
@@ -29,7 +29,8 @@ package struct Observation: Hashable, Sendable {
     package let text: String
     /// The messages, stack frames or lines of standard error that show the fact, one per line.
     package let evidence: [String]
-    /// True if a node with this behaviour does not pass, even if Maelstrom finds the run valid.
+    /// True if a node with this behaviour does not pass, even if the checker of the test tool
+    /// Maelstrom finds the run valid.
     package let isDefect: Bool
 
     private static let maxTextBytes = 1_000

@@ -62,7 +62,7 @@ struct ProgramError: Hashable, Sendable, CustomStringConvertible {
         let afterLocation = line[match.end...]
         guard afterLocation.hasPrefix(":") else { return line }
 
-        // Only the program's name may precede such a location: node: node.c:12: main: Assertion …
+        // At most the program's name may precede the location: node: node.c:12: main: Assertion …
         let beforeLocation = line[..<match.path.startIndex]
         let followsAtMostOneWord = beforeLocation.count(where: \.isWhitespace) < 2
         guard followsAtMostOneWord else { return line }
@@ -86,7 +86,8 @@ struct ProgramError: Hashable, Sendable, CustomStringConvertible {
     /// The number of lines on each side of an error in which its location is looked for.
     private static let searchDistance = 200
 
-    /// Returns the innermost location in the author's own code.
+    /// Returns the innermost location in the author's own code, in the stack trace of the error in
+    /// the line at `index`.
     private static func location(in lines: ArraySlice<Substring>, around index: Int) -> String? {
         // Python lists the calls before the error, the innermost last. Other languages list the
         // innermost call first.
@@ -171,11 +172,13 @@ private struct LocationMatch {
 
 extension NodeLogs {
     /// Returns the error that a node has printed last. If there is none, or if `prefersError` is
-    /// false, returns the node's last lines, at most `count` of them.
+    /// false, returns the node's last lines, at most `count` of them. `store` is the folder in
+    /// which a run's results are stored, with one log of standard error for each node.
     package static func errorOrLastLines(
         _ count: Int, of node: String, in store: String, prefersError: Bool = true
     ) -> [String] {
-        let output = StderrLines(endOf: path(of: node, in: folder(in: store)))
+        let logPath = path(of: node, in: folder(in: store))
+        let output = StderrLines(endOf: logPath)
         if prefersError, let error = ProgramError(endingIn: output) { return [error.description] }
         return output.lines.suffix(count).map { String($0) }
     }

@@ -4,9 +4,9 @@ import Checkers
 /// the order in which they are tried.
 ///
 /// `mistake(by:)` maps each case to the method of `Diagnosis` that implements and describes it. A
-/// rule finds nothing if a single event anywhere in the run contradicts its explanation. For each
-/// rule, `ResultRuleTests` has a node with the bug, and one whose similar symptom has another
-/// cause.
+/// rule reports a mistake only if its explanation agrees with every event of the run. For each
+/// rule, `ResultRuleTests` has a node with the bug, and a node whose similar symptom has another
+/// cause. *CAS* stands for compare-and-set.
 enum ResultRule: CaseIterable {
     // Unique IDs.
     case sameIDSequences, idsReusedAfterRestart, roundedIDs, timestampOnlyIDs
@@ -28,6 +28,7 @@ enum ResultRule: CaseIterable {
     /// explain why the checker has not accepted a run, so they are not tried on a valid one.
     fileprivate func isTried(isRunValid: Bool) -> Bool {
         switch self {
+        // Under a weak consistency model, a checker may accept nodes that only echo transactions.
         case .echoedTransaction: true
         // These rules are about refused requests. A checker ignores refused requests, so they do
         // not explain why it has rejected a run.
@@ -48,9 +49,11 @@ extension Diagnosis {
 
     /// Returns the mistake that a rule finds; nil if it finds none.
     func mistake(by rule: ResultRule) -> Mistake? {
-        // A counterexample may be among the messages that were discarded.
+        // The log of a long run lacks the oldest messages, and these might contradict the rule.
         guard trafficLog.isComplete else { return nil }
-        guard rule.isTried(isRunValid: findings.validity == .valid) else { return nil }
+
+        let hasCheckerAccepted = findings.validity == .valid
+        guard rule.isTried(isRunValid: hasCheckerAccepted) else { return nil }
 
         switch rule {
         case .sameIDSequences: return findSameIDSequences()

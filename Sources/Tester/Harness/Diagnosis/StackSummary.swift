@@ -10,6 +10,9 @@ import Text
 ///
 /// Each line describes a *group*: the stacks with the same activity at the same innermost frame in
 /// the author's code, whatever its callers are. Nodes that have the same groups share a summary.
+///
+/// An *activity* is what a thread does, such as waiting for a mutex. The lower its *rank*, the more
+/// informative it is: waiting for a mutex tells more about a stuck node than waiting for input.
 struct StackSummary {
     /// The stacks of a group. Element i has those of `nodes[i]`.
     private typealias StacksByNode = [[ThreadStack]]
@@ -17,7 +20,6 @@ struct StackSummary {
     /// The text about one group. Lines sort with the most informative activity first, and then with
     /// the largest group first.
     private struct Line: Comparable {
-        /// The rank of the activity; the lowest is the most informative.
         let rank: Int
         let stackCount: Int
         let text: String
@@ -34,7 +36,7 @@ struct StackSummary {
     private static let maxShownCallers = 2
 
     private var nodes: [String] = []
-    /// The groups. The key is a stack with only its first location.
+    /// The groups. The key is a stack with only its innermost location.
     private var groups: [ThreadStack: StacksByNode] = [:]
     /// False if there may be more threads than were counted.
     private var isComplete = true
@@ -48,7 +50,8 @@ struct StackSummary {
             let groups = Dictionary(grouping: ThreadStack.all(in: dump), by: groupKey(of:))
             if groups.isEmpty { continue }
 
-            // A dump without text has only the kernel's list of threads, which is not cut off.
+            // If the runtime has printed no text, the stacks come from the kernel's list of
+            // threads. That list is whole even if the dump is marked as incomplete.
             let isCutOff = !dump.isComplete && !dump.text.isEmpty
 
             let keys = Set(groups.keys)
@@ -107,11 +110,11 @@ struct StackSummary {
         let noun = isSingular ? key.threadNoun : "\(key.threadNoun)s"
 
         var words = [count, noun]
-        if let name = key.name { words.append("(\(name))") }
+        if let threadName = key.name { words.append("(\(threadName))") }
         let pluralActivity = key.activity.rawValue
         words.append(isSingular ? key.activity.singular : pluralActivity)
         if let location = key.locations.first { words.append("at \(location)") }
-        if let detail = key.detail { words.append("(\(detail))") }
+        if let calleeOrCode = key.detail { words.append("(\(calleeOrCode))") }
         let text = words.joined(separator: " ")
 
         let callers = Self.commonCallers(of: stacks)

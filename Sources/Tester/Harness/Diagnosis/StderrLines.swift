@@ -9,7 +9,8 @@ struct StderrLines {
     private static var keptStartBytes: Int { 400 }
     /// The bytes that are kept of the end of a long line. An error may end with its location.
     private static var keptEndBytes: Int { 200 }
-    /// The maximum number of bytes that are read to skip long lines.
+    /// The maximum number of bytes that are read from the end of a file, however long its lines
+    /// are.
     private static let maxWindowBytes: Int64 = 16 << 20
 
     private(set) var lines: [Substring] = []
@@ -25,11 +26,11 @@ struct StderrLines {
     }
 
     /// Reads about `length` bytes of lines from the end of the file at `path`, but nothing before
-    /// the offset `start`; none if the file cannot be read. A dump of the program's stacks at the
-    /// end of the file is left out.
+    /// the offset `start`; none if the file cannot be read. If the tester has made the program
+    /// print the stacks of its threads at the end of the file, these are left out.
     init(endOf path: String, from start: Int64 = 0, length: Int64 = 1 << 16) {
         let end = NodeLogs.lengthWithoutStacks(of: path)
-        // If `start` is beyond the end, the file was too long and has been truncated.
+        // If `start` is beyond the end, the file has since been truncated for being too long.
         let firstOffset = start > end ? 0 : start
 
         // Read a window at the end of the file. If it has long lines, little text remains once
@@ -42,8 +43,7 @@ struct StderrLines {
             window.byteCount < enoughBytes
         {
             windowStart = max(firstOffset, end - windowBytes)
-            let part = FilePart(of: path, atMost: end - windowStart, start: { _ in windowStart })
-            window = StderrLines(part.bytes)
+            window = StderrLines(Self.bytes(of: path, from: windowStart, to: end))
             windowBytes *= 4
         }
         lines = window.lines
@@ -52,6 +52,11 @@ struct StderrLines {
         if windowStart > firstOffset, lines.count > 1 { lines.removeFirst() }
 
         keepLastLines(fitting: length)
+    }
+
+    private static func bytes(of path: String, from start: Int64, to end: Int64) -> [UInt8] {
+        // The closure gets the length of the file, and returns the offset at which to read.
+        FilePart(of: path, atMost: end - start, start: { _ in start }).bytes
     }
 
     /// The length of all lines, with a line break after each.
@@ -81,7 +86,7 @@ struct StderrLines {
 
     // MARK: Searching
 
-    /// Returns the indices of the lines that contain one of `keywords`, which are not empty.
+    /// Returns the indices of the lines that contain one of `keywords`. No keyword may be empty.
     ///
     /// It compares bytes, which is many times as fast as comparing characters.
     func indices(ofLinesWithAnyOf keywords: [String]) -> [Int] {

@@ -14,6 +14,7 @@ struct StoreAccess {
         let key: JSONValue
     }
 
+    /// The services: linearizable, sequentially consistent, and last-write-wins.
     private static let storeNames = ["lin-kv", "seq-kv", "lww-kv"]
     /// Maelstrom's error code for a key that does not exist.
     private static let missingKeyCode: JSONValue = 20
@@ -33,10 +34,13 @@ struct StoreAccess {
     var storeKey: StoreKey { StoreKey(store: store, key: key) }
     var isRead: Bool { request.type == "read" }
 
-    /// True if the service has accepted a `write` or a `cas`. Without a reply, that is computed
-    /// from the newest value.
+    /// True if the service has accepted a `write` or a `cas`. A `write` without a reply counts as
+    /// accepted, and so does a `cas` without a reply if it matches the newest value.
     var isAcceptedChange: Bool {
-        guard attemptedValue != nil, replyBody["type"] != "error" else { return false }
+        let isChange = attemptedValue != nil
+        guard isChange else { return false }
+        if replyBody["type"] == "error" { return false }
+
         let isUnansweredCAS = answer == nil && request.type == "cas"
         return isUnansweredCAS ? casMatchesLatestValue : true
     }
@@ -56,8 +60,8 @@ struct StoreAccess {
         }
     }
 
-    /// The number that a `cas` tries to add, or that a `write` adds to the newest value; nil if the
-    /// values are not numbers.
+    /// The number that a `cas` tries to add, or that a `write` adds to the newest value; nil unless
+    /// the request stores an integer. A newest value that is missing or no integer counts as 0.
     var attemptedIncrement: Int? {
         guard let new = attemptedValue?.integer else { return nil }
         if request.type == "cas", let old = requestBody["from"]?.integer { return new &- old }
@@ -78,7 +82,8 @@ struct StoreAccess {
         var text = "\(request.time.secondsText)  \(node) asks \(store): "
         text += "\(requestText) → \(outcomeText)"
         if isStale { text += " (the last write was \(latestStoredValue?.abridged ?? "none"))" }
-        if answer?.dropReason != nil { text += " (the reply was lost)" }
+        let isReplyLost = answer?.dropReason != nil
+        if isReplyLost { text += " (the reply was lost)" }
         return text
     }
 
@@ -106,6 +111,7 @@ struct StoreAccess {
 
     /// Returns all requests in the order in which the services got them.
     static func all(in trafficLog: TrafficLog) -> [StoreAccess] {
+        // `arrivalOrder` numbers the arrivals of a run, and is nil if a message has not arrived.
         let requests = trafficLog.messages
             .filter { storeNames.contains($0.destination) && $0.arrivalOrder != nil }
             .sorted { ($0.arrivalOrder ?? 0) < ($1.arrivalOrder ?? 0) }
@@ -117,8 +123,8 @@ struct StoreAccess {
             let replyBody = answer?.body ?? [:]
             let storeKey = StoreKey(store: request.destination, key: requestBody["key"] ?? .null)
 
-            // The key's last write may be older than the part of the run that is kept. Then the
-            // value in the reply is taken as the newest.
+            // The log of a long run lacks the oldest messages, perhaps with the key's last write.
+            // Then the value in the reply is taken as the newest.
             let presumedValue = trafficLog.isComplete ? nil : replyBody["value"]
             let access = StoreAccess(
                 request: request, answer: answer, requestBody: requestBody, replyBody: replyBody,

@@ -7,17 +7,21 @@ import Maelstrom
 /// Programs choose their own keys, such as one `"sum"` for all nodes, or `"n0"` and `"n1"` for one
 /// node each. So the keys are inferred: they are those that nodes change and read, and that only
 /// ever hold integers of a plausible size.
+///
+/// An *access* is a node's `read`, `write` or `cas` (compare-and-set) of a key, with the reply. A
+/// *family* is the keys of one service that differ only in their digits, such as `"n0"` and `"n1"`.
 struct StoredCounter {
-    /// The keys, in the order of their first use. A *cell* is a key together with its service.
+    /// The keys, each with its service, in the order of their first use.
     let storeKeys: [StoreAccess.StoreKey]
     /// The requests for these keys, in the order in which the services got them.
     let accesses: [StoreAccess]
     /// The last value of each key.
     let values: [StoreAccess.StoreKey: Int]
 
+    /// Picks the counter's keys from all accesses of a run. `counter` has the clients' additions.
     init(_ allAccesses: [StoreAccess], for counter: CounterFailure) {
         // There may be one key per node, including a key that is never read. So a key counts as
-        // read if any key of its family is, such as `"sum-n1"` for `"sum-n0"`.
+        // read if any key of its family is.
         let readKeys = Set(allAccesses.filter(\.isRead).map(\.storeKey))
         let readFamilies = Set(readKeys.map(Self.family))
         let values = Self.lastValuesOfPlausibleKeys(in: allAccesses, for: counter)
@@ -53,16 +57,15 @@ struct StoredCounter {
         return lastValues.filter { !implausibleKeys.contains($0.key) }
     }
 
-    /// Returns a name that is the same for keys of one service that differ only in their digits,
-    /// such as `"sum-n0"` and `"sum-n1"`.
-    private static func family(of cell: StoreAccess.StoreKey) -> String {
-        cell.store + cell.key.plainText.filter { !$0.isNumber }
+    /// Returns the name of a key's family, such as `seq-kvsum-n` for `"sum-n0"` in `seq-kv`.
+    private static func family(of storeKey: StoreAccess.StoreKey) -> String {
+        storeKey.store + storeKey.key.plainText.filter { !$0.isNumber }
     }
 
     /// The sum of the last values of all keys.
     var total: Int { values.values.reduce(0, +) }
 
-    /// The accepted requests, except those that have added 0 to their key.
+    /// The accepted `write`s and `cas`es, except those that have added 0 to their key.
     var changes: [StoreAccess] {
         accesses.filter { $0.isAcceptedChange && $0.attemptedIncrement != 0 }
     }
@@ -70,15 +73,19 @@ struct StoredCounter {
     /// Returns the service reads that a node made for a client's read, in one list per key. For a
     /// key that it did not read then, the list contains the node's previous read.
     ///
-    /// The call's `start` and `end` are positions in the traffic log, as are the messages' orders.
+    /// `call` is the client's read: the node got it at `call.start`, and replied at `call.end`.
+    /// These two, `sendOrder` and `arrivalOrder` are all positions in the sequence of a run's
+    /// events.
     func reads(for call: CompletedCall) -> [[StoreAccess]] {
-        let answeredReads = accesses.filter {
-            $0.isRead && $0.node == call.node && ($0.answer?.arrivalOrder ?? .max) < call.end
+        let answeredReads = accesses.filter { access in
+            guard access.isRead, access.node == call.node else { return false }
+            guard let answerArrival = access.answer?.arrivalOrder else { return false }
+            return answerArrival < call.end
         }
-        let readsByCell = Dictionary(grouping: answeredReads, by: \.storeKey)
+        let readsByKey = Dictionary(grouping: answeredReads, by: \.storeKey)
 
-        return storeKeys.compactMap { cell -> [StoreAccess]? in
-            guard let reads = readsByCell[cell] else { return nil }
+        return storeKeys.compactMap { storeKey -> [StoreAccess]? in
+            guard let reads = readsByKey[storeKey] else { return nil }
             let duringCall = reads.filter { $0.request.sendOrder > call.start }
             return duringCall.isEmpty ? Array(reads.suffix(1)) : duringCall
         }

@@ -47,6 +47,8 @@ struct ThreadErrors: Sendable {
         // Ruby names the error only in the second line.
         let isRuby = output.lines[firstReport.firstLineIndex].contains("report_on_exception")
         let start = firstReport.firstLineIndex + (isRuby ? 1 : 0)
+
+        // `ErrorLog` groups lines into entries, such as an error with its stack trace.
         let log = ErrorLog(Array(output.lines[start...].prefix(Self.maxReportLines)))
         guard let entry = log.entries.first else { return nil }
 
@@ -96,11 +98,13 @@ struct ThreadErrors: Sendable {
         guard let header = lines.first, header.hasPrefix(ErrorLog.pythonTracebackHeader) else {
             return false
         }
+
+        // If no call follows the header, nothing shows that the exception was caught.
         guard let outermostCall = lines.dropFirst().first, outermostCall.hasPrefix("  File \"")
         else { return true }
 
         // A traceback begins with the function that has caught the exception. If the thread's own
-        // code has not caught it, that is `_bootstrap_inner` of the module `threading`.
+        // code has not caught it, the catcher is `_bootstrap_inner` of the module `threading`.
         return outermostCall.contains("_bootstrap")
     }
 
@@ -112,8 +116,8 @@ struct ThreadErrors: Sendable {
     /// does not affect the others.
     var kind: Mistake.Kind { hasManyErrors ? .uncaughtError : .threadEnded }
 
-    /// Returns the errors as a mistake of the node with this name. The caller may pass another kind
-    /// than `self.kind`.
+    /// Returns the errors as a mistake of the node with this name. `kind` is usually `self.kind`,
+    /// but is `.threadEnded` for any number of errors once a request to the node has timed out.
     func mistake(_ kind: Mistake.Kind, of node: String, at instant: Instant) -> Mistake {
         Mistake(
             kind, of: node, at: instant, finding,

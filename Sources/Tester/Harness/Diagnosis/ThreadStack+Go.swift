@@ -13,7 +13,7 @@
 ///     /home/me/node/main.go:57 +0x4c5
 /// ```
 ///
-/// This one waits for the mutex at `main.go:31`. A call belongs to the standard library, to a
+/// This goroutine waits for the mutex at `main.go:31`. A call belongs to the standard library, to a
 /// *dependency* such as Maelstrom's library, or to the author's *own* code.
 extension ThreadStack {
     /// Returns the goroutines in a dump, without those of the runtime.
@@ -26,6 +26,7 @@ extension ThreadStack {
 }
 
 private struct Goroutine {
+    /// The kinds of thing that a thread does or waits for. `.waiting` names no particular thing.
     typealias Activity = ThreadStack.Activity
     typealias Frame = ThreadStack.Frame
 
@@ -59,9 +60,13 @@ private struct Goroutine {
 
     // MARK: The stack
 
-    /// The stack at the innermost own call or, if there is none, at the innermost call in a
-    /// dependency; nil for a goroutine of the runtime. For example, with the innermost call first:
+    /// The stack as a report shows it; nil for a goroutine of the runtime.
     ///
+    /// The *shown function* is that of the innermost own call or, if there is none, of the
+    /// innermost call in a dependency. The *library calls* are those inside it, and the outermost
+    /// of them is the *callee*. For example, with the innermost call first:
+    ///
+    ///     call                       owner        role
     ///     runtime.selectgo           standard     library call
     ///     maelstrom.(*Node).SyncRPC  dependency   library call, and the callee
     ///     main.(*server).gossip      own          shown function
@@ -74,8 +79,7 @@ private struct Goroutine {
         let shownCalls = ownCalls.isEmpty ? [innermostNonstandard] : ownCalls
         let shownFunction = shownCalls[0].function
 
-        // The calls inside the shown function tell what it is waiting for. The outermost of them is
-        // its callee.
+        // The library calls tell what the shown function is waiting for.
         let libraryCalls = calls.prefix { $0.function != shownFunction }
         let activity = activity(in: libraryCalls)
 
@@ -90,8 +94,8 @@ private struct Goroutine {
             detail: callee.map { "in \($0.function.afterLast("/"))" })
     }
 
-    /// The stack of a goroutine that runs in another thread, whose calls are not available; nil for
-    /// other goroutines, and if the package `main` has not started it.
+    /// The stack of a running goroutine that the package `main` has started, and whose calls Go
+    /// could not print because it runs in another thread; nil for any other goroutine.
     private var stackWithoutCalls: ThreadStack? {
         guard calls.isEmpty, activityByState == .running, let creatorInMain else { return nil }
         return ThreadStack(
@@ -100,7 +104,7 @@ private struct Goroutine {
 
     // MARK: The activity
 
-    /// The prefixes of goroutine states.
+    /// The activities by the start of the state. `run` matches `running` and `runnable`.
     private static let states: [(prefix: String, activity: Activity)] = [
         ("sync.Mutex", .mutex), ("sync.RWMutex", .mutex), ("sync.WaitGroup", .waitGroup),
         ("chan send", .send), ("chan receive", .receive), ("select", .select), ("sleep", .sleep),

@@ -14,7 +14,7 @@
 /// This thread waits for the lock at `Node.java:11`.
 extension ThreadStack {
     /// Returns the threads that are in the author's code, and those of scheduled executors that
-    /// have no task left.
+    /// have no task left. An executor cancels a periodic task that throws, which leaves it idle.
     static func javaThreads(in lines: [Substring]) -> [ThreadStack] {
         // The report on deadlocks, which follows the line about JNI references, repeats threads.
         let dump = lines.drop { !$0.hasPrefix("Full thread dump") }
@@ -34,6 +34,7 @@ extension ThreadStack {
 }
 
 private struct JavaThread {
+    /// The kinds of thing that a thread does or waits for. `.waiting` names no particular thing.
     typealias Activity = ThreadStack.Activity
     typealias Frame = ThreadStack.Frame
 
@@ -55,12 +56,14 @@ private struct JavaThread {
         return name.dropLast(digitCount)
     }
 
-    /// True for a thread of a scheduled executor that waits for a task, with no time-out, rather
-    /// than for a lock.
+    /// True for a thread of a scheduled executor that waits for a task, with no time-out.
     var isIdleScheduler: Bool {
         let waitsWithoutTimeout = lines.prefix(2).contains { $0.contains("State: WAITING") }
-        return waitsWithoutTimeout && mentions("$DelayedWorkQueue.take(")
-            && !mentions("ReentrantLock.lock")
+        guard waitsWithoutTimeout, mentions("$DelayedWorkQueue.take(") else { return false }
+
+        // `take` first locks the queue. A thread that waits for that lock may yet find a task.
+        let waitsForLockOfQueue = mentions("ReentrantLock.lock")
+        return !waitsForLockOfQueue
     }
 
     private func mentions(_ text: String) -> Bool { lines.contains { $0.contains(text) } }
@@ -91,7 +94,7 @@ private struct JavaThread {
         return stack
     }
 
-    /// Returns the activity that the state and the calls above the author's code show.
+    /// Returns the activity that the state and the library calls inside the author's code show.
     private func activity(in libraryCalls: ArraySlice<Frame>) -> Activity {
         func isCalling(_ method: String) -> Bool {
             libraryCalls.contains { $0.function.contains(method) }
@@ -101,6 +104,8 @@ private struct JavaThread {
         if state.hasPrefix("RUNNABLE") {
             return isCalling("FileInputStream.read") ? .read : .running
         }
+
+        // The state is `WAITING` or `TIMED_WAITING`, even at a lock such as `ReentrantLock`.
         if isCalling("Lock.lock") { return .lock }
         if state.hasPrefix("TIMED") { return isCalling("Thread.sleep") ? .sleep : .timedWait }
         return .waiting

@@ -1,4 +1,5 @@
-/// The parser for the stacks that `PythonHook` makes a Python program print on SIGQUIT.
+/// The parser for the stacks that a Python program prints on SIGQUIT, through a handler that the
+/// tester installs (`PythonHook`).
 ///
 /// A thread or an asyncio task has a heading, and then two lines for each call:
 ///
@@ -10,8 +11,8 @@
 ///     while replies.empty(): pass
 /// ```
 ///
-/// This thread is at `node.py:12`. The text has no states, so a thread's activity mostly comes from
-/// the kernel's view of the thread with that ID.
+/// This thread is at `node.py:12`. The text does not tell a thread's *activity*, such as sleeping
+/// or reading. That mostly comes from the kernel's state of the thread with the heading's ID, 71.
 extension ThreadStack {
     /// Returns the threads and tasks that are in the author's code, or in Maelstrom's library for
     /// nodes, `maelstrom.py`.
@@ -21,7 +22,8 @@ extension ThreadStack {
         }
         let stacks = sections.compactMap { PythonStack($0).stack(kernelStates: kernelStates) }
 
-        // The tasks are more informative than the event loop that waits on their behalf.
+        // The tasks are more informative than the event loop that waits on their behalf. The
+        // loop's thread has the activity `.events`.
         let hasTasks = stacks.contains { $0.threadNoun == "task" }
         return hasTasks ? stacks.filter { $0.activity != .events } : stacks
     }
@@ -123,14 +125,19 @@ private struct PythonStack {
     }
 
     private func threadActivity(in innermost: Frame, _ kernelStates: [ThreadState]) -> Activity {
-        if innermost.path.hasSuffix("/selectors.py") { return .events }
+        let isInEventLoop = innermost.path.hasSuffix("/selectors.py")
+        if isInEventLoop { return .events }
 
-        // A state is steady if it has not changed between two samples. A thread that has run since
-        // the kernel's samples may do something else by now.
+        // The kernel's state is sampled twice, and is steady if both samples agree. A thread whose
+        // state was changing, or that was running, may do something else in the printed stack.
         let steadyState = kernelStates.first { state in
             state.id == threadID && state.isSteady && state.activity != .running
         }
         guard let steadyState else { return .unknown }
-        return steadyState.activity == .futex ? .waiting : Activity(steadyState.activity)
+
+        // A futex is the kernel's means of waiting for a lock or for another thread. It is reported
+        // as a plain wait, next to the line of code that waits.
+        if steadyState.activity == .futex { return .waiting }
+        return Activity(steadyState.activity)
     }
 }

@@ -1,4 +1,4 @@
-/// The parts that the parsers for Go, Java and Python share.
+/// The parts that the parsers for the thread dumps of Go, Java and Python share.
 ///
 /// All three runtimes print one *section* for each thread: a heading, such as
 /// `goroutine 1 [running]:`, and then the thread's calls, which become `Frame`s.

@@ -1,8 +1,9 @@
 /// The location and the activity of one thread, goroutine or task of a node, such as a goroutine
 /// that waits for the mutex at `main.go:31`. It shows where a silent node is stuck.
 ///
-/// Stacks are read from a `StackDump`, with one parser each for Go, Java and Python. For other
-/// programs, only the kernel's view of the threads is known, which has no locations.
+/// A `StackDump` has the `text` that a runtime prints about its threads, and the kernel's list of
+/// the `threads`. There is one parser each for the text of Go, Java and Python. For other programs,
+/// only the kernel's list is known, which has no locations.
 struct ThreadStack: Hashable, Sendable {
     /// A thread's activity. The most informative for a stuck node come first. The raw value
     /// continues a sentence that begins with a plural, such as `3 threads`.
@@ -22,7 +23,7 @@ struct ThreadStack: Hashable, Sendable {
             "have no scheduled task left (Java's executors cancel a periodic task that throws)"
         case waiting = "wait"
         case running = "are running"
-        /// The sentence tells only where the threads are.
+        /// The sentence tells only where the threads are: `3 threads are at node.py:12`.
         case unknown = "are"
         case timedWait = "wait with a time-out"
         case child = "wait for a child process"
@@ -31,7 +32,7 @@ struct ThreadStack: Hashable, Sendable {
         case events = "wait for input or a timer"
         case read = "wait for input"
 
-        /// The position in a report.
+        /// The position in a report; 0 for the most informative activity.
         var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
 
         /// The words after a subject in the singular, such as `waits for the mutex`.
@@ -51,8 +52,8 @@ struct ThreadStack: Hashable, Sendable {
     let activity: Activity
     /// The frames in the author's code, such as `main.go:31`, the innermost first.
     var locations: [String] = []
-    /// The library function that the innermost of these frames calls, or its line of code; nil if
-    /// unknown.
+    /// The library function that the innermost location calls, such as `in CompletableFuture.join`,
+    /// or for Python the line of code at that location; nil if there is nothing to add.
     var detail: String?
     /// The thread's name, if there are no locations; nil if it has none.
     var name: String?

@@ -5,7 +5,8 @@ import Maelstrom
 /// All messages between nodes, services and clients, in order: the evidence for diagnoses.
 ///
 /// Every send, arrival and kill gets the next *position* on one counter, so positions tell which of
-/// two events came first even if they have the same time. A request and its reply may have:
+/// two events came first even if they have the same time. `sendOrder` and `arrivalOrder` are
+/// positions. A request and its reply may have:
 ///
 /// ```
 /// index  message              sendOrder  arrivalOrder  link
@@ -18,15 +19,17 @@ import Maelstrom
 struct TrafficLog: Sendable {
     /// A message, and what became of it.
     struct Message: Sendable {
-        /// The program that sent the message. A node may use a client's name as the source.
+        /// The program that really sent the message.
         let sender: String
+        /// The message's `src`. It differs from `sender` if, for example, n0 forwards a request in
+        /// the name of the client c1.
         let source: String
         let destination: String
         let type: String
         /// The message's `msg_id`, and its `in_reply_to`; nil if it has none.
         let id: Int?
         let inReplyTo: Int?
-        /// The JSON text of the body. With a `longReadList`, its list has only the first elements.
+        /// The JSON text of the body. In a long reply to a read, the list of values is cut short.
         let bodyBytes: [UInt8]
         /// The whole list of a long reply to a read; nil for other messages.
         fileprivate(set) var longReadList: ReadList?
@@ -84,7 +87,7 @@ struct TrafficLog: Sendable {
         var end = Instant.zero
         /// The time that clients wait for a reply.
         var timeout = TimeSpan.zero
-        /// The time of the first final read; nil before it.
+        /// The time at which clients began the reads that end a test; nil before that.
         var finalReadsStart: Instant?
         /// The latest time at which a message was dropped or a node had a fault; nil if never.
         var lastFault: Instant?
@@ -114,7 +117,7 @@ struct TrafficLog: Sendable {
     var timing = Timing()
     /// The number of values that clients have added to a set.
     var addedValueCount = 0
-    /// The latest message of each program, however old it is.
+    /// The latest message of each sender other than a client, however old it is.
     private(set) var latestMessages: [String: Message] = [:]
 
     private var kills: [Kill] = []
@@ -130,8 +133,10 @@ struct TrafficLog: Sendable {
 
     // MARK: Recording
 
-    /// Adds a message, whose `body` has the JSON `text`. It arrives at once, unless it has a number
-    /// in the simulated network.
+    /// Adds a message, whose `body` has the JSON `text`. `source` defaults to `sender`.
+    ///
+    /// A message that travels through the simulated network has a `number` there, by which
+    /// `recordArrival` or `recordDrop` later finds it. Any other message arrives at once.
     mutating func recordSend(
         _ body: JSONObject, _ text: [UInt8], from sender: String, source: String? = nil,
         to destination: String, number: Int? = nil, at instant: Instant
@@ -189,7 +194,8 @@ struct TrafficLog: Sendable {
         timing.lastFault = max(timing.lastFault ?? .zero, messages[index].sentAt)
     }
 
-    /// Records that a request timed out. Returns the request; nil if it is not in the log.
+    /// Records that the request with the `msg_id` `id` timed out. Returns the request; nil if it is
+    /// not in the log.
     mutating func recordTimeout(_ id: Int, of client: String, at node: String) -> Message? {
         let index = clientRequestIndices[node]?.last {
             messages[$0].source == client && messages[$0].id == id
@@ -326,26 +332,5 @@ extension TrafficLog.Message {
         }
         let isSlow = time - sentAt >= .milliseconds(10)
         return isSlow ? "\(entry)  (arrived at \(time.secondsText))" : entry
-    }
-}
-
-extension Array {
-    /// Returns the elements whose position is after `start` and before `end`. They must be sorted
-    /// by position. O(log count).
-    func between(_ start: Int, and end: Int, by position: (Element) -> Int) -> ArraySlice<Element> {
-        /// Finds the first element whose position is late, by binary search; `count` if none is.
-        func firstIndex(where isLate: (Int) -> Bool) -> Int {
-            var low = 0
-            var high = count
-            while low < high {
-                let middle = (low + high) / 2
-                if isLate(position(self[middle])) { high = middle } else { low = middle + 1 }
-            }
-            return low
-        }
-
-        let lowerBound = firstIndex { $0 > start }
-        let upperBound = firstIndex { $0 >= end }
-        return self[lowerBound..<Swift.max(lowerBound, upperBound)]
     }
 }

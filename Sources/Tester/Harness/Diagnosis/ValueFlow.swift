@@ -2,20 +2,23 @@ import Checkers
 import Engine
 import Maelstrom
 
-/// The values of a set workload in the messages between nodes and services. It lets a diagnosis
-/// tell which messages carried a value that a node lacks.
+/// Tells which messages between nodes and services carried a value, so that a diagnosis can explain
+/// why a node lacks it. A *value* is a number that a client has broadcast or added to a set; every
+/// node's reads should show it in the end.
 ///
 /// A *field* is a place in the bodies of one type of message: `{"type":"gossip","items":[3,4]}` has
 /// the field `gossip.items.[]`. Programs name their fields as they like, so the fields that carry
 /// values are inferred:
 ///
 /// 1. The *candidates* are the fields that hold only numbers which clients have added, and that do
-///    not look like constants. They are rated by their shape:
+///    not look like constants. A candidate is *strong* if it is a list, or has a key that the
+///    workload uses for values. The other candidates may be counters. They are ignored if their
+///    type of message has a strong candidate, and are *fallbacks* if it has none:
 ///
 ///        {"type":"gossip","items":[3,4]}   strong: a list
-///        {"type":"push","value":3}         strong: the workload's name for a value
-///        {"type":"gossip","seq":7}         doubtful: it may be a counter
-///        {"type":"relay","v":3}            doubtful, but a fallback: `relay` has no strong one
+///        {"type":"push","value":3}         strong: the workload's key for a value
+///        {"type":"gossip","seq":7}         ignored: `gossip` has `items`
+///        {"type":"relay","v":3}            a fallback
 ///
 /// 2. A replay of the run *refutes* each strong candidate that ever holds a number which its sender
 ///    had not received before. If the rest cannot explain the reads, the replay is repeated with
@@ -43,31 +46,29 @@ struct ValueFlow {
     private struct Field {
         let messageType: String
         let isInList: Bool
-        /// True if the workload uses this name for values.
+        /// True if the path has a key that the workload uses for values, such as `messages`.
         let hasValueKey: Bool
         /// The values in this field, over all messages.
         var seenValues = ValueSet()
         var isCandidate = true
-        /// True for a doubtful candidate whose type of message has no strong candidate.
+        /// True for a candidate whose type of message has no strong candidate.
         var isFallback = false
         /// True if the field was chosen for the replay, and is not refuted.
         var carriesValues = false
 
-        /// True for a single number under an unknown name, which may be an index or a counter.
-        var isDoubtful: Bool { !isInList && !hasValueKey }
-
-        var isStrongCandidate: Bool { isCandidate && !isDoubtful }
+        var isStrongCandidate: Bool { isCandidate && (isInList || hasValueKey) }
     }
 
     /// The input of a replay.
     private struct Recording {
         let log: TrafficLog
+        /// The sends and the arrivals of all messages, in order.
         let steps: [TrafficLog.Step]
         /// Element i has the fields of message i; none if a client sent or received it.
         let contents: [[FieldContent]]
     }
 
-    /// The number of different values that a candidate needs if its name is unknown.
+    /// The number of different values that a candidate needs unless it `hasValueKey`.
     private static let minDistinctValues = 3
 
     /// The requests with which clients added the values.
@@ -102,8 +103,8 @@ struct ValueFlow {
         finder = NumberFinder(nodeNames: Set(nodeNames))
         self.valueKeys = valueKeys
 
-        // A request that is forwarded in a client's name is a message between nodes, too, so it is
-        // the sender that counts, and not the source.
+        // `sender` is the program that really sent a message. So a request that a node forwards in
+        // a client's name does not count as an addition.
         for message in trafficLog.messages where trafficLog.clients.contains(message.sender) {
             if let value = message.addedValue { additions[value] = message }
         }
@@ -150,6 +151,7 @@ struct ValueFlow {
         if contentIndex == contents.count { contents.append(FieldContent(fieldIndex: fieldIndex)) }
 
         for number in place.numbers {
+            // A single number that no client has added rules the field out. A fraction is nil.
             if let number, let value = ValueID(ofClient: number), additions[value] != nil {
                 _ = contents[contentIndex].values.insert(value)
                 _ = fields[fieldIndex].seenValues.insert(value)
@@ -183,7 +185,6 @@ struct ValueFlow {
             if hasFewValues { fields[index].isCandidate = false }
         }
 
-        // Where a type of message has no strong candidate, all its candidates are doubtful.
         let typesWithStrongCandidate = Set(fields.filter(\.isStrongCandidate).map(\.messageType))
         for index in fields.indices where fields[index].isCandidate {
             fields[index].isFallback = !typesWithStrongCandidate.contains(fields[index].messageType)
@@ -208,6 +209,7 @@ struct ValueFlow {
             received = replay(recording)
         } while received == nil
 
+        // If no value has spread, there is nothing to explain, and `explainsAllReads` stays false.
         guard hasSpread else { return }
         explainsAllReads = shownValues.allSatisfy { node, values in
             values.isSubset(of: received?[node] ?? ValueSet())
@@ -236,6 +238,7 @@ struct ValueFlow {
                 if step.isArrival {
                     received[message.destination, default: ValueSet()].formUnion(content.values)
                 } else if !content.values.isSubset(of: received[message.sender] ?? ValueSet()) {
+                    // The sender cannot know this value, so the number means something else.
                     fields[content.fieldIndex].carriesValues = false
                     hasRefutedField = true
                 }
@@ -262,15 +265,5 @@ struct ValueFlow {
             }
             if !carried.isEmpty { carriers.append(Carrier(message: message, values: carried)) }
         }
-    }
-}
-
-extension ValueSet {
-    func isSubset(of other: ValueSet) -> Bool { subtracting(other).isEmpty }
-
-    func intersection(_ other: ValueSet) -> ValueSet { subtracting(subtracting(other)) }
-
-    mutating func formUnion(_ other: ValueSet) {
-        for value in other.subtracting(self) { _ = insert(value) }
     }
 }

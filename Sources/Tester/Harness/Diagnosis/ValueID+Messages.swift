@@ -2,7 +2,7 @@ import Checkers
 import Engine
 import Maelstrom
 
-/// The values of a set workload, as they appear in the requests of clients and in the replies.
+/// The values that clients broadcast or add to a set, as they appear in requests and in replies.
 ///
 /// A value is a number, such as the 3 in `{"type":"broadcast","message":3}`.
 extension ValueID {
@@ -35,8 +35,11 @@ extension TrafficLog.Message {
     var addedValue: ValueID? { body.addedValue }
 
     /// The values in the reply to a client's read, such as `{"type":"read_ok","messages":[3,4]}`.
+    /// The list is under `messages` in the broadcast workload, and under `value` in that of a set.
     var shownValues: ValueSet {
+        // The log keeps only the start of a long reply's body, and the whole list separately.
         if let longReadList { return longReadList.values }
+
         let list = (body["messages"] ?? body["value"])?.arrayOrEmpty ?? []
         return ValueSet(list.compactMap { $0.integer.flatMap(ValueID.init(ofClient:)) })
     }
