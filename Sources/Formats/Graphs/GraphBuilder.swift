@@ -8,12 +8,16 @@ import Text
 ///
 /// Here, a node is its index in `nodeNames`. The finished graph may number the nodes differently:
 /// the file `n10 n9` adds `n10` first, but `n9` becomes the first node of the graph.
+///
+/// Besides its name, a node can have a *label*, which is a text to show, and a *position* in a
+/// drawing. Its *location* is a position on the Earth. A link can have *attributes* with numbers,
+/// such as `delay` in `a -- b [delay=5]`.
 struct GraphBuilder {
     static let maximumNodeCount = 1_000_000
     static let maximumLinkCount = 4_000_000
     /// The limit in bytes. It also bounds the time to hash a name with many combining marks.
     static let maximumNameLength = 400
-    /// The limit of link attributes. Any further attribute is ignored.
+    /// The limit of different names of link attributes. Any further attribute is ignored.
     private static let maximumAttributeCount = 64
     /// The limit in bytes for the value of a link attribute. A longer value is ignored.
     private static var maximumValueLength: Int { 40 }
@@ -39,11 +43,12 @@ struct GraphBuilder {
     private var links: [Link] = []
     private var linkAttributes: [GraphMetadata.LinkAttribute] = []
 
-    /// The line that errors name; 0 for none.
+    /// The line that the parser is reading, for error messages; 0 if it is unknown.
     var line = 0
     /// True if the file calls the graph directed, although each link may have its reverse.
     var isDeclaredDirected = false
-    /// True if semicolons separate the cells. It helps later to tell a latency's decimal mark.
+    /// True if semicolons separate the cells, as in `a;b;1,5`. The builder only carries this for
+    /// the parser: it is a hint that a comma in a latency is a decimal mark.
     var hasSemicolons = false
     var warnings: [GraphFileError] = []
 
@@ -109,7 +114,8 @@ struct GraphBuilder {
     }
 
     /// Sets a position in degrees, from which the distances between nodes follow. Numbers that are
-    /// too large to be degrees only give a position for drawing. Returns false if they give none.
+    /// too large to be degrees only give a position for drawing. Returns false if the numbers are
+    /// not usable even for drawing.
     mutating func setLocation(longitude: Double?, latitude: Double?, of node: Int) -> Bool {
         guard setPosition(x: longitude, y: latitude, of: node), let position = positions[node]
         else { return false }
@@ -134,12 +140,14 @@ struct GraphBuilder {
         links.append(Link(source: Int32(source), target: Int32(target), isDirected: isDirected))
     }
 
-    /// Sets an attribute of the link that was added last, if `text` begins like a number.
+    /// Sets an attribute of the link that was added last, if `text` begins like a number and the
+    /// attribute is within the limits.
     mutating func setLinkAttribute(_ name: String, to text: String) {
         guard let link = links.last, Self.mayBeNumber(text),
             name.utf8.count <= Self.maximumNameLength
         else { return }
 
+        // An attribute with a new name goes at the end.
         let index = linkAttributes.firstIndex { $0.name == name } ?? linkAttributes.count
         guard index < Self.maximumAttributeCount else { return }
         let isNew = index == linkAttributes.count
@@ -169,12 +177,14 @@ struct GraphBuilder {
 
         let order = nodeOrder
         var graph = TopologyGraph(neighbors: neighborLists(in: order))
+        // An empty `graph.names` stands for the names `n0`, `n1` and so on.
         let hasDefaultNames = order.indices.allSatisfy { nodeNames[order[$0]] == "n\($0)" }
         if !hasDefaultNames { graph.names = order.map { nodeNames[$0] } }
         if !labels.isEmpty { graph.labels = order.map { labels[$0] } }
         if !positions.isEmpty { graph.positions = order.map { positions[$0] } }
 
-        // In a directed graph, such as the heap, self-loops are part of the design.
+        // Only a directed graph keeps its links from a node to itself. They can be part of its
+        // design, as in the built-in topology `heap`.
         let statistics = graph.statistics
         let keepsSelfLoops = statistics.isDirected || isDeclaredDirected
         if !keepsSelfLoops && statistics.selfLoopCount > 0 {
@@ -182,11 +192,12 @@ struct GraphBuilder {
             warnings.append(.ignoredSelfLoops(statistics.selfLoopCount))
         }
 
-        if let path = statistics.missingPath {
+        // Warn if some node cannot reach another node.
+        if let unreachable = statistics.missingPath {
             warnings.append(
                 .missingPath(
-                    from: nodeNames[order[path.source.index]],
-                    to: nodeNames[order[path.destination.index]],
+                    from: nodeNames[order[unreachable.source.index]],
+                    to: nodeNames[order[unreachable.destination.index]],
                     partCount: statistics.componentSizes.count))
         }
         return graph
@@ -249,7 +260,7 @@ struct GraphBuilder {
     }
 
     /// Returns the neighbours of each node of the finished graph, without duplicates. They are in
-    /// the file's order if the file gives each direction, and otherwise ascending.
+    /// the file's order if all links were added as directed, and otherwise ascending.
     private func neighborLists(in order: [Int]) -> [[NodeID]] {
         let finalIndices = Self.finalIndices(in: order)
         var lists = [[NodeID]](repeating: [], count: order.count)
@@ -261,7 +272,8 @@ struct GraphBuilder {
         }
 
         let keepsFileOrder = links.allSatisfy(\.isDirected)
-        // Entry i is the last node whose list had node i, so a duplicate shows without a set.
+        // Entry i is the latest node in whose list node i was seen. If that is the node whose list
+        // is being filtered, node i is a duplicate. This saves a set for each list.
         var lastListedBy = [Int](repeating: -1, count: order.count)
         for node in lists.indices {
             lists[node] = lists[node].filter { neighbor in

@@ -2,7 +2,7 @@ import Text
 
 /// The warnings that several formats of graph files share. The file is read despite them.
 extension GraphFileError {
-    /// Returns the warning about nodes that only links name, such as
+    /// Returns the warning about nodes that occur in links but not in the list of nodes, such as
     /// `a link names 'c', which is not among the nodes: it is added`. `names` must not be empty.
     static func unlistedNodes(_ names: [String], line: Int) -> GraphFileError {
         let problem =
@@ -13,8 +13,10 @@ extension GraphFileError {
         return GraphFileError(problem, line: line)
     }
 
-    /// Returns the warning about frames around nodes, which are left out:
-    /// `2 groups have no links: only the members are nodes`.
+    /// Returns a warning such as `2 groups have no links: only the members are nodes`.
+    ///
+    /// A *group* is a frame that a graph editor draws around some nodes, its members. The file
+    /// lists the group as a node too.
     static func unlinkedGroups(_ count: Int, line: Int) -> GraphFileError {
         let groups = count.groupedWithNoun("group has", plural: "groups have")
         return GraphFileError("\(groups) no links: only the members are nodes", line: line)

@@ -15,7 +15,8 @@ package struct GraphFileError: Error, Equatable, CustomStringConvertible {
         self.file = file
     }
 
-    /// `net.dot:3: …`, or `line 3: …` without a file.
+    /// The problem after as much of its place as is known: `net.dot:3: …`, `net.dot: …` or
+    /// `line 3: …`.
     package var description: String {
         guard let file else { return line > 0 ? "line \(line): \(problem)" : problem }
         return line > 0 ? "\(file):\(line): \(problem)" : "\(file): \(problem)"
@@ -23,8 +24,10 @@ package struct GraphFileError: Error, Equatable, CustomStringConvertible {
 }
 
 extension String {
-    /// The start of the text in quotes, for a message: `'New York'`.
+    /// The start of the text in quotes, for a message: `'New York'`. Control characters are
+    /// escaped.
     var quotedExcerpt: String {
+        // Combining marks take no columns on the screen, so the width alone is no limit.
         let maximumScalarCount = 80
         let maximumColumnCount = 40
         let start = String(unicodeScalars.prefix(maximumScalarCount))

@@ -4,12 +4,14 @@ import Engine
 /// A graph as one word, for command lines and stored runs: `graph:NAME:NODES:LINKS`, such as
 /// `graph:path:3:0-1/1-2`.
 ///
-/// NODES is their number, or a list of NAME, NAME=LABEL or NAME=LABEL=X=Y. In `a/b=label/c==0.5=2`,
-/// `c` has no label, and the position (0.5, 2). LINKS is a list such as `0-1/1-2`, with `0>1` for a
-/// one-way link.
+/// NODES is the number of nodes, or a list of NAME, NAME=LABEL or NAME=LABEL=X=Y. In
+/// `a/b=label/c==0.5=2`, `c` has no label, and the position (0.5, 2).
 ///
-/// Texts are percent-encoded. The order of each node's neighbours is kept, because it decides a
-/// run.
+/// LINKS is a list such as `0-1/1-2`, with `0>1` for a one-way link. The numbers are the indices of
+/// the nodes.
+///
+/// Texts are percent-encoded, as in URLs. The order of each node's neighbours is kept, because the
+/// course of a simulation depends on it.
 enum InlineGraph {
     static let prefix = "graph:"
 
@@ -70,14 +72,15 @@ enum InlineGraph {
 
     // MARK: Reading
 
-    /// Parses a word such as `graph:path:a/b/c:0-1/1-2`. Throws a `ValidationError` that says what
-    /// is expected.
+    /// Parses a word such as `graph:path:a/b/c:0-1/1-2`, and returns the graph as the topology
+    /// (`Overlay`) of a cluster. Throws a `ValidationError` that says what is expected.
     static func overlay(in text: Substring) throws -> Overlay {
         let parts = text.pieces(between: ":")
         guard parts.count == 4 else {
             throw ValidationError(
                 "an inline graph is graph:NAME:NODES:LINKS, such as graph:path:3:0-1/1-2")
         }
+        // `parts[0]` is the prefix. NAME, NODES and LINKS follow.
         let name = parts[1].isEmpty ? "graph" : parts[1].percentDecoded
 
         var graph = try unlinkedGraph(ofNodes: parts[2])
@@ -100,7 +103,8 @@ enum InlineGraph {
         }
 
         var graph = TopologyGraph(neighbors: Array(repeating: [], count: nodeCount))
-        if givenCount != nil { return graph }
+        let isOnlyCount = givenCount != nil
+        if isOnlyCount { return graph }
 
         for entry in entries { try describeNextNode(by: entry, in: &graph) }
         guard Set(graph.names).count == graph.names.count else {
@@ -139,6 +143,7 @@ enum InlineGraph {
         }
 
         graph.neighbors[source].append(NodeID(target))
+        // A link from a node to itself, such as `0-0`, is its own reverse.
         if !isOneWay && source != target { graph.neighbors[target].append(NodeID(source)) }
     }
 }

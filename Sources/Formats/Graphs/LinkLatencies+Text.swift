@@ -7,9 +7,12 @@ import Text
 ///
 /// For example, `net.csv:arcs:8000-8000:1=8000/0=8000` has two nodes that are 8 ms apart.
 ///
-/// NODES has an entry for each node, with `/` between them. With the kind `arcs`, an entry is a
-/// list such as `1=8000,2=160000`, of targets and latencies. With `places`, it is `X,Y,Z` in
-/// metres.
+/// NODES has an entry for each node, with `/` between them. KIND names the *basis*, the data from
+/// which the latencies follow:
+///
+/// * `arcs`: An *arc* is one direction of a link. The entry `1=8000,2=160000` says that the node
+///   has an arc of 8 ms to node 1, and an arc of 160 ms to node 2.
+/// * `places`: An entry is the node's place on the Earth, as `X,Y,Z` in metres from the centre.
 extension LinkLatencies {
     // MARK: Writing
 
@@ -40,7 +43,7 @@ extension LinkLatencies {
     // MARK: Reading
 
     /// Parses a word such as `net.csv:arcs:8000-8000:1=8000/0=8000`. `name` is the value of
-    /// `--link-latency`. Throws a `ValidationError`.
+    /// `--link-latency`, such as the column `latency_ms`. Throws a `ValidationError`.
     init(_ text: String, called name: String) throws {
         let parts = text[...].pieces(between: ":")
         guard parts.count == 4, let range = Self.parseRange(parts[2]),
@@ -108,7 +111,7 @@ extension LinkLatencies {
         return places
     }
 
-    /// Parses microseconds, such as `8000`.
+    /// Parses microseconds, such as `8000`; nil if the latency exceeds the limit for links.
     private static func parseLatency(_ text: Substring) -> TimeSpan? {
         guard let microseconds = Int(digits: text) else { return nil }
         let latency = TimeSpan.microseconds(Int64(microseconds))

@@ -3,8 +3,8 @@ import Platform
 
 /// Places the nodes of a graph on the Earth, for `--link-latency distance`.
 ///
-/// A file may give the longitude and latitude of only some nodes. The others are placed amid their
-/// neighbours.
+/// A *location* is a longitude and a latitude from the graph's file, which may give one for only
+/// some nodes. A *place* is a point in metres from the Earth's centre, and every node gets one.
 extension LinkLatencyReader {
     /// A unit vector from the centre of the Earth, with z towards the North Pole.
     private typealias UnitVector = SIMD3<Double>
@@ -23,15 +23,17 @@ extension LinkLatencyReader {
     /// Returns the place of each node, by the first rule that applies:
     ///
     /// 1. Its location in the file.
-    /// 2. The middle of its neighbours that are fewer hops away from a node with a location.
+    /// 2. If links connect it to a node with a location: the middle of its neighbours that were
+    ///    placed before it, working outwards from the nodes with a location.
     /// 3. The middle of all nodes with a location.
     func placesOfNodes() -> [EarthPoint] {
-        var vectors = metadata.locations.map { $0.map(Self.unitVector(to:)) }
-        let centre = Self.middle(of: vectors.compactMap(\.self))
+        // Entry i is nil as long as node i is not placed.
+        var vectors = metadata.locations.map { location in location.map(Self.unitVector(to:)) }
+        let middleOfAll = Self.middle(of: vectors.compactMap(\.self))
         placeAmidNeighbors(&vectors)
 
         return vectors.map { vector in
-            let metres = (vector ?? centre) * EarthPoint.radius
+            let metres = (vector ?? middleOfAll) * EarthPoint.radius
             return EarthPoint(coordinates: SIMD3(metres, rounding: .toNearestOrEven))
         }
     }

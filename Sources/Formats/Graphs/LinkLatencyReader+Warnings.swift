@@ -6,8 +6,8 @@ import Text
 /// For example, the file has a column `latency_ms`, but `--link-latency` was not given. A *column*
 /// is also an attribute of the links, in formats such as DOT.
 extension LinkLatencyReader {
-    /// Returns the warnings about the latencies of `network`, or about a column that it does not
-    /// use. Each begins with the name of the file.
+    /// Returns the warnings about the latencies that `network` takes from the file, or else about a
+    /// column that it does not use. Each is a *remark* with the name of the file before it.
     func warnings(in network: NetworkModel) -> [String] {
         let remarks = remarks(on: network).compactMap(\.self)
         return remarks.map { "\(file): \($0)" }
@@ -49,6 +49,8 @@ extension LinkLatencyReader {
     private func linksWithoutValue(
         among arcsByNode: [[LinkLatencies.Arc]], columnName: String, in network: NetworkModel
     ) -> String? {
+        // Collect the links without a value, except self-loops, as a graph. Its `linkCount` does
+        // not count the two directions of an undirected link twice.
         var neighborsWithoutValue: [[NodeID]] = []
         for (node, arcs) in zip(graph.neighbors.indices, arcsByNode) {
             let targetsWithValue = Set(arcs.map(\.target))
@@ -66,9 +68,10 @@ extension LinkLatencyReader {
     /// Returns a remark if a heading such as `rtt` or `ping_ms` suggests round-trip times, unless
     /// `--round-trip` is given.
     private static func roundTripTakenAsOneWay(_ latencies: LinkLatencies) -> String? {
-        guard heading(latencies.name, hasAnyOf: ["rtt", "ping", "round"]), !latencies.isRoundTrip
+        let columnName = latencies.name
+        guard heading(columnName, hasAnyOf: ["rtt", "ping", "round"]), !latencies.isRoundTrip
         else { return nil }
-        return "\(latencies.name.quotedExcerpt) is taken as one way; '--round-trip' halves it"
+        return "\(columnName.quotedExcerpt) is taken as one way; '--round-trip' halves it"
     }
 
     /// Returns a remark if a heading such as `length` suggests distances, unless it ends with a
@@ -87,7 +90,7 @@ extension LinkLatencyReader {
 
     // MARK: Latencies not in use
 
-    /// Returns a remark if a column seems to hold latencies, unless a latency map is in use:
+    /// Returns a remark if a column seems to hold latencies, unless `--latency-map` supplies them:
     /// `the numbers in the column 'ms' are ignored, and every link takes 100 ms; …`.
     private func unusedColumn(in network: NetworkModel) -> String? {
         guard network.latencyMap == nil, let name = likelyLatencyColumn?.name else { return nil }
@@ -114,6 +117,9 @@ extension LinkLatencyReader {
         let varies = column.values.contains { $0.text != column.values[0].text }
         guard varies else { return false }
 
-        return column.values.allSatisfy { number(in: $0.text[...], scale: defaultScale) != nil }
+        return column.values.allSatisfy { value in
+            let latency = number(in: value.text[...], scale: defaultScale)
+            return latency != nil
+        }
     }
 }

@@ -9,6 +9,9 @@ import Text
 /// * With `distance`, from the longitudes and latitudes of the nodes, at the speed of light in
 ///   fibre.
 ///
+/// An *arc* is one direction of a link, with its latency. A *location* is a longitude and a
+/// latitude from the file, and a *place* is the point on the Earth that a node gets.
+///
 /// `LinkLatencyReader+Units` reads the cells of a column, and `LinkLatencyReader+Places` locates
 /// the nodes.
 struct LinkLatencyReader {
@@ -24,11 +27,14 @@ struct LinkLatencyReader {
     let file: String
     /// The topology as it was read, without later edits.
     private let overlay: Overlay
+    /// The facts from the file besides the graph, such as its columns and locations.
     var metadata: GraphMetadata { overlay.metadata }
 
-    /// Creates the reader; nil unless the topology was read from a file.
+    /// Creates the reader; nil unless `overlay`, the cluster's topology, was read from a file.
     init?(_ overlay: Overlay) {
+        // A built-in or generated topology has no given graph.
         guard let given = overlay.givenGraph else { return nil }
+        // A graph can also be given as a word on the command line. It then has no file format.
         let wasReadFromFile = overlay.metadata.format != nil
         guard wasReadFromFile else { return nil }
 
@@ -41,6 +47,8 @@ struct LinkLatencyReader {
     var choices: [String] {
         let columnNames = metadata.linkAttributes.map(\.name)
         if metadata.locations.isEmpty { return columnNames }
+
+        // With locations, `distance` means them, and hides a column of that name.
         return columnNames.filter { $0 != Self.distance } + [Self.distance]
     }
 
@@ -75,7 +83,7 @@ struct LinkLatencyReader {
 
         let advice: String
         if choices.isEmpty {
-            // Without a header, a column is named by its number.
+            // Without a header, a column is named by its number, so the 20 is in the column `3`.
             advice = "add a column with milliseconds, as in 'a b 20', and give '--link-latency 3'"
         } else {
             let list = choices.map(\.quotedExcerpt).listed(atMost: 8, separator: ", ")
@@ -86,7 +94,8 @@ struct LinkLatencyReader {
 
     // MARK: Columns
 
-    /// A latency that an arc (one direction of a link) could have.
+    /// A latency that an arc could have. The row `a,b,8` gives two candidates: from `a` to `b` as
+    /// listed, and from `b` to `a` as the opposite.
     private struct Candidate: Comparable {
         enum Direction: Comparable {
             case asListed
@@ -97,7 +106,8 @@ struct LinkLatencyReader {
         let direction: Direction
         let latency: TimeSpan
 
-        /// Orders by target, and puts the best candidate for each target first.
+        /// Orders by target. For each target, the best candidate is first: a listed direction is
+        /// better than an opposite one, and then a lower latency is better.
         static func < (left: Self, right: Self) -> Bool {
             (left.target, left.direction, left.latency)
                 < (right.target, right.direction, right.latency)
@@ -116,6 +126,7 @@ struct LinkLatencyReader {
     private func arcs(in column: GraphMetadata.LinkAttribute) throws -> [[Arc]] {
         // The scale is the number of microseconds that a 1 without a unit stands for.
         let scale = Self.microseconds(perUnitInHeading: column.name) ?? Self.defaultScale
+        // Ignore the links from a node to itself.
         let values = column.values.filter { $0.source != $0.target }
         let numbers = values.map { Self.number(in: $0.text[...], scale: scale) }
 
@@ -126,7 +137,9 @@ struct LinkLatencyReader {
         var candidatesByNode = [[Candidate]](repeating: [], count: graph.nodeCount)
         for (value, number) in zip(values, numbers) {
             guard let number, let latency = notation.latency(of: number) else {
-                throw badValueError(value, columnName: column.name, isAmbiguous: number != nil)
+                // A cell that is a number fails only if the column leaves its meaning open.
+                let isAmbiguous = number != nil
+                throw badValueError(value, columnName: column.name, isAmbiguous: isAmbiguous)
             }
             candidatesByNode[value.source.index].append(
                 Candidate(target: value.target, direction: .asListed, latency: latency))
@@ -136,7 +149,7 @@ struct LinkLatencyReader {
         return candidatesByNode.map(Self.bestArcs(among:))
     }
 
-    /// Returns one arc for each target, by ascending target.
+    /// Returns the arc of the best candidate for each target, by ascending target.
     private static func bestArcs(among candidates: [Candidate]) -> [Arc] {
         var arcs: [Arc] = []
         for candidate in candidates.sorted() where arcs.last?.target != candidate.target {

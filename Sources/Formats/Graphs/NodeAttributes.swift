@@ -15,13 +15,15 @@ struct NodeAttributes {
     private(set) var label: String?
     /// The attribute `name`, or else `hostname`; nil if both are missing or blank.
     private(set) var name: String?
+    // The attributes that hold one coordinate each.
     var x: Double?
     var y: Double?
     var longitude: Double?
     var latitude: Double?
-    /// The centre of the node's shape in an editor, with y growing upwards.
+    /// The centre of the node's shape in a graph editor, with y growing upwards. The parsers of GML
+    /// and GraphML set it directly.
     var center: (x: Double?, y: Double?)
-    /// The numbers of the attribute `pos`.
+    /// The numbers of the attribute `pos` or `position`. The first two are x and y.
     var coordinates: [Double] = []
 
     /// Returns true if the attribute called `name` holds one coordinate.
@@ -49,6 +51,7 @@ struct NodeAttributes {
         case "pos", "position":
             let numbers = Self.numbers(inPosition: text)
             // GML writes a list by repeating its key for each element: `pos 3 pos 4.5`.
+            // Only x and y are used, so a longer list need not be kept whole.
             let isListElement = numbers.count == 1
             coordinates = isListElement ? coordinates.prefix(2) + numbers : numbers
         default:

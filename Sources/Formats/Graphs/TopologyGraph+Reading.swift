@@ -4,7 +4,8 @@ import Files
 /// Reads a graph from a file in any `GraphFormat`, such as the edge list `a b` or the DOT file
 /// `graph { a -- b }`.
 ///
-/// The parser of the format fills a `GraphBuilder`, which then makes the graph and its metadata.
+/// The parser of the format fills a `GraphBuilder`, which then makes the graph and its *metadata*:
+/// the other facts about the file, such as its format, its warnings and the weights of its links.
 ///
 /// This is the entry to the folder `Graphs`. Read `GraphBuilder.swift` next, and then a parser:
 /// `DOTParser`, `GraphJSONParser`, `GMLParser`, `GraphMLParser`, or `RowFileParser` for edge lists,
@@ -35,6 +36,7 @@ extension TopologyGraph {
         let format: GraphFormat
         let graph: TopologyGraph
         do throws(GraphFileError) {
+            // A graph that was copied from Markdown may still have its fence of backticks.
             let bytes = Array(text.utf8).withPlainLineBreaks.withoutCodeFence
             (builder, format) = try parse(bytes, as: givenFormat)
             graph = try builder.finish()
@@ -67,10 +69,12 @@ extension TopologyGraph {
         case .gml: return (try GMLParser.parse(bytes), format)
         case .graphML: return (try GraphMLParser.parse(bytes), format)
         case .edgeList, .neighborList, .matrix:
-            // JSON can have rows too: `[[0, 1], [1, 0]]`. The given format says what they are.
+            // These formats consist of rows, and so can JSON. If the user has given the format, it
+            // decides whether `[[0, 1], [1, 0]]` is two links, two neighbour lists or a matrix.
             let isJSON = givenFormat != nil && (try? GraphFormat(of: bytes)) == .json
             if isJSON { return (try GraphJSONParser.parse(bytes, rowFormat: format), format) }
 
+            // Without a given format, this parser finds out which of the three the file has.
             let (builder, rowFormat) = try RowFileParser.parse(bytes, as: givenFormat)
             return (builder, rowFormat)
         }

@@ -6,6 +6,9 @@ import Text
 ///
 /// Both formats read back as the same graph, with two exceptions: in an undirected graph, the
 /// neighbours come back in ascending order, and DOT may have the positions in another unit.
+///
+/// A graph's `names`, `labels` and `positions` each have an entry for every node, or are empty.
+/// Graphviz, which draws DOT files, measures lengths in *points* of 1/72 inch.
 extension TopologyGraph {
     /// The median lengths of links that suit the size of Graphviz's nodes, in points.
     private static var suitableLinkLengths: ClosedRange<Double> { 36...2_000 }
@@ -26,9 +29,9 @@ extension TopologyGraph {
         let ids = neighbors.indices.map { names.isEmpty ? "n\($0)" : Self.dotString(names[$0]) }
         var text = isDirected ? "digraph {\n" : "graph {\n"
 
-        let points = positionsInPoints
+        let scaledPositions = positionsInPoints
         for node in neighbors.indices {
-            let position = points.isEmpty ? nil : points[node]
+            let position = scaledPositions.isEmpty ? nil : scaledPositions[node]
             let attributes = Self.dotAttributes(label: label(ofNode: node), position: position)
             text += "  \(ids[node])\(attributes);\n"
         }
@@ -65,8 +68,8 @@ extension TopologyGraph {
         return "\"\(escaped)\""
     }
 
-    /// The positions in points, as `neato -n` reads them. Unless the median link has a length that
-    /// suits Graphviz's nodes, they are scaled to about 200 by 200 points per node.
+    /// The positions in points, as Graphviz's `neato -n` reads them. Unless the median link has a
+    /// length that suits Graphviz's nodes, they are scaled to about 200 by 200 points per node.
     private var positionsInPoints: [Position?] {
         let known = positions.compactMap(\.self)
         let xs = known.map(\.x)
@@ -76,7 +79,10 @@ extension TopologyGraph {
 
         let extent = max(right - left, top - bottom)
         guard extent > 0, extent.isFinite else { return positions }
-        if Self.suitableLinkLengths.contains(medianLinkLength ?? extent) { return positions }
+
+        // If no link has a length, the size of the whole drawing is judged instead.
+        let typicalLength = medianLinkLength ?? extent
+        if Self.suitableLinkLengths.contains(typicalLength) { return positions }
 
         let scaledExtent = Self.pointsPerNode * Double(known.count).squareRoot()
         /// Scales a length, and rounds it to two decimals.
@@ -108,7 +114,8 @@ extension TopologyGraph {
     /// The graph in the node-link format of networkx and d3, with a line for each node and link,
     /// and a line break at the end.
     ///
-    /// The links are there twice: networkx reads `edges` since 3.6, and `links` before, as d3 does.
+    /// The links are there twice: networkx reads `edges` since its version 3.6, whereas its earlier
+    /// versions and d3 read `links`.
     package var jsonText: String {
         let isDirected = needsArrows
         let ids = neighbors.indices.map { JSONValue.string(name(ofNode: $0)) }
@@ -129,6 +136,7 @@ extension TopologyGraph {
         }
         let links = linkLines.joined(separator: ",")
 
+        // Control characters in the names become escapes such as `\u001b`.
         return """
             {
               "directed": \(isDirected),
@@ -158,7 +166,7 @@ extension TopologyGraph {
         return statistics.isDirected || statistics.selfLoopCount > 0
     }
 
-    /// Calls `body` for each direction of each link, or once per link unless `isDirected`.
+    /// Calls `body` for each direction of each link if `isDirected`, and otherwise once per link.
     private func forEachLink(isDirected: Bool, _ body: (_ source: Int, _ target: Int) -> Void) {
         for source in neighbors.indices {
             for target in neighbors[source] where isDirected || target.index >= source {

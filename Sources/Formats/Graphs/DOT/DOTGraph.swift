@@ -7,6 +7,9 @@
 /// A *mention* is one occurrence of a node's name in the file. The members of a subgraph are ranges
 /// of mentions, which also cover the subgraphs inside it.
 ///
+/// A short statement can apply to many nodes or edges, through subgraphs and defaults. So the graph
+/// counts its *work*, in units such as one attribute or member copied, and throws at a limit.
+///
 /// `DOTParser` calls a method for each statement. Nodes go into `builder` at once. Their attributes
 /// and the edges wait until `finish()`, because later statements can change them.
 struct DOTGraph {
@@ -33,10 +36,12 @@ struct DOTGraph {
         var attributes: Attributes
     }
 
-    /// The identity of an edge that can be stated again.
+    /// The identity of an edge that a later statement can change, as the second statement does in
+    /// `a -- b [key=x]; a -- b [key=x, delay=5]`.
     private struct EdgeKey: Hashable {
         let source: Int
         let target: Int
+        /// The attribute `key`; empty in a strict graph, which has one edge for each pair of nodes.
         let name: [UInt8]
     }
 
@@ -55,6 +60,7 @@ struct DOTGraph {
 
     /// The identity of a named subgraph.
     private struct SubgraphKey: Hashable {
+        /// The index in `subgraphs` of the subgraph around it.
         let parent: Int
         let name: [UInt8]
     }
@@ -100,8 +106,7 @@ struct DOTGraph {
     private var scope = Scope(subgraph: 0, firstMention: 0, defaults: Defaults())
     private var outerScopes: [Scope] = []
 
-    /// The work on members and attributes so far. It has a limit, because subgraphs and defaults
-    /// multiply it: a short statement can apply to many nodes or edges.
+    /// The units of work so far.
     private var work = 0
 
     /// Creates an empty graph. With `keepsEscapes`, nodes have their names as they are written.
@@ -144,8 +149,9 @@ struct DOTGraph {
         return newIndex
     }
 
-    /// Returns the newest subgraph called `name` anywhere, which early versions of DOT could name
-    /// without braces: `x -> subgraph s`. If there is none, adds an empty subgraph.
+    /// Returns the subgraph that a name without braces refers to, as in `x -> subgraph s`, which
+    /// early versions of DOT allowed. That is the newest subgraph called `name` in any parent, or
+    /// else a new, empty one.
     mutating func earlierSubgraph(named name: String) -> Int {
         newestSubgraphs[Array(name.utf8)] ?? findOrAddSubgraph(named: name)
     }
@@ -190,6 +196,7 @@ struct DOTGraph {
 
     /// Adds a node to the open subgraph, creating it if it is new.
     mutating func mentionNode(_ name: Token) throws(GraphFileError) {
+        // `text` is the name as it is written, and `nodeName` has its escapes decoded.
         let node = try builder.findOrAddNode(keepsEscapes ? name.text : name.nodeName)
         let isNew = node == nodes.count
         if isNew { nodes.append(Node(spelling: name.text, attributes: scope.defaults.node)) }
@@ -224,12 +231,14 @@ struct DOTGraph {
         let withDefaults = try applying(attributes, to: scope.defaults.edge)
         let edgeName = edgeName(in: attributes)
 
-        // The first end has no sources, so it only provides those of the second.
+        // The targets of one pass are the sources of the next. The first pass has no sources, and
+        // so adds no edges.
         var sources: [Int] = []
         for end in ends {
             let targets = try members(of: end)
             let pairCount = sources.count * targets.count
-            // The builder has no links before `finish()`, so the earlier edges need room too.
+            // Check the limit of links. The builder gets them only in `finish()`, so it has not
+            // counted the earlier edges either.
             try builder.checkRoom(forLinks: edges.count + pairCount)
             // Each new edge gets all the attributes, at two units of work for each.
             try countWork(2 * pairCount * withDefaults.count)
@@ -248,8 +257,8 @@ struct DOTGraph {
         }
     }
 
-    /// Returns the name under which an edge can be stated again: the attribute `key`, or in a
-    /// strict graph, the same empty name for all edges. Nil means that the edge is always new.
+    /// Returns the name for the `EdgeKey` of a statement's edges; nil if the statement always adds
+    /// new edges.
     private func edgeName(in attributes: Attributes) -> [UInt8]? {
         if isStrict { return [] }
         guard let key = attributes["key"] else { return nil }
@@ -328,8 +337,9 @@ struct DOTGraph {
 
     private mutating func setLabel(of node: Int, from attributes: Attributes) {
         guard let labelToken = attributes["label"] else { return }
+        // The label of a record is divided into fields, as in `one|two`.
         let isRecord = ["record", "Mrecord"].contains(attributes["shape"]?.text)
-        // The names replace the escapes `\N` and `\G`.
+        // In a label, `\N` stands for the name of the node, and `\G` for the name of the graph.
         let text = labelToken.displayedText(
             node: builder.nodeNames[node], graph: name, isRecord: isRecord)
         builder.setLabel(text, of: node)
@@ -338,11 +348,11 @@ struct DOTGraph {
     /// Sets the position from attributes such as `pos="3,4.5"` or `lon=8, lat=50`. Returns false if
     /// they give none.
     private mutating func setPosition(of node: Int, from attributes: Attributes) -> Bool {
-        var coordinates = NodeAttributes()
+        var positionAttributes = NodeAttributes()
         for key in attributes.keys.sorted() where key != "label" {
-            coordinates.set(key, to: attributes[key]?.text ?? "")
+            positionAttributes.set(key, to: attributes[key]?.text ?? "")
         }
-        return coordinates.applyPosition(node, in: &builder)
+        return positionAttributes.applyPosition(node, in: &builder)
     }
 
     /// Adds the link, whose direction the attribute `dir` can override, and its attributes.
@@ -354,7 +364,7 @@ struct DOTGraph {
         default: try builder.addLink(edge.source, edge.target, isDirected: isDirected)
         }
 
-        // An edge's `pos` is the spline that Graphviz has drawn, and `lp` the place of its label.
+        // Leave out Graphviz's layout: `pos` is the edge's curve, and `lp` the place of its label.
         for key in edge.attributes.keys.sorted() where key != "pos" && key != "lp" {
             builder.setLinkAttribute(key, to: edge.attributes[key]?.text ?? "")
         }

@@ -18,8 +18,9 @@ struct DOTParser {
         var parser = try DOTParser(bytes, keepsEscapes: false)
         try parser.readGraph()
 
-        // Graphviz shows "a\\b" as a\b, but "a\b" is another node. If decoding the names has merged
-        // two such nodes, read the file again with the names as they are written.
+        // The first pass decodes the escapes in names, so "a\\b" and "a\b" both become a\b. But to
+        // Graphviz, they are two nodes. If nodes were merged in that way, read the file again with
+        // the names as they are written.
         if parser.graph.hasMergedNames {
             parser = try DOTParser(bytes, keepsEscapes: true)
             try parser.readGraph()
@@ -75,7 +76,8 @@ struct DOTParser {
         return true
     }
 
-    /// Reads a name or a value, such as `a` or `"New York"`. `expected` describes it for the error.
+    /// Reads a name or a value, such as `a` or `"New York"`, which DOT's grammar calls an *ID*.
+    /// `expected` describes it for the error.
     @discardableResult
     private mutating func readID(expected: String) throws(GraphFileError) -> Token {
         guard token.isID else { throw syntaxError(expected: expected) }
@@ -119,8 +121,9 @@ struct DOTParser {
         if token.isID { graph.name = try advance().text }
     }
 
-    // The next four functions recurse for each subgraph. They leave all other work to functions
-    // that do not, because in a debug build, each call that may throw enlarges a stack frame.
+    // The next four functions call each other once more for each nested subgraph, so their stack
+    // frames must be small. In a debug build, each call that may throw enlarges the caller's frame.
+    // They therefore leave all other work to the functions under "Parts of statements".
 
     /// Reads statements in braces: `{ node [shape=box]; a -- b }`.
     private mutating func readBlock() throws(GraphFileError) {
@@ -132,7 +135,10 @@ struct DOTParser {
     private mutating func readNodesOrEdges() throws(GraphFileError) {
         var ends: [DOTGraph.End] = []
         repeat {
-            guard let end = try readEnd(isFirst: ends.isEmpty) else { return }
+            guard let end = try readEnd(isFirst: ends.isEmpty) else {
+                // The statement was an assignment, which has no effect.
+                return
+            }
             ends.append(end)
         } while try takeEdgeOperator()
         try finishStatement(about: ends)
@@ -147,8 +153,8 @@ struct DOTParser {
 
     /// Reads `subgraph s { a b }`, `{ a b }` or `subgraph s`.
     private mutating func readSubgraph() throws(GraphFileError) -> DOTGraph.End {
-        let (end, isOpen) = try openSubgraph()
-        if isOpen {
+        let (end, hasBlock) = try openSubgraph()
+        if hasBlock {
             try readBlock()
             graph.closeSubgraph()
         }
@@ -203,7 +209,7 @@ struct DOTParser {
 
     /// Reads a subgraph up to its block, such as `subgraph s` before `{`, and opens it. A name
     /// without a block means an earlier subgraph, which stays closed.
-    private mutating func openSubgraph() throws(GraphFileError) -> (DOTGraph.End, isOpen: Bool) {
+    private mutating func openSubgraph() throws(GraphFileError) -> (DOTGraph.End, hasBlock: Bool) {
         var name: String?
         if token.keyword == "subgraph" {
             try advance()
@@ -211,16 +217,19 @@ struct DOTParser {
         }
 
         if let name, token.kind != .symbol("{") {
-            return (.subgraph(graph.earlierSubgraph(named: name)), isOpen: false)
+            return (.subgraph(graph.earlierSubgraph(named: name)), hasBlock: false)
         }
 
         let subgraph = graph.findOrAddSubgraph(named: name)
         try graph.openSubgraph(subgraph)
-        return (.subgraph(subgraph), isOpen: true)
+        return (.subgraph(subgraph), hasBlock: true)
     }
 
     /// Reads nodes with commas between them: `a, b:port:n`. Returns nil if it has read an
-    /// assignment instead, such as `rankdir = LR`. Ports and assignments have no effect.
+    /// assignment instead, such as `rankdir = LR`.
+    ///
+    /// A *port*, after a colon, says where an edge touches the node in a drawing. Ports and
+    /// assignments have no effect.
     private mutating func readNodes(mayBeAssignment: Bool) throws(GraphFileError) -> DOTGraph.End? {
         var name = try readID(expected: "the name of a node")
         if mayBeAssignment, try take("=") {
@@ -228,7 +237,8 @@ struct DOTParser {
             return nil
         }
 
-        // The graph lists each mention of a node in order, so these nodes are a range of that list.
+        // `graph.mentions` gets an entry for each occurrence of a node's name, so the nodes that
+        // are read here form a range of that list.
         let firstMention = graph.mentions.count
         while true {
             try graph.mentionNode(name)
@@ -273,6 +283,7 @@ struct DOTParser {
         let key = try readID(expected: expected).text
         guard try take("=") else { return }
 
+        // Unlike a name, a value may be a keyword without quotes, as in `label=node`.
         guard token.isID || token.keyword != nil else {
             throw syntaxError(expected: "a value for \(key.quotedExcerpt)")
         }

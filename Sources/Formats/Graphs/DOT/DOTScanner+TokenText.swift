@@ -4,6 +4,8 @@ import Text
 ///
 /// The two have different escapes. For example, `"host \N"` is the name `host \N`, but as the label
 /// of the node `a`, it is `host a`.
+///
+/// A *reference* is a character in the notation of HTML, such as `&amp;` or `&#27;`.
 extension DOTScanner.Token {
     /// The tags that change the font, and so do not separate words.
     private static let fontTags: Set = ["font", "b", "i", "u", "o", "s", "sub", "sup"]
@@ -13,9 +15,12 @@ extension DOTScanner.Token {
     private static var maximumExpandedLength: Int { 4_096 }
     private static var space: UInt8 { UInt8(ascii: " ") }
 
-    /// The text as the name of a node, without the escapes that `TopologyGraph.dotText` writes:
-    /// `\\` for a backslash, a reference such as `&#27;` for a control character, and `&#38;#` for
-    /// `&#`.
+    /// The text as the name of a node. In a quoted name, this decodes the escapes that the program
+    /// itself writes in DOT files:
+    ///
+    /// * `\\` becomes a backslash.
+    /// * A reference to a control character, such as `&#27;`, becomes that character.
+    /// * `&#38;#` becomes `&#`. It keeps those two characters from being read as a reference.
     var nodeName: String {
         guard kind == .quoted else { return text }
 
@@ -36,7 +41,8 @@ extension DOTScanner.Token {
     /// Returns the text as Graphviz shows it in a node, in one line.
     ///
     /// The names `node` and `graph` replace `\N` and `\G`. A record is a node with `shape=record`
-    /// or `Mrecord`. Its label has fields and ports: `<p> one|two` shows `one` and `two`.
+    /// or `Mrecord`. Its label has fields, which may have names called *ports*: `<p> one|two` shows
+    /// the fields `one` and `two`, but not the port `p`.
     func displayedText(node: String, graph: String, isRecord: Bool) -> String {
         let bytes =
             kind == .html
@@ -66,6 +72,7 @@ extension DOTScanner.Token {
     /// Returns true for the inside of a tag such as `<font color="red">` or `</b>`.
     private static func isFontTag(_ tag: ArraySlice<UInt8>) -> Bool {
         let afterSlashes = tag.drop { $0.ascii == "/" }
+        // The name ends at white space.
         let name = afterSlashes.prefix(comparedTagLength).prefix { $0 > space }
         return fontTags.contains(String(decoding: name, as: UTF8.self).lowercased())
     }
@@ -82,7 +89,7 @@ extension DOTScanner.Token {
                 switch escaped.ascii {
                 case "N": result += node.utf8
                 case "G": result += graph.utf8.prefix(GraphBuilder.maximumNameLength)
-                // The name of an edge, which a node does not have.
+                // `\E` stands for the name of an edge, and so for nothing in a node's label.
                 case "E": break
                 // The end of a line that is centred, left-justified or right-justified.
                 case "n", "l", "r": result.append(Self.space)

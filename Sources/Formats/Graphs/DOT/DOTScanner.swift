@@ -52,14 +52,15 @@ struct DOTScanner {
     private(set) var position = 0
     /// The line of that byte, counted from 1.
     private var line = 1
-    /// True if the last token can be the left side of an edge.
+    /// True if the last token can be the left side of an edge: a name, or the `}` of a subgraph.
     private var mayBeBeforeEdge = false
 
     init(_ bytes: [UInt8]) { self.bytes = bytes }
 
     // MARK: Bytes
 
-    /// Returns the byte that is `offset` bytes ahead, as a character; nil beyond the end.
+    /// Returns the byte that is `offset` bytes ahead, as the character with that code; nil beyond
+    /// the end. UTF-8 is not decoded, so the byte 0xC2 is `"\u{C2}"`.
     private func peek(_ offset: Int = 0) -> Unicode.Scalar? {
         position + offset < bytes.count ? bytes[position + offset].ascii : nil
     }
@@ -88,6 +89,7 @@ struct DOTScanner {
             let following = peek(1) ?? " "
             return following > " " && following != "-" && following != ">"
         case "\u{80}"...:
+            // The byte is part of a character outside ASCII.
             return !isAtNoBreakSpace
         default:
             return false
@@ -215,6 +217,7 @@ struct DOTScanner {
                 throw GraphFileError("the string is not closed: add '\"'", line: startLine)
             }
             if peek() == "\\", let escaped = peek(1) {
+                // Move past the backslash, to the escaped byte.
                 position += 1
                 switch escaped {
                 case "\n":
@@ -233,6 +236,7 @@ struct DOTScanner {
             advance()
         }
 
+        // Move past the closing quotation mark.
         position += peek() == "\"" ? 1 : Self.typographicQuoteLength
         return String(decoding: text, as: UTF8.self)
     }
