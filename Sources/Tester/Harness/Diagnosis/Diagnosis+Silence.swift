@@ -2,13 +2,20 @@ import Engine
 import Maelstrom
 import Workloads
 
-/// Rules that explain why a client's request timed out, such as a deadlock between two nodes.
+/// Rules that explain why a client's request timed out, such as a wait for an unreachable node.
 ///
 /// Each rule gets the first request that timed out at a node. The rules examine the whole run, so a
-/// late reply refutes them. A *position* is a place in the order of all sends and arrivals, such as
-/// a message's `sendOrder` or `arrivalOrder`. A message has an `answerIndex` if it got a reply, and
-/// a `requestIndex` if it is a reply. Its `sender` is the program that sent it, and its `source` is
-/// the name that it gives: a node may use a client's name.
+/// late reply refutes them. A rule gives a `Mistake`, whose text continues the name of that node.
+///
+/// A *position* is a place in the traffic log's order of all sends and arrivals. A message has:
+///
+/// - `sendOrder`, the position of its send, and `arrivalOrder`, if it has arrived.
+/// - `answerIndex`, if it got a reply, and `requestIndex`, if it answers a logged request.
+/// - `sender`, the program that sent it, and `source`, the name that it gives. The two differ if a
+///   node uses a client's name.
+///
+/// `peerMessages` go from node to node. `nonClientMessages` also include those to services, such as
+/// the key-value store `lin-kv`. The log `isComplete` unless it has discarded its oldest messages.
 extension Diagnosis {
     /// Returns the cause of the time-outs; nil if none is proven.
     func causeOfTimeouts() -> Mistake? {
@@ -16,7 +23,7 @@ extension Diagnosis {
             grouping: trafficLog.messages.filter(\.hasTimedOut), by: \.destination)
         let firstTimeouts = nodeNames.compactMap { timeoutsByNode[$0]?.first }
 
-        for rule in [deadlock, blockedByPartition, futileRequest, droppedRequests] {
+        for rule in [findDeadlock, blockedByPartition, futileRequest, droppedRequests] {
             for timedOut in firstTimeouts {
                 if let mistake = rule(timedOut) { return mistake }
             }
@@ -24,110 +31,10 @@ extension Diagnosis {
         return nil
     }
 
-    // MARK: Deadlocks
-
-    /// Finds nodes that wait for each other, and leave their clients without a reply meanwhile.
-    ///
-    /// The evidence is a cycle of requests on which their senders are blocked. A sign that a node
-    /// works while it waits takes that node out of the cycle.
-    ///
-    ///     n0 waits for n1's copy_ok, and n1 for n0's copy_ok: a deadlock
-    private func deadlock(_ timedOut: Message) -> Mistake? {
-        guard trafficLog.isComplete else { return nil }
-        let cycle = cycleOfBlockingRequests(through: timedOut.destination)
-        guard let first = cycle.first, cycle.count > 1 else { return nil }
-
-        let others = cycle.dropFirst().map { "\($0.source) for \($0.destination)'s \($0.type)_ok" }
-        return Mistake(
-            .deadlock, of: first.sender, at: first.sentAt,
-            "waits for \(first.destination)'s \(first.type)_ok, and "
-                + others.joined(separator: ", and ") + ": a deadlock",
-            evidence: cycle.prefix(2).map(\.line),
-            advice: "Do not hold a lock while you wait for another node, and keep reading.")
-    }
-
-    /// Searches depth-first for blocking requests that lead from `origin` back to `origin`. Returns
-    /// an empty array if there is no such cycle.
-    private func cycleOfBlockingRequests(through origin: String) -> [Message] {
-        var path: [Message] = []
-        var visited: Set<String> = []
-
-        func reachesOrigin(from node: String) -> Bool {
-            guard visited.insert(node).inserted else { return false }
-            for request in blockingRequests(of: node) {
-                path.append(request)
-                if request.destination == origin { return true }
-                if reachesOrigin(from: request.destination) { return true }
-                path.removeLast()
-            }
-            return false
-        }
-
-        return reachesOrigin(from: origin) ? path : []
-    }
-
-    /// Returns the requests on which a node is blocked at the end of the run: those of its latest
-    /// type that arrived and got no reply. There are none unless all of this holds:
-    ///
-    /// 1. The node has waited for half a time-out, and a client waits for the node.
-    /// 2. The missing reply cannot be explained by a missing handler or a wrong reply.
-    /// 3. The node did not serve other nodes while it waited.
-    /// 4. It sent the unanswered requests together, after that client had asked.
-    private func blockingRequests(of node: String) -> [Message] {
-        let requests = peerMessages.filter {
-            $0.sender == node && $0.id != nil && $0.inReplyTo == nil
-        }
-        guard let last = requests.last else { return [] }
-
-        // 1. Both the node and a client are waiting.
-        let waitingTime = trafficLog.timing.end - last.sentAt
-        guard waitingTime * 2 >= trafficLog.timing.timeout,
-            let clientRequest = unansweredRequests.first(where: { $0.destination == node })
-        else { return [] }
-
-        // 2. If no request of this type ever got a reply, only total silence points to a deadlock.
-        let isTypeEverAnswered = answeredTypes.contains(last.type)
-        let hasSentNothingSince = trafficLog.latestMessages[node]?.sendOrder == last.sendOrder
-        guard isTypeEverAnswered || hasSentNothingSince else { return [] }
-
-        // 3. A node that serves its peers is not blocked.
-        let ofLastType = requests.filter { $0.type == last.type }
-        if servesPeers(node, type: last.type, whileWaitingFor: ofLastType) { return [] }
-
-        // 4. The unanswered requests are one burst. Retries would be further apart.
-        let unanswered = ofLastType.filter { $0.answerIndex == nil }
-        guard let first = unanswered.first else { return [] }
-        let followsClientRequest = first.sendOrder > clientRequest.sendOrder
-        let wereSentTogether = last.sentAt - first.sentAt < .milliseconds(50)
-        guard followsClientRequest, wereSentTogether else { return [] }
-
-        return unanswered.filter { $0.arrivalOrder != nil }
-    }
-
-    /// Returns true if a node received and answered another node's request of `type` while one of
-    /// its own `requests` had no reply yet.
-    private func servesPeers(_ node: String, type: String, whileWaitingFor requests: [Message])
-        -> Bool
-    {
-        let served = trafficLog.arrivals(at: node).filter {
-            $0.type == type && isNode($0.sender) && $0.answerIndex != nil
-        }
-        func replyPosition(of request: Message) -> Int {
-            trafficLog.answer(to: request)?.sendOrder ?? .max
-        }
-
-        for request in requests where request.dropReason == nil {
-            let end = replyPosition(of: request)
-            let meanwhile = served.between(request.sendOrder, and: end) { $0.arrivalOrder ?? 0 }
-            if meanwhile.contains(where: { replyPosition(of: $0) < end }) { return true }
-        }
-        return false
-    }
-
     // MARK: Unreachable nodes
 
     /// Finds a node that replies to its client only after hearing from another node, which is
-    /// unreachable.
+    /// unreachable. The rule is not tried on workloads with keys: logs, registers and transactions.
     ///
     /// The evidence is a request to that peer which the network dropped just after the client had
     /// asked. A reply to a client that did not wait for the peer rules it out.
@@ -138,7 +45,8 @@ extension Diagnosis {
         guard trafficLog.isComplete, !workload.hasKeys else { return nil }
         let node = timedOut.destination
 
-        // The node's next requests after the client's, enough for one to each node.
+        // The node may ask all its peers in turn, so take as many of its next requests as there are
+        // nodes.
         let requests = peerMessages.filter { $0.sender == node && $0.inReplyTo == nil }
         let nextRequests = requests.between(timedOut.sendOrder, and: .max, by: \.sendOrder)
             .prefix(nodeNames.count)
@@ -146,7 +54,8 @@ extension Diagnosis {
             let dropReason = dropped.dropReason
         else { return nil }
         let expectsReply = dropped.id != nil
-        guard expectsReply, dropped.sentAt - timedOut.sentAt < .seconds(1) else { return nil }
+        let followsClientClosely = dropped.sentAt - timedOut.sentAt < .seconds(1)
+        guard expectsReply, followsClientClosely else { return nil }
 
         let peer = dropped.destination
         guard alwaysWaits(node, for: peer, beforeAnswering: timedOut.type) else { return nil }
@@ -180,18 +89,22 @@ extension Diagnosis {
     /// The number of identical requests at which retrying is futile.
     private static let futileRetryThreshold = 20
 
-    /// Finds a change that a key-value service refuses each time, to the end of the run.
+    /// Finds a *change*, a `write` or a `cas` (compare-and-set), that a key-value service refuses
+    /// each time, to the end of the run.
     ///
     /// The evidence is that most of the node's refused changes are one request with one reply. Any
     /// change by the node that a service accepted since the first attempt rules it out.
     ///
     ///     n0 has asked lin-kv 250 times for the same, in vain
     private func futileRequest(_ timedOut: Message) -> Mistake? {
-        guard timedOut.answerIndex == nil else { return nil }
+        let gotLateReply = timedOut.answerIndex != nil
+        if gotLateReply { return nil }
         let accesses = storeAccesses.filter { $0.node == timedOut.destination }
 
         let refused = accesses.filter { !$0.isRead && !$0.isAcceptedChange }
         guard let last = refused.last else { return nil }
+
+        // A summary has the request and its reply: `cas "n" from 3 to 5 → error 22`.
         let summary = last.summary
         let attempts = refused.filter { $0.summary == summary }
         let isMajority = 2 * attempts.count > refused.count
@@ -209,6 +122,7 @@ extension Diagnosis {
     }
 
     private static func advice(onRefusalOf access: StoreAccess, readsAgain: Bool) -> String {
+        // The error codes of Maelstrom's services.
         let keyDoesNotExist = 20
         let preconditionFailed = 22
 

@@ -7,6 +7,9 @@ import Workloads
 ///
 /// A stalled node is either *silent* (`n1 has sent nothing since 0.412 s`), or leaves one type of
 /// request unanswered (`n2 has answered no broadcast request since 1.250 s`).
+///
+/// A message's `sendOrder` and `arrivalOrder` are places in one order of all sends and arrivals.
+/// It has an `answerIndex` if it got a reply, even after its time-out.
 extension Diagnosis {
     /// A node that stopped answering some type of request, and did not recover before the run
     /// ended.
@@ -18,6 +21,7 @@ extension Diagnosis {
         /// client time-out.
         let lastMessage: Message?
 
+        /// The start of the silence, or else the time of the first unanswered request.
         var since: Instant { lastMessage?.sentAt ?? requests[0].sentAt }
 
         fileprivate var isSilent: Bool { lastMessage != nil }
@@ -26,17 +30,18 @@ extension Diagnosis {
 
     // MARK: Finding stalls
 
-    /// Returns the stalls among `candidates`, the earliest first.
+    /// Returns the stalls of the nodes named in `candidates`, the earliest first.
     func stalls(among candidates: [String]) -> [Stall] {
         candidates.compactMap(stall(of:)).sorted { $0.since < $1.since }
     }
 
     private func stall(of node: String) -> Stall? {
-        // For each type, take the requests after the last that got a reply.
+        // A streak is the clients' requests of one type since the node last answered that type.
         var streaks: [[Message]] = []
         for requests in Dictionary(grouping: trafficLog.requests(to: node), by: \.type).values {
-            let newestFirst = requests.reversed().prefix { $0.answerIndex == nil }
-            let streak = Array(newestFirst.reversed())
+            let lastAnswered = requests.lastIndex { $0.answerIndex != nil }
+            let streakStart = lastAnswered.map { $0 + 1 } ?? 0
+            let streak = Array(requests[streakStart...])
             if streak.contains(where: \.hasTimedOut) { streaks.append(streak) }
         }
 
@@ -96,7 +101,10 @@ extension Diagnosis {
         return Message.timeline([lastHandled, last, trafficLog.answer(to: last), firstUnhandled])
     }
 
-    /// Returns true if neither a fault nor mere slowness explains a stall.
+    /// Returns true if neither an injected fault nor mere slowness explains a stall. A hung node is
+    /// a defect, which fails the test.
+    ///
+    /// Some workloads end with a period for recovery, and then a *final read* by each client.
     private func isHung(_ stall: Stall) -> Bool {
         let timing = trafficLog.timing
         let lastTimedOut = trafficLog.requests(to: stall.node).last {
@@ -104,8 +112,8 @@ extension Diagnosis {
         }
         guard let lastTimedOut else { return false }
 
-        // 1. A recent fault explains it. Nodes get 10 s to recover, except in a workload with final
-        // reads, which has a recovery period of its own before them.
+        // 1. A fault explains the time-out of a request that was sent before the fault, or within a
+        // grace of 10 s after it. A workload with a recovery period needs no grace.
         let grace: TimeSpan = workload.hasFinalReads ? .zero : .seconds(10)
         if let fault = timing.lastFault, lastTimedOut.sentAt <= fault + grace { return false }
 

@@ -7,7 +7,8 @@ import Workloads
 /// timer had died: `n0 sent gossip every 200 ms until 1.400 s, and never again`.
 ///
 /// An *update* is any request of a client but a read. A *burst* is the messages that a node sends
-/// at once, such as one to each neighbour.
+/// at once, such as one to each neighbour. `sendOrder` numbers all messages in the order of
+/// sending.
 extension Diagnosis {
     /// A *stop*: the messages of one type that a node has stopped sending.
     struct StoppedSender {
@@ -26,12 +27,12 @@ extension Diagnosis {
         var last: Message { messages[messages.count - 1] }
     }
 
-    /// Returns the `candidates` that stopped sending some type of message although clients kept
-    /// sending updates; the earliest first.
+    /// Returns the nodes among `candidates` that stopped sending some type of message although
+    /// clients kept sending updates; the earliest first.
     func stoppedSenders(among candidates: [String]) -> [StoppedSender] {
-        // Only sets, counters and Kafka logs have final reads. In other workloads, roles change: a
-        // leader stops asking for votes.
-        guard workload.hasFinalReads else { return [] }
+        // In other workloads a correct node may stop, as a leader stops asking for votes.
+        let isSetCounterOrKafkaLog = workload.hasFinalReads
+        guard isSetCounterOrKafkaLog else { return [] }
 
         let requestsBySender = Dictionary(
             grouping: peerMessages.filter { !$0.isReply }, by: \.sender)
@@ -53,7 +54,8 @@ extension Diagnosis {
                 continue
             }
 
-            // A loop for one receiver stops if it waits for a reply without a time-out.
+            // A node may run one sending loop per receiver. A single loop stops if it waits for a
+            // reply that never comes.
             for (receiver, messages) in Dictionary(grouping: requestsOfType, by: \.destination) {
                 guard let last = messages.last, isAwaitingReply(last),
                     let stopForOne = stop(of: messages, to: receiver, despite: updateTimes)
@@ -68,8 +70,11 @@ extension Diagnosis {
 
     /// Returns true if no reply to a request has arrived, although nodes do answer its type.
     private func isAwaitingReply(_ request: Message) -> Bool {
-        request.id != nil && answeredTypes.contains(request.type)
-            && trafficLog.answer(to: request)?.arrivalOrder == nil
+        let expectsReply = request.id != nil && answeredTypes.contains(request.type)
+        guard expectsReply else { return false }
+
+        let hasReplyArrived = trafficLog.answer(to: request)?.arrivalOrder != nil
+        return !hasReplyArrived
     }
 
     /// Returns a stop if updates kept coming after the last of `messages`, for much longer than any
@@ -90,7 +95,8 @@ extension Diagnosis {
         // counts only if the messages were periodic.
         let period = Self.period(of: pauses)
         let isSetOrCounter = workload.canRepeatFinalReads
-        guard period != nil || isSetOrCounter else { return nil }
+        let isPeriodic = period != nil
+        guard isPeriodic || isSetOrCounter else { return nil }
 
         return StoppedSender(
             messages: messages, receiver: receiver, burstCount: bursts.count, period: period,
@@ -126,6 +132,7 @@ extension Diagnosis {
         var text = "\(sender.node) sent \(last.type)"
         if let receiver = sender.receiver { text += " to \(receiver)" }
 
+        // `every 200 ms`, or without a period `7 times`.
         let pace = sender.period.map { "every \($0.millisecondsText)" } ?? sender.burstCount.times
         text += " \(pace) until \(last.sentAt.secondsText), and never again, "
         text += "although clients gave it \(sender.updateCount) more updates"

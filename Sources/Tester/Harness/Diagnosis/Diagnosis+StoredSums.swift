@@ -8,7 +8,9 @@ import Text
 /// They show what the service holds at the end, and what a node had read from it when it gave a
 /// wrong answer. `Diagnosis+WrongChange` looks for the write that made the stored values wrong.
 ///
-/// A *cell* is one key of one service. A *change* is a node's `write` or `cas` of a cell.
+/// A *store key* is one key of one service. An *access* is a node's request for a store key, and a
+/// *change* is a `write` or a `cas` (compare-and-set). `StoredCounter` has the counter's store keys
+/// and their accesses. `CounterFailure` has the clients' adds and reads, and the expected sum.
 extension Diagnosis {
     // MARK: The stored values
 
@@ -24,6 +26,7 @@ extension Diagnosis {
             hasOneKey
             ? "the last value written to \(stored.storeKeys[0].key.abridged) in \(stores) is"
             : "the last values written to \(stored.storeKeys.count) keys in \(stores) add up to"
+        // Such as `2 too low`, or `right`.
         let deviation = failure.describeDeviation(of: stored.total)
 
         return Observation(
@@ -38,9 +41,9 @@ extension Diagnosis {
         let changesByKey = Dictionary(
             grouping: stored.accesses.filter(\.isAcceptedChange), by: \.storeKey)
 
-        return stored.storeKeys.prefix(5).map { cell in
-            var line = "\(cell.key.abridged) is \(stored.values[cell] ?? 0)"
-            let writers = Set((changesByKey[cell] ?? []).map(\.node))
+        return stored.storeKeys.prefix(5).map { storeKey in
+            var line = "\(storeKey.key.abridged) is \(stored.values[storeKey] ?? 0)"
+            let writers = Set((changesByKey[storeKey] ?? []).map(\.node))
             if writers.count == 1, let writer = writers.first {
                 let added = failure.total(at: writer)
                 line += ", written only by \(writer), whose clients added \(added)"
@@ -55,7 +58,7 @@ extension Diagnosis {
 
     /// Shows what a node had read from the service when it gave a client the wrong sum `read`:
     ///
-    /// - For each cell, the last read that was answered in time.
+    /// - For each store key, the last read whose reply came before the node answered.
     /// - The *unawaited* reads, whose replies the node did not wait for.
     ///
     /// For example:
@@ -65,20 +68,21 @@ extension Diagnosis {
     func observationOfStoreReads(for read: CounterFailure.Read, _ stored: StoredCounter)
         -> Observation
     {
+        // The call is the client's request with the node's answer.
         let call = read.call
-        let answeredReadsPerCell = stored.reads(for: call)
-        let answeredReads = answeredReadsPerCell.compactMap(\.last)
+        let answeredReadsPerKey = stored.reads(for: call)
+        let answeredReads = answeredReadsPerKey.compactMap(\.last)
         let unawaitedReads = unawaitedStoreReads(of: call)
         let lines =
             answeredReads.map(\.line) + unawaitedReads.map { line(ofUnawaitedRead: $0, of: call) }
 
-        let unreadCell = stored.storeKeys.first { cell in
-            !answeredReads.contains { $0.storeKey == cell }
-                && !unawaitedReads.contains { $0.body["key"] == cell.key }
+        let unread = stored.storeKeys.first { storeKey in
+            !answeredReads.contains { $0.storeKey == storeKey }
+                && !unawaitedReads.contains { $0.body["key"] == storeKey.key }
         }
 
         var text = "\(read.node) answered \(read.value) at \(call.answer.sentAt.secondsText)"
-        if let unreadCell { text += ", and had never read \(unreadCell.key.abridged)" }
+        if let unread { text += ", and had never read \(unread.key.abridged)" }
         if !lines.isEmpty {
             let subject = lines.count > Self.maxShownReads ? "Some of its" : "Its"
             text += ". \(subject) last reads from the service were these"
@@ -89,13 +93,14 @@ extension Diagnosis {
 
     /// Returns the reads that a node sent to services after a client's request, and whose replies
     /// had not arrived when it answered the client.
+    ///
+    /// All that is compared here are places in one order of all sends and arrivals. The node got
+    /// the client's request at `call.start`, and answered it at `call.end`.
     private func unawaitedStoreReads(of call: CompletedCall) -> [Message] {
         nonClientMessages.filter { message in
             guard message.sender == call.node, message.type == "read", !isNode(message.destination)
             else { return false }
 
-            // These are all positions in the traffic log. The node got the client's request at
-            // `call.start`, and answered it at `call.end`.
             let replyArrival = trafficLog.answer(to: message)?.arrivalOrder ?? .max
             return message.sendOrder > call.start && replyArrival > call.end
         }

@@ -8,10 +8,16 @@ import Text
 /// A *delta* is the number in one client's `add`. A node's *sum* is the total of its own clients'
 /// deltas, which it may send as `{"type":"sum","sum":7}`. That node is the sum's *owner*. Such a
 /// message is an *update*, and each number in it is an *entry*, in a *field* such as `sum`.
-/// `counterUpdates` has the updates that were sent to each node.
+/// `counterUpdates` has the updates that were sent to each node. A message's `sendOrder` and
+/// `arrivalOrder`, and a request's `start`, are places in one order of all sends and arrivals.
+///
+/// At the end, each client makes a *final read*. `counterFailure` has the clients' adds, and the
+/// final reads that were wrong. Its `total(at:)` is a node's sum after all adds: its *final sum*.
 ///
 /// The code of a node is unknown, so each rule first needs a `CounterModel`: a guess at how the
 /// node merges such numbers, which reproduces every read of every node with a wrong final read.
+/// The model's *merge rule* is `.adding` a received number to the number kept for its owner,
+/// `.replacing` the kept number, or keeping the `.maximum` of the two.
 extension Diagnosis {
     /// A node's sum in a message that has arrived.
     private struct ReceivedSum {
@@ -85,7 +91,8 @@ extension Diagnosis {
         else { return nil }
 
         let kept = displaced.kept
-        guard kept.message.sendOrder < displaced.newest.message.sendOrder else { return nil }
+        let wasKeptSumSentEarlier = kept.message.sendOrder < displaced.newest.message.sendOrder
+        guard wasKeptSumSentEarlier else { return nil }
         return Mistake(
             .miscount, of: displaced.node, at: kept.message.time,
             "took an old sum of \(kept.owner) for the newest, because it came after a newer one",
@@ -94,7 +101,8 @@ extension Diagnosis {
                 + "one that is there.")
     }
 
-    /// Returns nil unless displaced sums account for every wrong final read.
+    /// Returns the first displaced sum; nil unless displaced sums account for every wrong final
+    /// read.
     private func firstDisplacedSum(_ failure: CounterFailure, _ model: CounterModel)
         -> DisplacedSum?
     {
@@ -112,7 +120,7 @@ extension Diagnosis {
     }
 
     /// Returns the stale sums that a node held at `read`, at most one for each owner; nil if an
-    /// owner's final sum had not arrived, or if the numbers are no sums.
+    /// owner's final sum had not arrived, or if a received number never was its owner's sum.
     private func displacedSums(
         before read: CounterFailure.Read, _ failure: CounterFailure, _ model: CounterModel
     ) -> [DisplacedSum]? {
@@ -126,7 +134,8 @@ extension Diagnosis {
             let isUpToDate = (received.last?.number ?? 0) == finalSum
             if isUpToDate { continue }
 
-            // An equal sum from before the last add is not the final one.
+            // With the deltas 5, -2, 2 the sum is 5 twice. Only a 5 sent after the last add is
+            // final.
             let lastAddPosition = failure.addsByNode[owner]?.last { $0.delta != 0 }?.start ?? 0
             let newest = received.last {
                 $0.number == finalSum && $0.message.sendOrder > lastAddPosition
@@ -161,7 +170,7 @@ extension Diagnosis {
             shown = decrease
         } else if model.mergesOwnEntry {
             // The node also takes the maximum with what others say about its own sum, which undoes
-            // its own negative adds.
+            // its own negative adds. No message shows that, so show the last sum that it got.
             shown = fromOwners.suffix(1)
         } else {
             return nil
@@ -193,9 +202,9 @@ extension Diagnosis {
 
     /// Finds running sums that are added up as if they were deltas.
     ///
-    /// In a counter that only grows, every wrong final read is too high. The evidence is that each
-    /// received number was its owner's sum at some time. It is ruled out if all of them could be
-    /// deltas too.
+    /// If no delta is negative, every wrong final read must be too high. The evidence is that each
+    /// received number was its owner's sum at some time. The mistake is ruled out if all of these
+    /// numbers could be deltas too.
     ///
     ///     n0 adds the sum of n1 again each time that it comes, 20 times in all
     func findDoubleCounting() -> Mistake? {
@@ -208,7 +217,8 @@ extension Diagnosis {
             return nil
         }
 
-        // A retried delta is not a sum.
+        // A number that equals one of its owner's deltas may be a retried delta, and 0 proves
+        // nothing. So at least one number must be neither.
         func cannotBeDelta(_ sum: ReceivedSum) -> Bool {
             guard sum.number != 0, let adds = failure.addsByNode[sum.owner] else { return false }
             return !adds.contains { $0.delta == sum.number }

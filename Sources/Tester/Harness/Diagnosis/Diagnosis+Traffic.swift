@@ -3,10 +3,13 @@ import Maelstrom
 import Text
 import Workloads
 
-/// Findings about the amount of traffic between nodes: messages that never stop, such as a `gossip`
-/// that is retried although it has arrived, and the cost of a value.
+/// Finds messages between nodes that never stop: a `gossip` that is retried although it has
+/// arrived, or errors that answer each other.
+///
+/// `peerMessages` go from node to node. A message's `sendOrder` and `arrivalOrder` are places in
+/// one order of all sends and arrivals. Without an `arrivalOrder`, the message has not arrived.
 extension Diagnosis {
-    // MARK: Messages that never stop
+    // MARK: Needless retries
 
     /// A message that its sender repeats to the end of the run, long after it has arrived.
     struct Retransmission {
@@ -17,7 +20,7 @@ extension Diagnosis {
     }
 
     /// Looks for a link on which several different messages are still repeated in the last second.
-    /// Periodic gossip of a whole state repeats just one message.
+    /// One repeated message is not enough: correct nodes may gossip their whole state periodically.
     func findRetransmission() -> Retransmission? {
         let isSetOrCounter = workload.canRepeatFinalReads
         guard isSetOrCounter else { return nil }
@@ -61,8 +64,9 @@ extension Diagnosis {
             let firstArrived = copies.first(where: { $0.arrivalOrder != nil })
         else { return false }
 
-        let roundTrip = (firstArrived.time - firstArrived.sentAt) * 2
-        return last.sentAt - firstArrived.time > .seconds(1) + roundTrip
+        let arrivalTime = firstArrived.time
+        let roundTrip = (arrivalTime - firstArrived.sentAt) * 2
+        return last.sentAt - arrivalTime > .seconds(1) + roundTrip
     }
 
     /// Describes `retransmission`, the cached result of `findRetransmission`; nil if there is none.
@@ -102,12 +106,15 @@ extension Diagnosis {
         zip(times, times.dropFirst()).map { earlier, later in later - earlier }
     }
 
+    // MARK: Error loops
+
     /// Finds nodes that answer a reply with an error, which is a reply again.
     ///
     /// The symptom is more errors than all other messages can have caused. The evidence is an error
     /// that the receiver of the first error later sends back.
     func findErrorLoop() -> Mistake? {
-        // Any other message can cause one error, or two if the network duplicates it.
+        // Each other message to a node or a service can cause one error, or two if the network
+        // duplicates it.
         let errors = peerMessages.filter { $0.type == "error" }
         let otherCount = nonClientMessages.count - errors.count
         let margin = 10
@@ -125,44 +132,6 @@ extension Diagnosis {
             "answer replies with errors, which then answer each other for ever",
             evidence: [first.line, returned.line],
             advice: "Never answer a message that has 'in_reply_to', even if its type is unknown.")
-    }
-
-    // MARK: Costs
-
-    /// Returns a breakdown of the messages and the latency per value.
-    ///
-    ///     the messages between nodes are 100 % gossip, over 24 links; a message with values has
-    ///     34.8 of them; a value takes up to 2 hops, and waits a median of 1116 ms before each
-    func observationOfCosts() -> Observation? {
-        guard !peerMessages.isEmpty else { return nil }
-
-        let countsByType = Dictionary(grouping: peerMessages, by: \.type.displayedTypeName)
-            .mapValues(\.count)
-        let mostFrequentFirst = countsByType.sorted { ($0.value, $0.key) > ($1.value, $1.key) }
-        let shares = mostFrequentFirst.map { type, count in
-            "\(100 * count / peerMessages.count) % \(type)"
-        }
-        let undirectedLinks = Set(peerMessages.map { Set([$0.source, $0.destination]) })
-
-        var text = "the messages between nodes are \(shares.listed(atMost: 3, separator: ", "))"
-        text += ", over \(undirectedLinks.count.withNoun("link"))"
-        if let flow = valueFlow, flow.explainsAllReads { text += "; \(spread(in: flow))" }
-        return Observation(.traffic, at: trafficLog.timing.end, text)
-    }
-
-    /// Returns the batch size, the hops and the waits of values, as a clause.
-    private func spread(in flow: ValueFlow) -> String {
-        let arrived = flow.carriers.filter { $0.message.arrivalOrder != nil }
-        let copyCount = arrived.reduce(0) { $0 + $1.values.count }
-        let batchSize = Double(copyCount) / Double(max(1, arrived.count))
-
-        let deliveries = flow.deliveries
-        let maxHops = deliveries.map(\.path.hopCount).max() ?? 0
-        let medianWait = deliveries.map(\.lastWait).median ?? .zero
-
-        return "a message with values has \(batchSize.fixed(1)) of them; "
-            + "a value takes up to \(maxHops.withNoun("hop")), and "
-            + "waits a median of \(medianWait.millisecondsText) before each"
     }
 }
 

@@ -6,15 +6,16 @@ import Text
 /// The search for the change that made a counter wrong, if nodes keep it in a key-value service.
 ///
 /// An *add* is a client's request to add a *delta* to the counter. It is *open* until its node
-/// replies. A *change* is a node's `write` or `cas` in the service, and its *difference* is the
-/// amount that it adds to the stored value. The rules look for changes that do not fit the deltas
-/// of the adds.
+/// replies. A *change* is a node's `write` or `cas` (compare-and-set) in the service, and its
+/// `attemptedIncrement` is the amount that it adds to the stored value. The rules look for changes
+/// that do not fit the deltas of the adds.
 ///
 /// `StoredCounter` has the counter's values and changes in the service. `CounterFailure` has the
-/// clients' adds, and the sums that they allow.
+/// clients' adds, and the sums that they allow. An add's `start` and `end`, like a message's
+/// `sendOrder` and `arrivalOrder`, are *positions* in one order of all sends and arrivals.
 extension Diagnosis {
-    /// Returns a sign that the service lost data, or else the finding of the first rule below that
-    /// has one; nil if the stored total is right.
+    /// Returns evidence that stored data was lost, or else the first finding of the three rules
+    /// below; nil if the stored total is right.
     func observationOfWrongChange(in stored: StoredCounter, _ failure: CounterFailure)
         -> Observation?
     {
@@ -28,7 +29,7 @@ extension Diagnosis {
     }
 
     /// Finds a change that matches no delta although nearly all other changes do, or else a change
-    /// that decreases a grow-only counter.
+    /// that decreases the counter although no delta is negative.
     ///
     ///     n0 changed "n" by -57, which was not the delta of any of its open adds
     private func unusualChange(_ stored: StoredCounter, _ failure: CounterFailure) -> Observation? {
@@ -37,21 +38,19 @@ extension Diagnosis {
 
         // Prefer the last change of a key: a later write may have repaired an earlier one.
         let unrepaired = unusual.last { changes.isLastOfItsKey($0) }
-        guard let change = unrepaired ?? unusual.first, let difference = change.attemptedIncrement
-        else {
-            return nil
-        }
+        guard let change = unrepaired ?? unusual.first, let increment = change.attemptedIncrement
+        else { return nil }
 
         let previous = changes.lastOfSameKey(arrivedBefore: change)
         return Observation(
             .wrongResult, at: change.request.time,
-            "\(change.node) changed \(change.key.abridged) by \(difference), which was not the "
+            "\(change.node) changed \(change.key.abridged) by \(increment), which was not the "
                 + "delta of any of its open adds",
             evidence: [previous, change].compactMap { $0?.line })
     }
 
     /// Returns the changes that match no open add, if they are rare. Otherwise they may be the
-    /// program's habit, and only decreases of a grow-only counter are returned.
+    /// program's habit, and only decreases are returned, provided that no delta is negative.
     private func unusualChanges(among changes: [StoreAccess], _ failure: CounterFailure)
         -> [StoreAccess]
     {
@@ -66,7 +65,8 @@ extension Diagnosis {
         return changes.filter { ($0.attemptedIncrement ?? 0) < 0 }
     }
 
-    /// An add, with the number of accepted changes by its delta that its node made meanwhile.
+    /// An add, with the number of times that its node changed the stored value by exactly its delta
+    /// while it was open. One time is usual.
     private struct CountedAdd {
         let add: CounterFailure.Add
         let changeCount: Int
@@ -105,8 +105,9 @@ extension Diagnosis {
             $0.isAcceptedChange && $0.attemptedIncrement == add.delta
         }
 
-        // Without any change, it is certain that this add had none, whatever else was open.
-        if hasConcurrentTwin(add, failure) && changeCount > 0 { return nil }
+        // If two adds of 3 were open, a change by 3 may belong to either. A count of 0 is certain.
+        let isAmbiguous = hasConcurrentTwin(add, failure) && changeCount > 0
+        if isAmbiguous { return nil }
         return CountedAdd(add: add, changeCount: changeCount)
     }
 
@@ -154,66 +155,5 @@ extension [StoreAccess] {
     fileprivate func lastOfSameKey(arrivedBefore change: StoreAccess) -> StoreAccess? {
         let arrival = change.request.arrivalOrder ?? 0
         return last { $0.storeKey == change.storeKey && ($0.request.arrivalOrder ?? 0) < arrival }
-    }
-}
-
-/// A node's changes, matched in order with its clients' adds until a change does not fit.
-///
-/// A node may batch several adds into one change: the adds 1, 2, 4 match the changes 3, 4.
-private struct ChangeMatching {
-    private var lastMatch: StoreAccess?
-    /// The first change that does not fit; nil if all do.
-    private(set) var firstMismatch: StoreAccess?
-    /// The adds before the mismatch, if there is one, that no change has stored.
-    private var unstoredAdds: ArraySlice<CounterFailure.Add>
-
-    init(of changes: [StoreAccess], to adds: [CounterFailure.Add]) {
-        unstoredAdds = adds.filter { $0.delta != 0 }[...]
-        for change in changes {
-            let earlierAdds = unstoredAdds.prefix { $0.start < change.request.sendOrder }
-            guard let count = Self.batchSize(of: change, among: earlierAdds) else {
-                firstMismatch = change
-                unstoredAdds = earlierAdds
-                return
-            }
-            unstoredAdds = unstoredAdds.dropFirst(count)
-            lastMatch = change
-        }
-    }
-
-    /// Returns the length of the longest prefix of `adds` whose sum is the change's difference; nil
-    /// if there is none.
-    private static func batchSize(
-        of change: StoreAccess, among adds: ArraySlice<CounterFailure.Add>
-    ) -> Int? {
-        var size: Int?
-        var sum = 0
-        for (offset, add) in adds.enumerated() {
-            sum += add.delta
-            if sum == change.attemptedIncrement { size = offset + 1 }
-        }
-        return size
-    }
-
-    /// The outcome, such as `No change followed its last 2 adds`.
-    var sentence: String {
-        let adds = unstoredAdds.count.withNoun("add")
-        let unstoredSum = unstoredAdds.reduce(0) { $0 + $1.delta }
-        guard let firstMismatch else { return "No change followed its last \(adds)" }
-        return "The first that does not match is by \(firstMismatch.attemptedIncrement ?? 0), when "
-            + "\(adds) with a sum of \(unstoredSum) had not been stored"
-    }
-
-    /// The last match, the mismatch and the first six unstored adds, one per line, in the order of
-    /// their arrival.
-    var timeline: [String] {
-        var steps: [(position: Int, line: String)] = []
-        for change in [lastMatch, firstMismatch].compactMap(\.self) {
-            steps.append((change.request.arrivalOrder ?? 0, change.line))
-        }
-        for add in unstoredAdds.prefix(6) {
-            steps.append((add.start, "\(add.request.time.secondsText)  \(add.request.line)"))
-        }
-        return steps.sorted { $0.position < $1.position }.map(\.line)
     }
 }

@@ -10,9 +10,10 @@ import Workloads
 /// deadlock".
 ///
 /// A *rule* is a method that looks for one mistake. It returns the clearest instance, or nil
-/// without a proof. The rules are in the extensions; this file has the record that they share, and
-/// `findCause`, which tries them in order. Two groups are tried elsewhere: the rules about
-/// time-outs in `causeOfTimeouts`, and those that need only one line in `ProcessRun+Mistakes`.
+/// if the messages prove none. The rules are in the extensions; this file has the record that they
+/// share, and `findCause`, which tries them in order. Two groups are tried elsewhere: the rules
+/// about time-outs in `causeOfTimeouts`, and those that need only one line of a node's output in
+/// `ProcessRun+Mistakes`.
 ///
 /// People act on a cause, so a rule names it only if the relevant messages can be decoded, and none
 /// of them contradicts it. The cause must also explain the direction of the error. For example,
@@ -35,7 +36,7 @@ final class Diagnosis {
     let trafficLog: TrafficLog
     /// The indices of each node's neighbours; nil if the nodes received no topology.
     let neighbors: [[NodeID]]?
-    /// The checker's verdict on the clients' history.
+    /// The verdict of the checker, which judges the clients' requests and replies.
     let findings: Findings
     /// The number of clients; nil for one at each node.
     let clientCount: Int?
@@ -101,13 +102,17 @@ final class Diagnosis {
     /// Returns the first proven mistake whose kind is not among the `known` mistakes. `isValid` is
     /// true if the checker has accepted the run.
     func findCause(isValid: Bool, excluding known: [Mistake]) -> Mistake? {
-        // Causes come before their consequences, so in an invalid run, missing replication precedes
-        // the wrong results. In a valid run, `causeOfWrongResult` tries only a few rules, for
-        // mistakes that the checker accepts.
-        var rules =
-            isValid
-            ? [causeOfWrongResult, findMissingReplication]
-            : [findMissingReplication, causeOfWrongResult]
+        var rules: [() -> Mistake?]
+        if isValid {
+            // Here `causeOfWrongResult` looks only for the few mistakes that the checker accepts,
+            // such as a request that was refused without reason.
+            rules = [causeOfWrongResult, findMissingReplication]
+        } else {
+            // Nodes that do not share their data give wrong results, so name that cause first.
+            rules = [findMissingReplication, causeOfWrongResult]
+        }
+
+        // The rules for `broadcast` and `g-set`, in which clients add values to a set.
         rules += setWorkloadRules
         rules.append(findErrorLoop)
 
@@ -130,7 +135,7 @@ final class Diagnosis {
             .map { ($0, trafficLog.answer(to: $0)) }
     }
 
-    /// Returns the calls of `types` that got a reply; without a `node`, the calls of all nodes.
+    /// Returns the clients' requests of `types` that `node` has answered; by default, at all nodes.
     func completedCalls(_ types: String..., by node: String? = nil) -> [CompletedCall] {
         let nodes = node.map { [$0] } ?? nodeNames
 
@@ -158,9 +163,10 @@ struct CompletedCall {
 
     /// The node that was asked.
     var node: String { request.destination }
-    /// The key in the request; null if there is none. O(length).
+    /// The key in the request; null if there is none. Each use parses the request's body.
     var key: JSONValue { request.body["key"] ?? .null }
-    /// The positions in the traffic log between which the node handled the request.
+    /// The places, in the log's order of all sends and arrivals, between which the node handled the
+    /// request.
     var start: Int { request.arrivalOrder ?? request.sendOrder }
     var end: Int { answer.sendOrder }
 

@@ -4,8 +4,8 @@
 /// An *entry* is an error or a warning with its stack trace. The last entry need not be the cause:
 /// a program may catch an error, log it, and exit for another reason.
 extension ErrorLog {
-    /// The entry after which the program has printed nothing but logged messages; nil if there is
-    /// none. Any earlier entry was not fatal.
+    /// The entry after which the program has printed only stack traces and logged messages, such as
+    /// `Received {…}`; nil if there is none. Any earlier entry was not fatal.
     var finalEntry: Entry? {
         guard let last = entries.last else { return nil }
         let rolesOfLaterLines = lineRoles[last.range.upperBound...]
@@ -27,6 +27,7 @@ extension ErrorLog {
         // Go: `panic: bad`, and then `goroutine 7 [running]:`
         if errorLine.hasPrefix("panic: ") || errorLine.hasPrefix("fatal error: ") {
             let hasStack = entryLines.contains { $0.hasPrefix("goroutine ") }
+            // A program that has recovered from a panic may print the stack with `debug.Stack`.
             let isPrintedByProgram = entryLines.contains { $0.hasPrefix("runtime/debug.Stack") }
             return hasStack && !isPrintedByProgram
         }
@@ -55,8 +56,9 @@ extension ErrorLog {
         let isOfThreadOrTask = entryLines.contains(where: \.announcesPythonTrace)
         guard endsLog, isTraceback, !isOfThreadOrTask else { return false }
 
-        // The trace of a caught exception begins with the function that has caught it. That of
-        // an uncaught one begins in the script itself, or in `runpy`, which runs `python -m`.
+        // The trace of a caught exception begins with the function that has caught it. The trace of
+        // an uncaught exception begins in the script itself, or in `runpy`, which runs `python -m`.
+        // A traceback without any frame counts as uncaught.
         let outermostFrame = entryLines.first { $0.hasPrefix(Self.pythonFramePrefix) }
         guard let outermostFrame else { return true }
         return outermostFrame.hasSuffix("in <module>") || outermostFrame.contains("runpy")

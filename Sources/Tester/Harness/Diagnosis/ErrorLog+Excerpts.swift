@@ -1,16 +1,17 @@
 /// Picks the few lines of a program's standard error that a report shows.
 ///
 /// An *entry* is an error or a warning with its stack trace. Of a Python traceback, for example,
-/// only the author's innermost frame and the error remain:
+/// only the error remains, with the innermost frame in the *author's* code, as opposed to a
+/// library:
 ///
 ///       File "/home/me/node.py", line 9, in handle
 ///     KeyError: 'echo'
 ///
 /// Throughout, `shown` is text that the report already has, and that an excerpt does not repeat.
 extension ErrorLog {
-    /// The maximum number of lines that continue an error.
+    /// The maximum number of further lines that are shown of an error's text.
     private static let continuationLimit = 3
-    /// The maximum number of last lines, besides errors.
+    /// The maximum number of lines that are shown from the end of the log, besides errors.
     private static let lastLineLimit = 3
     /// The number of lines at the end of the log among which the last lines are chosen.
     private static let lastLineReach = 1_000
@@ -26,7 +27,7 @@ extension ErrorLog {
         return distinct.filter(\.isError) + distinct.filter { !$0.isError }
     }
 
-    /// Returns a key that is equal for entries that differ only in numbers or in a quoted message.
+    /// Returns a key that is equal for entries that differ only in numbers or in quoted JSON.
     func deduplicationKey(of entry: Entry) -> [UInt8] {
         Self.deduplicationKey(of: lines[entry.errorLineIndex])
     }
@@ -36,7 +37,8 @@ extension ErrorLog {
     func excerptIndices(of entry: Entry, excluding shown: String) -> [Int] {
         let continuation = continuationIndices(of: entry).filter { !isQuoted(lines[$0], in: shown) }
         let error = error(of: entry)
-        if isQuoted(error.message.prefix(100), in: shown) { return continuation }
+        let isErrorAlreadyShown = isQuoted(error.message.prefix(100), in: shown)
+        if isErrorAlreadyShown { return continuation }
 
         var indices = Set(continuation)
         indices.insert(entry.errorLineIndex)
@@ -61,13 +63,15 @@ extension ErrorLog {
     /// false for an indented part of an error's text, such as `  expected: number?`.
     private func isFrame(_ index: Int) -> Bool {
         guard lineRoles[index] == .trace else { return false }
+
+        // Two leading spaces suffice for the role `trace`, so such a line must also say `at`.
         let line = lines[index]
-        let isIndentedWithSpaces = line.hasPrefix("  ")
-        return !isIndentedWithSpaces || line.drop { $0 == " " }.hasPrefix("at ")
+        if line.hasPrefix("  ") { return line.drop { $0 == " " }.hasPrefix("at ") }
+        return true
     }
 
-    /// Returns the line that names `location`: the nearest before the error, or else the first from
-    /// the error on.
+    /// Returns the line that names `location`, such as `line 9 of node.py`: the nearest before the
+    /// error, or else the first from the error on.
     private func indexOfFrame(at location: String, in entry: Entry) -> Int? {
         func namesLocation(_ index: Int) -> Bool {
             ProgramError.location(in: lines[index]) == location
@@ -105,7 +109,8 @@ extension ErrorLog {
         for index in lines.indices.suffix(Self.lastLineReach).reversed() {
             // A line that only logs a message, such as `Received {…}`, counts only if it is the
             // very last: it then shows how far the program got.
-            let isInformative = lineRoles[index] == .other || index == lines.count - 1
+            let isPlainText = lineRoles[index] == .other
+            let isInformative = isPlainText || index == lines.count - 1
             guard isInformative, !inEntries.contains(index) else { continue }
 
             let isNew = seen.insert(Self.deduplicationKey(of: lines[index])).inserted

@@ -1,6 +1,8 @@
 /// A program's standard error, classified into errors with their stack traces, logged messages, and
 /// other lines. One parser serves all languages.
 ///
+/// A *message* is a protocol message that the program quotes, such as `{"type":"echo"}`.
+///
 /// First each line gets a `Role`. Then each error or warning is grouped with the lines that belong
 /// to it into an `Entry`:
 ///
@@ -55,11 +57,13 @@ struct ErrorLog {
         }
     }
 
-    /// Returns the error of an entry, with its location in the author's code.
+    /// Returns the error of an entry, with its location in the program's own code.
     func error(of entry: Entry) -> ProgramError {
         var errorLines = Array(lines[entry.range.lowerBound...entry.errorLineIndex])
 
-        // The line after an error may be an unrelated one, which names a location of its own.
+        // The line after an error may be an unrelated one, which names a location of its own. So
+        // only lines of the trace are added, except in Rust, whose panic message follows the
+        // error's line.
         let isRustPanic = lines[entry.errorLineIndex].contains(" panicked at ")
         for index in entry.indicesAfterError where lineRoles[index] == .trace || isRustPanic {
             errorLines.append(lines[index])
@@ -165,7 +169,8 @@ struct ErrorLog {
             || isQuotedSource(index)
     }
 
-    /// Returns true for the heading of a goroutine, and for a function, which its file follows:
+    /// Returns true for the heading of a goroutine, and for a function with its file in the next
+    /// line:
     ///
     ///     goroutine 1 [running]:
     ///     main.main()
@@ -194,6 +199,7 @@ struct ErrorLog {
             let isCaret = text.last == UInt8(ascii: "^") && !text.contains(where: \.isLetter)
             guard isCaret else { continue }
 
+            // The location ends with its line number.
             let location = lines[caretIndex - 2]
             if let last = location.last, last.isNumber { return true }
         }

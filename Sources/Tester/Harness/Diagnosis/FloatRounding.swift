@@ -1,16 +1,16 @@
 import Checkers
 import Maelstrom
 
-/// The evidence that identifiers were rounded to 64-bit floats, which cannot hold every integer
-/// above 2^53.
+/// The evidence that the unique identifiers which nodes gave out were rounded to 64-bit floats,
+/// which cannot hold every integer above 2^53.
 ///
 /// A float keeps the 53 highest bits of a number. The bits below them are *missing*, and read as 0.
 /// Near 2^57, five bits are missing, so every float is a multiple of 32.
 enum FloatRounding {
-    /// The identifiers may also have low bits that are always 0.
+    /// All identifiers fit in floats, but they could also be integers whose low bits are always 0.
     case possible
-    /// An identifier is printed as a float is. Or the lowest of its 53 bits is 1, so that its zeros
-    /// begin exactly where the float's precision ends.
+    /// Some identifier has the rounded digits with which floats are printed. Or the lowest of its
+    /// 53 bits is 1, so that its zeros begin exactly where the float's precision ends.
     case proven
 
     /// The number of bits that must be missing, summed over all identifiers. Each bit halves the
@@ -38,6 +38,8 @@ enum FloatRounding {
             } else {
                 return nil
             }
+
+            // The distance to the next float, `ulp`, is 2 to the power of the missing bits.
             missingBits += float.ulp.exponent
         }
 

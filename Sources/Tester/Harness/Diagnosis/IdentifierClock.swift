@@ -3,7 +3,8 @@ import Maelstrom
 
 /// A clock whose time occurs in all identifiers, such as the milliseconds in `"n0-1700000000040"`.
 ///
-/// The identifiers are those that nodes give to clients in the workload `unique-ids`.
+/// The identifiers are those that nodes give to clients in the workload `unique-ids`. A *call* is a
+/// client's request for an identifier, with the reply. A *tick* is one unit of the clock.
 struct IdentifierClock {
     enum Unit: String, CaseIterable {
         case second, millisecond, microsecond, nanosecond
@@ -45,7 +46,8 @@ struct IdentifierClock {
     }
 
     let unit: Unit
-    /// True if nothing else changes in a node's identifiers.
+    /// True if a node's identifiers differ only in the timestamp, and its unit is seconds or
+    /// milliseconds.
     let isOnlyChangingPart: Bool
 
     /// The identifiers must span more than this time for their clock to be recognized.
@@ -65,7 +67,7 @@ struct IdentifierClock {
         }
         self.unit = unit
 
-        // The last digits of a finer unit may well be a counter.
+        // What looks like microseconds may be milliseconds followed by a three-digit counter.
         let isCoarse = unit == .second || unit == .millisecond
         let nodeCount = Set(identifiers.map(\.node)).count
         let isRestConstantAtEachNode = Set(stamps.map(\.nodeAndRest)).count == nodeCount
@@ -79,7 +81,7 @@ struct IdentifierClock {
         guard ticks.count > 1 else { return nil }
 
         // A counter that starts at the current time and serves 1,000 requests per second looks
-        // like a clock, but has no gaps.
+        // like a clock in milliseconds, but has no gaps. So without gaps, only seconds are tried.
         let hasGaps = zip(ticks, ticks.dropFirst()).contains { tick, next in next - tick > 2 }
         let candidates = hasGaps ? Unit.allCases : [.second]
         return candidates.first { keepsPace(stamps, in: $0, from: ticks[0]) }

@@ -1,5 +1,4 @@
 import Checkers
-import Engine
 import Maelstrom
 
 /// Short summaries of message bodies for reports, without `msg_id` and `in_reply_to`.
@@ -37,6 +36,7 @@ extension JSONObject {
     /// Returns a value as JSON, except for the steps of a transaction: `[["r",9,1],["w",8,2]]`
     /// becomes `r 9 1, w 8 2`.
     private static func text(of value: JSONValue) -> String {
+        // Any list of lists that each begin with a string is taken for a transaction.
         let steps = value.arrayOrEmpty
         let looksLikeTransaction =
             !steps.isEmpty && steps.allSatisfy { $0.arrayOrEmpty.first?.string != nil }
@@ -50,43 +50,9 @@ extension JSONObject {
 // MARK: - Keys that are not content
 
 extension JSONObject {
-    /// Returns true for a key that Maelstrom's protocol defines for all bodies.
+    /// Returns true for a key that the test protocol, Maelstrom, defines for all bodies.
     static func isReserved(_ key: String) -> Bool { key == "type" || isMessageID(key) }
 
     /// Returns true for a key whose value is the ID of a message.
     static func isMessageID(_ key: String) -> Bool { key == "msg_id" || key == "in_reply_to" }
-}
-
-// MARK: - Other words for reports
-
-extension ArraySlice<UInt8> {
-    /// Returns the line as text, cut off after `length` bytes.
-    func excerpt(length: Int = 200) -> String {
-        String(decoding: prefix(length), as: UTF8.self) + (count > length ? " …" : "")
-    }
-}
-
-extension Instant {
-    /// The time since the start as text, such as `1.250 s`.
-    var secondsText: String {
-        // This borrows the format of the times in a history. The index is not printed.
-        HistoryOperation.Moment(index: 0, nanoseconds: microseconds * 1_000).text
-    }
-}
-
-extension TimeSpan {
-    /// The span in milliseconds, such as `31 ms`.
-    var millisecondsText: String { "\(Int(inMilliseconds.rounded())) ms" }
-}
-
-extension DropReason {
-    /// Returns the reason as a clause about a `message` to the node with this name, such as
-    /// `n1 was down`.
-    func clause(about message: String, to destination: String) -> String {
-        switch self {
-        case .cut: "the link was cut"
-        case .lost: "the network lost \(message)"
-        case .down: "\(destination) was down"
-        }
-    }
 }

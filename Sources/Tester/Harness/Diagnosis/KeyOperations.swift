@@ -7,7 +7,8 @@ import Workloads
 ///
 /// A *change* is a `write`, a `cas` (compare-and-set) or an append. Each step of a transaction
 /// counts on its own, so `[["r", 7, 3], ["w", 8, 4]]` is a read of key 7 and a change of key 8.
-/// A *position* is a place in the traffic log's order of all sends and arrivals.
+/// A *position* is a place in the traffic log's order of all sends and arrivals. A *call* is a
+/// client's request with its reply, and lasts from the position `start` to the position `end`.
 struct KeyOperations {
     /// A `write` or `cas` that may or may not have taken effect.
     struct IndeterminateChange {
@@ -38,7 +39,8 @@ struct KeyOperations {
     /// Returns all changes of a key that began before a position. Some that began shortly after it
     /// may be included too. O(log count).
     func changes(of key: JSONValue, before position: Int) -> ArraySlice<KeyOperation> {
-        // The changes are sorted by their ends, so the search needs a bound on the end.
+        // The binary search goes by `end`, and no change ends more than `maxCallSpan` after it
+        // began.
         let endBound = position + maxCallSpan
         let beforeFirstPosition = -1
         return (changes[key] ?? []).between(beforeFirstPosition, and: endBound, by: \.end)
@@ -53,8 +55,9 @@ struct KeyOperations {
 
     fileprivate mutating func addIndeterminateChange(_ request: TrafficLog.Message) {
         let body = request.body
-        let change = IndeterminateChange(
-            start: request.sendOrder, value: body["value"] ?? body["to"] ?? .null)
+        // A `write` has its new value in `value`, and a `cas` in `to`.
+        let newValue = body["value"] ?? body["to"] ?? .null
+        let change = IndeterminateChange(start: request.sendOrder, value: newValue)
         indeterminateChanges[body["key"] ?? .null, default: []].append(change)
     }
 
@@ -86,6 +89,7 @@ struct KeyOperations {
     /// Reads a reply such as `{"type": "txn_ok", "txn": [["r", 7, [1, 2]], ["append", 7, 3]]}`.
     private mutating func addSteps(ofTransaction call: CompletedCall) {
         for step in call.answer.body["txn"]?.arrayOrEmpty ?? [] {
+            // A step is `[action, key, value]`.
             let parts = step.arrayOrEmpty
             guard parts.count == 3 else { continue }
 
@@ -126,7 +130,8 @@ enum RegisterError {
 }
 
 extension CompletedCall {
-    /// The error in the reply; nil for a success, and for all other errors. O(length of the reply).
+    /// The error in the reply; nil for a success, and for all other errors. Each use parses the
+    /// reply.
     var registerError: RegisterError? {
         switch answer.body["code"] ?? .null {
         case 20: .keyDoesNotExist
@@ -137,7 +142,8 @@ extension CompletedCall {
 }
 
 extension Diagnosis {
-    /// Computes the reads and changes of keys; none unless the workload has registers.
+    /// Computes the reads and changes of keys; none unless the workload has registers or
+    /// transactions.
     func allKeyOperations() -> KeyOperations {
         var operations = KeyOperations()
         guard workload.kind == .register else { return operations }
