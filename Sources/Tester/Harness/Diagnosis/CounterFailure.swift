@@ -7,7 +7,11 @@ import Workloads
 ///
 /// Clients add numbers, called *deltas*, at any node. At the end, each *final read* must return one
 /// of the sums that the checker accepts. If clients added 3 and 4, and n1 finally reads 4, that
-/// read is wrong, and its *deviation* is -3.
+/// read is wrong, and its *deviation* is -3. Several sums may be acceptable, because an add without
+/// a reply may or may not have taken effect.
+///
+/// A *position*, such as a message's `sendOrder` or `arrivalOrder`, is the place of an event in the
+/// order of all sends and arrivals.
 struct CounterFailure {
     /// A client's request to add a number.
     struct Add {
@@ -16,13 +20,13 @@ struct CounterFailure {
         let delta: Int
 
         var node: String { request.destination }
-        /// The positions in the traffic log between which the request was open.
+        /// The positions between which the add was *open*: received, but not yet answered.
         var start: Int { request.arrivalOrder ?? request.sendOrder }
         var end: Int { answer?.sendOrder ?? .max }
         var isAcknowledged: Bool { answer?.isOk ?? false }
     }
 
-    /// A client's read, with its result.
+    /// A client's read: the request with its reply (`call`), and the sum that it returned.
     struct Read {
         let call: CompletedCall
         let value: Int
@@ -38,13 +42,14 @@ struct CounterFailure {
     /// The sums that a final read may have.
     private let acceptableSums: [ClosedRange<Int>]
 
-    /// The number of a node's latest adds that are searched for open ones.
+    /// The number of a node's latest adds that `openAdds` searches.
     private static var maxSearchedAdds: Int { 200 }
 
     /// Fails unless the run is that of a counter with a wrong final read.
     init?(_ run: Diagnosis) {
         guard run.workload.kind == .counter, run.findings.validity == .invalid else { return nil }
 
+        // The checker's results look like `{"final-reads":[7,4],"acceptable":[[7,7]]}`.
         let results = run.findings.results
         let checkedValues = results["final-reads"]?.arrayOrEmpty ?? []
         acceptableSums = (results["acceptable"]?.arrayOrEmpty ?? []).compactMap(Self.parseRange)
@@ -107,10 +112,10 @@ struct CounterFailure {
     /// Returns the sum of all adds that clients have sent to a node.
     func total(at node: String) -> Int { (addsByNode[node] ?? []).reduce(0) { $0 + $1.delta } }
 
-    /// Returns the adds, among a node's latest ones, that it has received but not yet answered at
-    /// a position in the traffic log.
+    /// Returns the adds, among a node's latest ones, that are open at a position.
     func openAdds(of node: String, at position: Int) -> [Add] {
-        let started = (addsByNode[node] ?? []).between(-1, and: position, by: \.start)
+        let started = (addsByNode[node] ?? [])
+            .between(TrafficLog.positionBeforeStart, and: position, by: \.start)
         return started.suffix(Self.maxSearchedAdds).filter { $0.end > position }
     }
 }

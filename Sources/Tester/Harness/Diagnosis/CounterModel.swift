@@ -8,6 +8,8 @@ import Maelstrom
 /// their total. For example, if n1 sends it `{"sum":3}` and then `{"sum":5}`, its number for n1 is
 /// 5 under the rule `replacing`, and 8 under `adding`. `explainsReads` tests the guess against the
 /// reads of the real node.
+///
+/// A *position* is the place of a send or an arrival in the order of all such events.
 struct CounterModel {
     /// The rule for merging a received number with the number already known for its owner.
     enum MergeRule {
@@ -20,7 +22,7 @@ struct CounterModel {
     struct Entry {
         /// The name of its field, such as `sum`.
         let field: String
-        /// The node whose name is nearest to the number, or else the sender.
+        /// The node that the message names beside the number, as in `{"n2":7}`, or else the sender.
         let owner: String
         let number: Int
     }
@@ -54,17 +56,20 @@ struct CounterModel {
         let owner: String
         let number: Int
 
-        /// The position of its arrival in the traffic log.
+        /// The position of the message's arrival.
         var position: Int { message.arrivalOrder ?? 0 }
     }
 
     /// The total of the modelled node, from a position in the traffic log until the next input.
     private struct State {
+        /// The position and the time at which the input arrived that led to this state.
         let position: Int
         let time: Instant
         let total: Int
 
-        static var initial: State { State(position: -1, time: .zero, total: 0) }
+        static var initial: State {
+            State(position: TrafficLog.positionBeforeStart, time: .zero, total: 0)
+        }
     }
 
     /// The time that a node may take to handle a message.
@@ -123,7 +128,8 @@ struct CounterModel {
     /// Returns true if a read shows one of the `states`. Handlers take time, so it may show any
     /// state from `maxHandlingTime` before its request until its reply.
     private static func isExplained(_ read: CounterFailure.Read, by states: [State]) -> Bool {
-        let beforeReply = states.between(.min, and: read.call.end, by: \.position)
+        let replyPosition = read.call.end
+        let beforeReply = states.between(.min, and: replyPosition, by: \.position)
         for state in beforeReply.reversed() {
             if state.total == read.value { return true }
 

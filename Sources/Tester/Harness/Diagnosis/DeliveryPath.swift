@@ -19,6 +19,9 @@ struct DeliveryPath: Hashable, Sendable {
     }
 }
 
+/// The paths of the values in one run. The flow has the clients' `additions`, which are the
+/// requests that added each value at its *origin*, and the `carriers`, which are the messages with
+/// values.
 extension ValueFlow {
     /// The first arrival of a value at a node other than its origin.
     struct Delivery {
@@ -35,13 +38,13 @@ extension ValueFlow {
         /// Extends the delivery by one hop: a message that carries the value on.
         fileprivate mutating func addHop(_ message: Message) {
             lastWait = message.sentAt - end
-            end = message.time
+            end = message.time  // The time of its arrival.
             path.hopCount += 1
             path.wait = path.wait + lastWait
         }
     }
 
-    /// All deliveries, in their order. O(carried values).
+    /// All deliveries, in the order of their arrival. O(carried values).
     var deliveries: [Delivery] {
         // The values that each node has, and how it first got each of them.
         var known: [String: ValueSet] = [:]
@@ -73,7 +76,8 @@ extension ValueFlow {
         return deliveries
     }
 
-    /// The path of the slowest delivery; nil unless the messages explain all values.
+    /// The path of the slowest delivery; nil unless the carriers account for every value that a
+    /// client has read.
     var slowestPath: DeliveryPath? {
         guard explainsAllReads else { return nil }
         return deliveries.max { $0.duration < $1.duration }?.path

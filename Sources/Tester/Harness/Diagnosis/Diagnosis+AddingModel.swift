@@ -6,16 +6,17 @@ import Text
 /// Observations on a wrong counter whose nodes add up the numbers that they send each other.
 ///
 /// Say a client adds the *delta* 4 at n1, and n1 sends n0 the *update* `{"type":"share","by":4}`.
-/// The 4 is an *entry* of the field `by`. Its *owner* is n1, whose clients are taken to have added
-/// it.
+/// The 4 is an *entry* of the field `by`. The entry's *owner* is n1, the node at which the 4 is
+/// presumed to have been added. `counterUpdates` has the updates that were sent to each node.
 ///
 /// The *adding model* is the guess that a node adds up all entries of one field. `fitCounterModel`
 /// returns it only if it reproduces all reads of the nodes that end up wrong.
 ///
-/// A call's `start` and `end`, `sendOrder` and `arrivalOrder` are positions in the traffic log.
+/// `sendOrder` and `arrivalOrder` are a message's positions in the order of all sends and arrivals.
+/// The `start` and `end` of an add or a read are the positions of its request and its reply.
 extension Diagnosis {
-    /// Returns what the messages brought to a node that adds up all numbers in one field; nil if
-    /// that model does not reproduce the reads.
+    /// Returns what the updates had brought to the node of a wrong final `read`; nil if the adding
+    /// model does not fit, or if no update to that node has the model's field.
     ///
     ///     every read of n0 equals its own clients' adds plus each "by" that had reached it
     ///         40 messages brought 85; the other nodes' clients added 91
@@ -59,7 +60,8 @@ extension Diagnosis {
                 + "that had reached it", evidence: evidence)
     }
 
-    /// Returns the first delta that reached a node more often than clients had added it.
+    /// Returns the first delta that reached a node more often than clients had added it; nil if
+    /// there is none, or if the adding model does not fit.
     ///
     ///     by 1.300 s, the delta 4 of n1 had been sent to n0 3 times, and clients had added it
     ///     there 2 times
@@ -71,6 +73,7 @@ extension Diagnosis {
         for update in counterUpdates[node] ?? [] where update.message.arrivalOrder != nil {
             let message = update.message
             for entry in model.entries(of: update) where entry.number != 0 {
+                // Count the adds of this delta that the owner had got when the message was sent.
                 let addCount = (counter.addsByNode[entry.owner] ?? []).count {
                     $0.delta == entry.number && $0.start < message.sendOrder
                 }

@@ -7,12 +7,17 @@ import Text
 /// comes from the *quiet time*, between the clients' last new value and the final reads: when that
 /// time ends, a node with a backlog is still sending old values. A node that clears its outbox has
 /// the same symptom, but is ruled out because it falls silent once the clients stop.
+///
+/// A *link* leads from one sender to one receiver. A *carrier* is a message together with the
+/// values in it, and a *batch* is a carrier with only those values that are new on its link.
+/// `valueFlow` has all carriers, and the clients' `additions` of values. `incompleteReads` are the
+/// final reads that lack values.
 extension Diagnosis {
     /// A link on which values were still waiting at the final reads.
     struct Backlog {
-        /// The last message with new values before `lastMessage`.
+        /// The message of the link's last batch but one.
         let previousMessage: Message
-        /// The last message before the final reads with values that were new on the link.
+        /// The message of the link's last batch before the final reads.
         let lastMessage: Message
         /// A value of `lastMessage` that the sender had already when it sent `previousMessage`.
         let heldBackValue: ValueID
@@ -25,13 +30,14 @@ extension Diagnosis {
         let waitingCount: Int
     }
 
-    /// The fewest messages with new values, in the quiet time, that show a backlog.
+    /// The fewest batches, in the quiet time, that show a backlog.
     private static let minMessagesOfBacklog = 3
 
     // MARK: Finding a backlog
 
     /// Returns the backlog with the most waiting values; nil if there is none.
     func findBacklog() -> Backlog? {
+        // A value counts as unsent only if the carriers account for every value that was read.
         guard !incompleteReads.isEmpty, let flow = valueFlow, flow.explainsAllReads else {
             return nil
         }
@@ -42,10 +48,10 @@ extension Diagnosis {
         else { return nil }
         let quietTime = lastAddition..<finalReadsStart
 
-        // A node that is blocked or overloaded has not even read the values that it holds back.
+        // A client's time-out suggests another cause: a blocked or overloaded node, which has not
+        // even read the values that it seems to hold back.
         guard !trafficLog.messages.contains(where: \.hasTimedOut) else { return nil }
 
-        // A carrier is a message together with the values that it contains.
         let requests = flow.carriers.filter { !$0.message.isReply }
         let links = Dictionary(grouping: requests) { [$0.message.sender, $0.message.destination] }
         let arrivalsByNode = firstArrivals(in: flow)
@@ -54,6 +60,7 @@ extension Diagnosis {
             return backlog(on: link, from: arrivalsByNode[sender] ?? [:], in: quietTime)
         }
 
+        // In a tie, the link that sent last wins.
         return backlogs.max { one, other in
             if one.waitingCount != other.waitingCount {
                 return one.waitingCount < other.waitingCount
@@ -109,11 +116,14 @@ extension Diagnosis {
         let startOfLastQuarter = quietTime.upperBound - quietDuration / 4
         guard last.message.sentAt >= startOfLastQuarter else { return nil }
 
-        // Slow gossip is late too, but sends all that the node knows in each message. So look for a
-        // value that the sender already had, and yet left out of the previous message.
+        // Ruled out: a node that gossips rarely is late too, but puts all that it knows into each
+        // message. So require a value that the sender already had, and left out of a message.
         let previous = batches[batches.count - 2].message
         for value in last.values {
-            guard let arrival = arrivals[value], arrival.time < previous.sentAt else { continue }
+            guard let arrival = arrivals[value] else { continue }
+            let wasHeldBack = arrival.time < previous.sentAt
+            guard wasHeldBack else { continue }
+
             return Backlog(
                 previousMessage: previous, lastMessage: last.message, heldBackValue: value,
                 arrival: arrival, batchSize: last.values.count, waitingCount: waitingCount)
@@ -121,8 +131,8 @@ extension Diagnosis {
         return nil
     }
 
-    /// Returns all values that were sent on a link before the final reads, and the batches of new
-    /// values in the quiet time.
+    /// Returns all values that were sent on a link before the final reads, and the link's batches
+    /// in the quiet time.
     private func progress(
         on link: [ValueFlow.Carrier], in quietTime: Range<Instant>
     ) -> (sent: ValueSet, batches: [ValueFlow.Carrier]) {
@@ -141,7 +151,8 @@ extension Diagnosis {
 
     // MARK: Reporting a backlog
 
-    /// Returns the observation that replaces those about values which were late or never sent.
+    /// Returns the story of the held-back value. The report shows it in place of its usual
+    /// observations about values that were late or never sent.
     ///
     ///     new values were still arriving at the end: n0 got 21 at 0.600 s, and first sent it to n1
     ///     at 7.200 s

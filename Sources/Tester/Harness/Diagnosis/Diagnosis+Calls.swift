@@ -5,9 +5,12 @@ import Text
 
 /// The messages that nodes exchanged while they handled the requests of clients.
 ///
-/// A *call* is a client's request with its reply. Its `start` and `end` are positions in the
-/// traffic log. An observation about calls has one line for each call, and for some of the messages
-/// during the calls:
+/// A *call* is a client's request with its reply. Its `start` and `end`, like a message's
+/// `sendOrder` and `arrivalOrder`, are positions in the order of all sends and arrivals. A
+/// *service* is a key-value store that the tester provides, such as `lin-kv`.
+///
+/// An observation about calls has one line for each call, and for some of the messages during the
+/// calls:
 ///
 ///     0.161 s  c1 asks n0: add 4 → ok (at 0.182 s)
 ///     0.166 s  n0 asks lin-kv: read "n" → 3
@@ -17,17 +20,19 @@ import Text
 extension Diagnosis {
     /// Returns an observation that continues `fact` with how the nodes handled `calls`.
     ///
-    /// Messages do not say which call they serve, so `terms` help to choose them. These are
-    /// numbers, such as a key and an offset. Messages with all terms are preferred, and then those
-    /// with the first term.
+    /// Messages do not say which call they serve, so `terms` help to choose them. Terms are numbers
+    /// to look for in the messages: `["7", "12"]` for key 7 and offset 12. Messages with all terms
+    /// are preferred, and then those with the first term, which is the key.
     func observation(
         _ fact: String, of calls: [CompletedCall], mentioning terms: [String] = []
     ) -> Observation {
         let calls = calls.sorted { $0.start < $1.start }
 
-        // Select requests that nodes sent during the calls. Then add a few more messages with the
-        // terms, from all that the nodes involved exchanged in that time.
+        // Select requests that nodes sent during the calls.
         var selection = selectMessages(during: calls, mentioning: terms)
+
+        // The nodes involved may have exchanged other messages in that time. Add a few that mention
+        // the terms.
         let exchanged = messagesBetweenNodes(of: calls, and: selection)
         selection.add(furtherMessages(among: exchanged, besides: selection, mentioning: terms))
 
@@ -54,7 +59,9 @@ extension Diagnosis {
 
     // MARK: Sentences
 
-    /// Returns sentences about the nodes that answered without coordination or were killed.
+    /// Returns a sentence about the nodes that answered on their own, and one about the nodes that
+    /// were killed during the calls. The first is left out if, in the whole run, nodes send only to
+    /// clients.
     private func circumstances(of calls: [CompletedCall]) -> [String] {
         var sentences: [String] = []
 
@@ -62,8 +69,8 @@ extension Diagnosis {
             let ownCalls = calls.filter { $0.node == node }
             return !ownCalls.isEmpty && !ownCalls.contains(where: hasCoordinated)
         }
-        // This is left out if no node sends anything to a peer or a service in the whole run.
-        if !uncoordinated.isEmpty, !nonClientMessages.isEmpty {
+        var doesAnyNodeMessagePeerOrService: Bool { !nonClientMessages.isEmpty }
+        if !uncoordinated.isEmpty, doesAnyNodeMessagePeerOrService {
             sentences.append(
                 "\(uncoordinated.listed) answered without a reply from another node or a service")
         }
@@ -146,6 +153,7 @@ extension Diagnosis {
     /// Returns a node's message as one line, with its time and its reply or its loss:
     /// `0.166 s  n0 → n1: {"type":"add","delta":3} (lost: the link was cut)`.
     func traceLine(of message: Message) -> String {
+        // A request to a service has its own form: `0.166 s  n0 asks lin-kv: read "n" → 3`.
         if let access = storeAccess(for: message) { return access.line }
 
         let line = "\(message.sentAt.secondsText)  \(message.line)"
@@ -163,10 +171,11 @@ extension Diagnosis {
     /// Returns true if a node forwarded a call, or exchanged messages with a peer or a service
     /// before it replied.
     func hasCoordinated(during call: CompletedCall) -> Bool {
+        // The reply to a forwarded call comes from another node than the one that was asked.
         let wasForwarded = call.answer.source != call.node
         if wasForwarded { return true }
 
-        // The node must have sent something during the call.
+        // Otherwise, the node must have sent something to a peer or a service during the call.
         let sent = nonClientMessages.between(call.start, and: call.end, by: \.sendOrder)
             .filter { $0.sender == call.node }
         guard let first = sent.first else { return false }
@@ -182,19 +191,19 @@ extension Diagnosis {
 
             // Two periodic messages, such as `gossip` in each direction, may cross by chance. So a
             // message of a type that the node has sent too counts only if it is a reply.
-            return message.inReplyTo != nil || !sentTypes.contains(message.type)
+            let isReply = message.inReplyTo != nil
+            return isReply || !sentTypes.contains(message.type)
         }
     }
 
     /// Returns true if no other request of a client, among the node's latest 200, was open at the
-    /// same time as this one.
+    /// same time as `request`. A request is open from its sending until its reply, if any.
     func isOnlyOpenRequest(_ request: Message) -> Bool {
         func end(of request: Message) -> Int { trafficLog.answer(to: request)?.sendOrder ?? .max }
 
         let requestsToNode = requestsByNode[request.destination] ?? []
-        let beforeFirstPosition = -1
         let sentBeforeReply = requestsToNode.between(
-            beforeFirstPosition, and: end(of: request), by: \.sendOrder)
+            TrafficLog.positionBeforeStart, and: end(of: request), by: \.sendOrder)
         let latest = sentBeforeReply.suffix(200)
         return !latest.contains { other in
             other.sendOrder != request.sendOrder && end(of: other) > request.sendOrder
@@ -203,7 +212,8 @@ extension Diagnosis {
 }
 
 extension TrafficLog.Message {
-    /// The runs of digits in the values of the body, without message IDs. O(length).
+    /// The numbers that a term can match: the runs of digits in the values of the body, without
+    /// message IDs. O(length).
     var digitRuns: Set<String> {
         var runs: Set<String> = []
         for member in body.members where !JSONObject.isMessageID(member.key) {

@@ -6,15 +6,17 @@ import Text
 /// Observations on a wrong counter whose nodes keep the sum in memory, and send each other numbers.
 ///
 /// A *delta* is the number that a client adds. An *update* is a message from another node, such as
-/// `{"type":"share","by":4}`, and its `entries` are the numbers in it.
+/// `{"type":"share","by":4}`, and its `entries` are the numbers in it. `counterUpdates` has the
+/// updates that were sent to each node.
 ///
-/// A call's `start` and `end`, `sendOrder` and `arrivalOrder` are positions in the traffic log.
+/// `sendOrder` and `arrivalOrder` are a message's positions in the order of all sends and arrivals.
+/// The `start` and `end` of an add or a read are the positions of its request and its reply.
 extension Diagnosis {
     /// Returns two observations on the node of a wrong final `read`: what has reached it, and what
     /// went wrong first. Either may be nil.
     ///
-    /// If the nodes evidently add up the numbers that they get, `Diagnosis+AddingModel` has the
-    /// more precise observations. Those in this file assume nothing about the nodes.
+    /// For each of the two, the first choice comes from `Diagnosis+AddingModel`, and applies only
+    /// to nodes that add up the numbers they get. The fallbacks are in this file, and fit any node.
     func observationsOfPeerMessages(
         before read: CounterFailure.Read, _ counter: CounterFailure
     ) -> [Observation?] {
@@ -31,7 +33,7 @@ extension Diagnosis {
     private static var maxSearchedCounterReads: Int { 3_000 }
 
     /// Returns the first impossible read of a node whose final read is wrong. A read is impossible
-    /// if it is outside `possibleSums`, or if it shows that a grow-only counter has decreased.
+    /// if it is outside `possibleSums`, or if it shows a decrease although no delta is negative.
     private func firstImpossibleRead(_ counter: CounterFailure) -> Observation? {
         let adds = counter.allAdds
         let wrongNodes = Set(counter.wrongReads.map(\.node))
@@ -58,8 +60,11 @@ extension Diagnosis {
         return nil
     }
 
-    /// Returns the bounds of a read. It must include the adds that its own node had acknowledged,
-    /// and may include any other add that began before its reply. `adds` are in order.
+    /// Returns the lowest and the highest sum that a read may return. `adds` are in order.
+    ///
+    /// The sum must include the adds that the read's own node had acknowledged, and may include any
+    /// other add that began before the reply. With a required 5, and an optional 3 and -2, the
+    /// bounds are 3 and 8.
     private func possibleSums(
         for read: CounterFailure.Read, _ adds: [CounterFailure.Add]
     ) -> (lowest: Int, highest: Int) {
@@ -109,7 +114,8 @@ extension Diagnosis {
     private func lastMessages(
         before read: CounterFailure.Read, _ counter: CounterFailure
     ) -> Observation? {
-        guard !peerMessages.isEmpty else { return nil }
+        let doNodesMessageEachOther = !peerMessages.isEmpty
+        guard doNodesMessageEachOther else { return nil }
 
         let updates = (counterUpdates[read.node] ?? []).filter {
             $0.message.sendOrder < read.call.end
@@ -125,8 +131,13 @@ extension Diagnosis {
                 + "read, of which \(lost) got lost. The last ones were these", evidence: evidence)
     }
 
-    /// Returns a line about a peer's last message, preferring those with numbers. A second line
-    /// follows if another message with numbers was the last to arrive.
+    /// Returns a line about a peer's last message with numbers or, if it sent none, its last
+    /// message:
+    ///
+    ///     2.100 s  n1 → n0: {"type":"share","by":4}; n1's clients added 31, the last at 2.300 s
+    ///
+    /// If that message was lost or overtaken, a second line shows the last one with numbers that
+    /// arrived.
     private func linesAboutLastMessage(
         from peer: String, among updates: [CounterModel.Update], _ counter: CounterFailure
     ) -> [String] {
@@ -136,7 +147,7 @@ extension Diagnosis {
             return ["\(peer), whose clients added \(counter.total(at: peer)), sent it nothing"]
         }
 
-        // The message cannot include an add that came after it.
+        // Mention an add that came after the message, since the message cannot include that add.
         var line = "\(traceLine(of: lastSent)); \(peer)'s clients added \(counter.total(at: peer))"
         let lastAdd = counter.addsByNode[peer]?.last { $0.delta != 0 }
         if let lastAdd, lastAdd.request.time > lastSent.sentAt {

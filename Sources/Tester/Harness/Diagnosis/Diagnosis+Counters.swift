@@ -8,7 +8,11 @@ import Text
 ///
 /// The first observation says how wrong the reads are, such as `2 of 3 final reads are too low`.
 /// The others depend on where the nodes keep the sum: in a key-value service, or in their own
-/// memory, with messages to each other. A *delta* is the number that a client adds.
+/// memory, with messages to each other.
+///
+/// A *delta* is the number that a client adds, and the *deviation* of a read is its distance from
+/// the nearest acceptable sum. Throughout, `counter` has the clients' adds and reads, and `stored`
+/// has the keys of a service that seem to hold the sum, if there are any.
 extension Diagnosis {
     /// Returns the observations on a wrong counter; none for any other run.
     func observationsOfCounter() -> [Observation] {
@@ -23,11 +27,13 @@ extension Diagnosis {
 
     /// Returns the observations that follow the summary, by the first case that applies:
     ///
-    /// 1. The traffic log is incomplete: those that need only a part of the run.
-    /// 2. A rule of the diagnosis names the cause: only the stored sum, because the rule shows the
-    ///    messages that matter.
-    /// 3. The sum is in a service: the stored sum, and a wrong change or the node's reads of it.
-    /// 4. Nodes use a service, but no key looks like a sum: as in case 1.
+    /// 1. The run was so long that its oldest messages were discarded: `generalDetails`, which need
+    ///    only a part of the run.
+    /// 2. The cause is known: only the stored sum, if any, because the report of the cause shows
+    ///    the messages that matter.
+    /// 3. The sum is in a service: the stored sum, and a wrong change of it. Without such a change,
+    ///    what the node read from the service.
+    /// 4. Nodes use a service, but no key looks like a sum: `generalDetails`.
     /// 5. Nodes use no service: the messages between them.
     private func details(
         ofFirstWrongRead read: CounterFailure.Read, _ counter: CounterFailure,
@@ -35,7 +41,6 @@ extension Diagnosis {
     ) -> [Observation?] {
         guard trafficLog.isComplete else { return generalDetails(of: read) }
 
-        // The cells are the keys of a service that look like the counter.
         let isSumInService = !stored.storeKeys.isEmpty
         let isCauseKnown = causeOfWrongResult() != nil
         if isCauseKnown {
@@ -85,13 +90,13 @@ extension Diagnosis {
             evidence: Array(distinctLines.prefix(5)))
     }
 
-    /// Returns what the errors of all wrong reads have in common: `3 too low`, or just `too low`.
+    /// Returns the deviation that all wrong reads have in common: `3 too low`, or just `too low`.
     private func describeCommonError(_ counter: CounterFailure) -> String {
         let wrongReads = counter.wrongReads
-        let errors = Set(wrongReads.map { counter.deviation(of: $0.value) })
-        if errors.count == 1 { return counter.describeDeviation(of: wrongReads[0].value) }
-        if errors.allSatisfy({ $0 < 0 }) { return "too low" }
-        if errors.allSatisfy({ $0 > 0 }) { return "too high" }
+        let deviations = Set(wrongReads.map { counter.deviation(of: $0.value) })
+        if deviations.count == 1 { return counter.describeDeviation(of: wrongReads[0].value) }
+        if deviations.allSatisfy({ $0 < 0 }) { return "too low" }
+        if deviations.allSatisfy({ $0 > 0 }) { return "too high" }
         return "too low or too high"
     }
 
@@ -99,6 +104,8 @@ extension Diagnosis {
     private func line(aboutWrongRead read: CounterFailure.Read, _ counter: CounterFailure) -> String
     {
         var line = "\(read.node) read \(read.value), \(counter.describeDeviation(of: read.value))"
+
+        // The sums of adds are known only if no message has been discarded from the log.
         if trafficLog.isComplete {
             if let quantity = quantityThatAllWrongReadsEqual(counter) {
                 line += "; that equals \(quantity.name)"
@@ -113,14 +120,15 @@ extension Diagnosis {
         return line
     }
 
-    /// Returns the first quantity of the run that every wrong read equals; nil if there is none.
+    /// Returns the first *quantity*, a named number such as "the number of adds", that every wrong
+    /// read equals; nil if there is none.
     private func quantityThatAllWrongReadsEqual(_ counter: CounterFailure) -> Quantity? {
         let wrongReads = counter.wrongReads
         let deltas = counter.allAdds.map(\.delta)
         let total = deltas.reduce(0, +)
         var candidates = [Quantity("the sum of its own clients' adds", atNode: counter.total)]
 
-        // Small numbers are often equal by chance.
+        // Small numbers are often equal by chance, so the other candidates need large ones.
         let hasLargeError = wrongReads.contains { counter.deviation(of: $0.value).magnitude >= 10 }
         if deltas.count >= 10 && hasLargeError {
             candidates += miscalculations(of: total, from: deltas, counter)
@@ -140,7 +148,8 @@ extension Diagnosis {
             Quantity("the sum of the positive deltas", deltas.filter { $0 > 0 }.reduce(0, +)),
             Quantity("the sum of the deltas without their signs", deltas.map(abs).reduce(0, +)),
         ]
-        if storeAccesses.isEmpty {
+        let isSumInMemory = storeAccesses.isEmpty
+        if isSumInMemory {
             results += nodeNames.map { node in
                 Quantity("the sum without the adds at \(node)", total - counter.total(at: node))
             }

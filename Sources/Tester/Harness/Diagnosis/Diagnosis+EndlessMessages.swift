@@ -11,8 +11,9 @@ import Workloads
 /// A message's `sendOrder` and `arrivalOrder` are its positions in the order of all sends and
 /// arrivals. Its `time` is that of its arrival, if it has arrived.
 extension Diagnosis {
-    /// The numbers of copies at which a repetition is not accidental, for each of the two rules.
+    /// The fewest copies that count as an endless retransmission.
     private static var minCopiesOfRequest: Int { 5 }
+    /// The fewest copies that count as a forwarding loop.
     private static var minCopiesInLoop: Int { 10 }
     /// The number of messages whose timing is examined.
     private static var timingSampleSize: Int { 10 }
@@ -26,9 +27,9 @@ extension Diagnosis {
     /// - Evidence: the receiver sends it replies of the matching type.
     /// - Ruled out: if any reply of that type names a request with its `in_reply_to`.
     func findEndlessRetransmission() -> Mistake? {
-        guard let copies = retransmission?.copies, let request = copies.first, request.id != nil,
-            copies.count >= Self.minCopiesOfRequest
-        else { return nil }
+        guard let copies = retransmission?.copies, let request = copies.first else { return nil }
+        let hasMessageID = request.id != nil
+        guard hasMessageID, copies.count >= Self.minCopiesOfRequest else { return nil }
 
         let replyType = request.type + "_ok"
         let replies = peerMessages.filter { $0.type == replyType }
@@ -37,6 +38,7 @@ extension Diagnosis {
         }
         guard let reply else { return nil }
 
+        // A reply has a `requestIndex` if its `in_reply_to` matches the `msg_id` of a request.
         let doesAnyReplyNameRequest = replies.contains { $0.requestIndex != nil }
         if doesAnyReplyNameRequest { return nil }
 
@@ -55,17 +57,20 @@ extension Diagnosis {
     /// arrives, also when it knows it: it has sent 7 to n1 80 times, and values circulate for
     /// ever`.
     ///
-    /// - Symptom: a node repeats a message with a value of a set until the run ends.
+    /// The rule is for workloads such as `broadcast`, in which clients add values to a set. The
+    /// `valueFlow` has the clients' `additions`, and the `carriers`: the messages with values.
+    ///
+    /// - Symptom: a node repeats a message with a value until the run ends.
     /// - Evidence: no node sends the value to a peer more often than it has received the value.
     /// - Ruled out: if the copies are slower than the network, or nodes hold values back. Timers
     ///   cause both.
     func findForwardingLoop() -> Mistake? {
-        // Cheap tests come before the flow of values, since this rule is tried on valid runs.
+        // `valueFlow` is costly and this rule is tried on valid runs too, so it is computed last.
         guard workload.spreadsValues, let copies = retransmission?.copies,
             copies.count >= Self.minCopiesInLoop, let flow = valueFlow
         else { return nil }
 
-        // Follow one value of the repeated message. A carrier is a message with its values.
+        // Follow one value of the repeated message.
         let repeated = flow.carriers.first { $0.message.sendOrder == copies[0].sendOrder }
         guard let value = repeated?.values.min(), let addition = flow.additions[value] else {
             return nil
@@ -75,18 +80,18 @@ extension Diagnosis {
         let forwards = flow.carriers.filter { $0.values.contains(value) && !$0.message.isOk }
             .map(\.message)
 
-        // The evidence: each copy follows an arrival. A timer would send at least one more.
+        // The evidence: each forward has an arrival of its own. A timer sends without one.
         guard isEachTriggeredByArrival(forwards, after: addition) else { return nil }
 
-        // The timers of several nodes can give the same evidence. Two signs rule them out:
-        // 1. Timers are slower than the network.
+        // The timers of several nodes can give the same evidence, but they send at a slower pace.
         guard keepsPaceWithNetwork(Array(copies.prefix(Self.timingSampleSize))) else { return nil }
 
-        // 2. Timers delay a new value, instead of forwarding it as soon as it arrives.
+        // Timers also make a value wait at a node, whereas a loop forwards it on arrival.
         let arrivals = [addition] + forwards.filter { $0.arrivalOrder != nil }
-        guard flow.mostlyForwardsAtOnce(value, after: arrivals.prefix(Self.timingSampleSize)),
-            flow.forwardsFirstValuesAtOnce
-        else { return nil }
+        let firstArrivals = arrivals.prefix(Self.timingSampleSize)
+        let isForwardedOnArrival =
+            flow.mostlyForwardsAtOnce(value, after: firstArrivals) && flow.forwardsFirstValuesAtOnce
+        guard isForwardedOnArrival else { return nil }
 
         return Mistake(
             .forwardingLoop, of: copies[0].source, at: copies[1].sentAt,
@@ -108,13 +113,15 @@ extension Diagnosis {
             sendCountsByLink[link] = sendCount
 
             let arrivals = arrivalsByNode[message.sender] ?? []
-            let earlierArrivals = arrivals.between(-1, and: message.sendOrder, by: \.self)
+            let earlierArrivals = arrivals.between(
+                TrafficLog.positionBeforeStart, and: message.sendOrder, by: \.self)
             if sendCount > earlierArrivals.count { return false }
         }
         return true
     }
 
-    /// Returns true if the copies of a message typically follow each other within a few latencies.
+    /// Returns true if the copies of a message typically follow each other within a few latencies:
+    /// at a latency of 10 ms, within 60 ms.
     private func keepsPaceWithNetwork(_ copies: [Message]) -> Bool {
         let intervals = zip(copies, copies.dropFirst()).map { earlier, later in
             later.sentAt - earlier.sentAt

@@ -5,24 +5,27 @@ import Text
 /// Rules about values of a set that do not get through, because nodes fail to forward or to resend
 /// them. For example, on a line n0 – n1 – n2, a value of n0 reaches n2 only if n1 forwards it.
 ///
-/// An *incomplete read* is a node's final read that lacks values. A *carrier* is a message to a
-/// node or a service that contains values. A value's *origin* is the node at which a client added
-/// it. The `ValueFlow` has all carriers of the run. The absence of a carrier proves something only
-/// if the carriers explain all values that were read; otherwise `flowBehindIncompleteReads` is nil.
+/// - An *incomplete read* is a node's final read that lacks values.
+/// - A value's *origin* is the node at which a client added it.
+/// - A *carrier* is a message to a node or a service that contains values. Its `sendOrder` and
+///   `arrivalOrder` are positions in the order of all sends and arrivals.
+/// - The *flow* has all carriers of the run. `flowBehindIncompleteReads` is the flow, provided that
+///   there are incomplete reads, and that the carriers account for all values that were read. Only
+///   then does the absence of a carrier prove that a value was not sent.
 extension Diagnosis {
     // MARK: No relay
 
     /// Finds nodes that never forward what other nodes send: `n1 got 7 from n0, and did not forward
     /// it to n2: in the whole run, nodes pass on only what clients send`.
     ///
-    /// There, n0 is the origin, n1 the *relay*, and n2 the *dependent* node.
+    ///     origin n0 ──7──▶ relay n1 ──other values──▶ dependent n2
     ///
     /// - Symptom: the dependent's final read lacks a value, although all carriers go to nodes, and
     ///   none was dropped.
-    /// - Evidence: no node ever relays a value. The relay got the value from its origin. The relay
-    ///   sends to the dependent, but the origin does not.
+    /// - Evidence: no node ever passes on another node's value. The relay got the value from its
+    ///   origin, and kept it. The relay sends to the dependent, but the origin does not.
     /// - Ruled out: if the relay sent no carrier to the dependent after it got the value, as it
-    ///   may hang.
+    ///   may simply have hung.
     func findMissingRelay() -> Mistake? {
         guard let flow = flowBehindIncompleteReads else { return nil }
         let isNetworkBlameless = flow.carriers.allSatisfy {
@@ -54,7 +57,8 @@ extension Diagnosis {
             let onwardLink = DirectedLink(from: relay, to: dependent)
             guard flow.hasCarrier(on: onwardLink, sentAfter: arrival) else { continue }
 
-            // The `source` is the name under which the origin sent, which may be a client's.
+            // The report quotes the message's `src`. That is the origin, unless the origin passed
+            // the request on in its client's name.
             return Mistake(
                 .noRelay, of: relay, at: message.time,
                 "got \(value) from \(message.source), and did not forward it to "
@@ -124,7 +128,7 @@ extension Diagnosis {
     ///
     /// - Symptom: a final read lacks a value, and the nodes were silent while no client asked.
     /// - Evidence: another node sent the missing value right after its own final read.
-    /// - Ruled out: if the value had arrived before the final reads.
+    /// - Ruled out: if the value had reached the node that lacks it before the final reads.
     func findMissingRetryTimer() -> Mistake? {
         guard !incompleteReads.isEmpty, let flow = valueFlow,
             let finalReadsStart = trafficLog.timing.finalReadsStart,
@@ -163,7 +167,8 @@ extension Diagnosis {
             return nil
         }
 
-        // The last request may cause messages for a while, but only a timer goes on for long.
+        // The last request may cause messages between nodes for a while. Those after the first
+        // quarter of the quiet time are put down to a timer.
         let quietTime = finalReadsStart - lastRequest
         let expectedSilence = (lastRequest + quietTime / 4)..<finalReadsStart
         let hasTimer = peerMessages.contains { expectedSilence.contains($0.sentAt) }

@@ -2,7 +2,7 @@ import Checkers
 import Engine
 import Maelstrom
 
-/// An identifier that a client received.
+/// An identifier that a client received, with the `call` (request and reply) that produced it.
 struct IssuedIdentifier {
     let call: CompletedCall
     let value: JSONValue
@@ -15,6 +15,10 @@ struct IssuedIdentifier {
 /// Clients send `generate`, and each reply, such as `{"type":"generate_ok","id":"n0-17"}`, must
 /// contain an identifier that no other reply has. The symptom of every rule here is a *duplicate*:
 /// a reply that repeats an identifier.
+///
+/// A call's `start` and `end` are the positions of its request and its reply in the order of all
+/// messages. `call.mistake` begins its text with a node's name: the one after `of:`, or else the
+/// node that was asked.
 extension Diagnosis {
     /// Two successive uses of one identifier.
     private struct DuplicateID {
@@ -28,7 +32,8 @@ extension Diagnosis {
 
     // MARK: Rules
 
-    /// Finds nodes that all generate the same sequence, such as 1, 2, 3.
+    /// Finds nodes that all generate the same sequence, such as 1, 2, 3: `n0 and n1 give out the
+    /// same identifiers, such as 1: …`.
     ///
     /// The evidence is that one node has given out every identifier of the others. The rule does
     /// not apply if nodes send messages to anybody but clients, or if a node repeats itself.
@@ -42,7 +47,8 @@ extension Diagnosis {
         else { return nil }
 
         let hasRepetitionAtOneNode = sequences.map(\.count).reduce(0, +) != identifiers.count
-        guard nonClientMessages.isEmpty, !hasRepetitionAtOneNode else { return nil }
+        let doNodesSendOnlyToClients = nonClientMessages.isEmpty
+        guard doNodesSendOnlyToClients, !hasRepetitionAtOneNode else { return nil }
 
         let second = duplicate.second
         return second.call.mistake(
@@ -72,8 +78,9 @@ extension Diagnosis {
 
     /// Finds large numbers that became equal when they were rounded to floating-point numbers.
     ///
-    /// The evidence is that all identifiers are floats above 2^53. That is not enough if their low
-    /// bits may have been 0 anyway.
+    /// Above 2^53, a 64-bit float cannot hold every integer. `FloatRounding(identifiers)` is nil
+    /// unless all identifiers are such floats. It is only `.possible` if their low bits may have
+    /// been 0 without any rounding, and this rule needs `.proven`.
     func findRoundedIDs() -> Mistake? {
         guard let duplicate = duplicates.first, FloatRounding(identifiers) == .proven else {
             return nil
@@ -95,7 +102,10 @@ extension Diagnosis {
     func findTimestampOnlyIDs() -> Mistake? {
         let duplicates = duplicates
         guard let duplicate = duplicates.first else { return nil }
+
+        // There is a `clock` if every identifier contains a timestamp.
         guard let clock = IdentifierClock(identifiers), clock.isOnlyChangingPart else { return nil }
+
         let mayBeRounded = FloatRounding(identifiers) != nil
         if mayBeRounded { return nil }
 
@@ -158,9 +168,9 @@ extension Diagnosis {
         return clauses.joined(separator: "; ")
     }
 
-    // MARK: The record
+    // MARK: The identifiers of the run
 
-    /// Computes the identifiers, in the order of their replies.
+    /// Returns the identifiers, in the order of their replies. `identifiers` caches the result.
     func allIdentifiers() -> [IssuedIdentifier] {
         let calls = completedCalls("generate").filter(\.answer.isOk).sorted { $0.end < $1.end }
         return calls.compactMap { call in

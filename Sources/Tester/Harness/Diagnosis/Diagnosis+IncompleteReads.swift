@@ -21,8 +21,8 @@ extension Diagnosis {
         completedCalls("read", by: node).filter(\.answer.isOk)
     }
 
-    /// Finds out which messages carried each value; nil for other workloads, or if the traffic log
-    /// is incomplete.
+    /// Finds out which messages carried each value; nil unless the workload is a set, and the
+    /// traffic log still has all messages of the run.
     func traceValueFlow() -> ValueFlow? {
         guard workload.spreadsValues, trafficLog.isComplete else { return nil }
 
@@ -33,12 +33,14 @@ extension Diagnosis {
             shownValuesByNode[node] = shown
         }
 
+        // The `valueKeys` are the names of the fields in which the workload's messages hold values.
         return ValueFlow(
             trafficLog, nodeNames: nodeNames, valueKeys: workload.valueKeys,
             shownValues: shownValuesByNode)
     }
 
-    /// Returns the final reads that lack a value which was lost, or which another final read shows.
+    /// Returns the final reads that lack a value which the checker reports as lost, or which
+    /// another final read shows.
     func findIncompleteReads() -> [IncompleteRead] {
         guard workload.spreadsValues, let start = trafficLog.timing.finalReadsStart else {
             return []
@@ -50,7 +52,8 @@ extension Diagnosis {
         var lostOrShown = ValueSet(lostNumbers.compactMap(ValueID.init(ofClient:)))
         for read in finalReads { lostOrShown.formUnion(read.answer.shownValues) }
 
-        // The checker also reports values that no client added. Clients count theirs up from 0.
+        // Leave out numbers that no client added. Clients add 0, 1, 2 and so on, so after 50 adds,
+        // a value whose number (`index`) is 50 or more was made up by a node.
         let expected = ValueSet(lostOrShown.filter { $0.index < trafficLog.addedValueCount })
 
         return finalReads.compactMap { read in

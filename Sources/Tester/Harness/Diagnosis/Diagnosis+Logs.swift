@@ -2,33 +2,16 @@ import Checkers
 import Engine
 import Maelstrom
 
-/// A message that a client sent to a log, with its offset.
-struct LogSend {
-    let call: CompletedCall
-    let key: String
-    let message: Int
-    let offset: Int
-
-    /// The node that answered.
-    var node: String { call.answer.source }
-}
-
-/// The messages of one key in the reply to a poll.
-struct LogPoll {
-    let call: CompletedCall
-    let key: String
-    /// The requested offset; nil if the poll did not request this key.
-    let requestedOffset: Int?
-    let messages: [(offset: Int, message: Int)]
-
-    var offsets: [Int] { messages.map { $0.offset } }
-}
-
 /// Mistakes of nodes that keep logs, as Kafka does.
 ///
 /// Each key has a log. A `send` appends a message to it, and is answered with the message's place
 /// in the log, its *offset*. A `poll` asks for the messages from an offset on, and is answered with
 /// pairs of offset and message, such as `[[3, 17], [4, 18]]`.
+///
+/// `sends` are the acknowledged sends of the run, and `polls` the answered polls, one for each key
+/// in a reply. Each has its `call`: the request and the reply, whose positions in the order of all
+/// messages are `start` and `end`. `call.mistake` begins its text with a node's name: the one after
+/// `of:`, or else the node that was asked.
 extension Diagnosis {
     /// The fewest polls, pairs or sends that must show a mistake for it to count as systematic.
     private static var minLogInstances: Int { 3 }
@@ -61,7 +44,8 @@ extension Diagnosis {
             if start.actual < start.requested { return true }
             if start.actual > start.requested { return false }
 
-            // A right start is excused if there is no earlier message to begin with.
+            // A correct start fits "always early" only if the poll could not have begun earlier, as
+            // at offset 0.
             let previousSend = sendsByOffset[start.poll.key]?[start.requested - 1]
             return previousSend == nil
         }
@@ -81,8 +65,9 @@ extension Diagnosis {
             sendsByOffset[first.offset]?.message == first.message
         else { return nil }
 
-        // The lower offset is the one that was skipped, or shown too early. Its send must have been
-        // acknowledged before the poll, because only such messages are required to appear.
+        // A poll from 3 that begins with 4 has skipped offset 3, and one that begins with 2 has
+        // added offset 2. Either way, the lower offset is the one in question. Its send must have
+        // been acknowledged before the poll, because only such messages are required to appear.
         guard let earlierSend = sendsByOffset[min(requested, first.offset)],
             earlierSend.call.end < poll.call.start
         else { return nil }
@@ -99,6 +84,7 @@ extension Diagnosis {
             return nil
         }
         let adjacentOffsets = zip(poll.offsets, poll.offsets.dropFirst())
+        // Quote the first place where the offsets descend.
         guard let (offset, next) = adjacentOffsets.first(where: >) else { return nil }
 
         let lists = polls.map(\.offsets)
@@ -135,9 +121,12 @@ extension Diagnosis {
 
                 if let send = sendsByMessage[poll.key]?[message] {
                     guard send.offset == offset else { return nil }
+
+                    // A pair such as `[3, 3]` is the same in both orders, and proves nothing.
                     if message != offset { swapped.append((poll, send)) }
                 } else {
-                    // The offset of a send without a reply is unknown.
+                    // A send without a reply has no known offset, so only its message can be
+                    // checked.
                     guard sentMessages[poll.key, default: []].contains(message) else { return nil }
                 }
             }
@@ -172,11 +161,13 @@ extension Diagnosis {
         let polled = polledSends
         guard let example = polled.first, example.shift != 0 else { return nil }
 
+        // A send may be polled many times. Its `start` identifies it.
         let sendCount = Set(polled.map(\.send.call.start)).count
         guard sendCount >= Self.minLogInstances, polled.allSatisfy({ $0.shift == example.shift })
         else { return nil }
 
-        // Messages are consecutive numbers, so a changed message looks like a shifted offset.
+        // Clients send consecutive numbers, so a node that adds 1 to each message would seem to
+        // shift the offsets. Such a node also shows a message that nobody sent.
         let sentMessages = sentMessagesByKey
         let areMessagesUnchanged = polls.allSatisfy { poll in
             let sent = sentMessages[poll.key] ?? []
@@ -224,7 +215,8 @@ extension Diagnosis {
     /// Finds nodes that assign offsets of the same key without coordination.
     ///
     /// The symptom is two sends with one offset, and the evidence is that different nodes answered
-    /// them, each time. A send for which a node consulted another node or a service rules this out.
+    /// them, each time. It is ruled out if any send was *coordinated*: its node consulted another
+    /// node or a service before it replied.
     func findUncoordinatedOffsets() -> Mistake? {
         let collisions = sendsWithSameOffset
         guard let (first, second) = collisions.first else { return nil }
@@ -264,20 +256,7 @@ extension Diagnosis {
             advice: "Take the offset and store the message in one step, such as under one lock.")
     }
 
-    // MARK: The sends and polls of the run
-
-    /// Each send that repeated an offset of its key (`second`), with the latest send before it that
-    /// got this offset (`first`).
-    var sendsWithSameOffset: [(first: LogSend, second: LogSend)] {
-        var latestSends: [String: [Int: LogSend]] = [:]
-        var collisions: [(first: LogSend, second: LogSend)] = []
-        for send in sends {
-            let previous = latestSends[send.key, default: [:]].updateValue(
-                send, forKey: send.offset)
-            if let previous { collisions.append((previous, send)) }
-        }
-        return collisions
-    }
+    // MARK: Sent messages
 
     /// The messages that clients have sent to each key, with or without a reply.
     private var sentMessagesByKey: [String: Set<Int>] {
@@ -290,59 +269,5 @@ extension Diagnosis {
             }
         }
         return messages
-    }
-
-    /// The sends of each key by their messages.
-    var sendsByKeyAndMessage: [String: [Int: LogSend]] {
-        var index: [String: [Int: LogSend]] = [:]
-        for send in sends { index[send.key, default: [:]][send.message] = send }
-        return index
-    }
-
-    /// The latest sends of each key by their offsets.
-    var sendsByKeyAndOffset: [String: [Int: LogSend]] {
-        var index: [String: [Int: LogSend]] = [:]
-        for send in sends { index[send.key, default: [:]][send.offset] = send }
-        return index
-    }
-
-    /// Computes the sends that were acknowledged with an offset, in the order of their replies.
-    ///
-    ///     {"type":"send","key":"9","msg":17} → {"type":"send_ok","offset":3}
-    func allSends() -> [LogSend] {
-        completedCalls("send").sorted { $0.end < $1.end }.compactMap { call in
-            guard let offset = call.answer.body["offset"]?.integer,
-                let message = call.request.body["msg"]?.integer
-            else { return nil }
-            return LogSend(call: call, key: call.key.plainText, message: message, offset: offset)
-        }
-    }
-
-    /// Computes the answered polls: node by node, in order, and key by key.
-    ///
-    ///     {"type":"poll","offsets":{"9":3}} → {"type":"poll_ok","msgs":{"9":[[3,17],[4,18]]}}
-    func allPolls() -> [LogPoll] {
-        completedCalls("poll").flatMap { call in
-            var requestedOffsets: [String: JSONValue] = [:]
-            for member in call.request.body["offsets"]?.object?.members ?? [] {
-                requestedOffsets[member.key] = member.value
-            }
-
-            let lists = call.answer.body["msgs"]?.object?.sortedMembers ?? []
-            return lists.map { list in
-                LogPoll(
-                    call: call, key: list.key, requestedOffset: requestedOffsets[list.key]?.integer,
-                    messages: list.value.arrayOrEmpty.compactMap(Self.parsePolledPair))
-            }
-        }
-    }
-
-    /// Parses a pair such as `[3, 17]`; returns nil unless it consists of two integers.
-    private static func parsePolledPair(_ value: JSONValue) -> (offset: Int, message: Int)? {
-        let pair = value.arrayOrEmpty
-        guard pair.count == 2, let offset = pair[0].integer, let message = pair[1].integer else {
-            return nil
-        }
-        return (offset, message)
     }
 }

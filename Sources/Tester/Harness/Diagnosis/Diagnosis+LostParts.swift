@@ -6,8 +6,10 @@ import Workloads
 /// Observations on parts of the nodes' data that are missing from a key-value service: a key that
 /// a stored value refers to, or some of the contents of a stored list or object.
 ///
-/// A *change* is a `write` or a `cas` (compare-and-set) that the service has accepted. A *leaf* is
-/// a scalar inside a stored value, such as the 3 in `{"7":[3,4]}`.
+/// An *access* is a node's request to a service (a *store*), with the reply. A *change* is an
+/// access of type `write` or `cas` (compare-and-set) that the service has accepted. A *leaf* is a
+/// scalar inside a stored value, such as the 3 in `{"7":[3,4]}`. A message's `sendOrder` and
+/// `arrivalOrder` are positions in the order of all sends and arrivals.
 extension Diagnosis {
     // MARK: Dangling references
 
@@ -18,7 +20,8 @@ extension Diagnosis {
     ///
     ///     n1 read "n0-4", which the value of "root" names, and lin-kv did not have it
     func danglingReference() -> Observation? {
-        // For each string in a stored value, the first change that stored it.
+        // Any string in a stored value may name a key. Keep the first change that stored each
+        // string.
         var referrers: [JSONValue: StoreAccess] = [:]
         let accesses = storeAccesses.prefix(Limit.accessesForReferences)
         for (index, access) in accesses.enumerated() {
@@ -32,6 +35,7 @@ extension Diagnosis {
                 !isRetried(access)
             else { continue }
 
+            // If the key was written soon afterwards, the evidence shows that write too.
             let laterAccesses = accesses.dropFirst(index + 1).prefix(Limit.nearbyAccesses)
             let lateWrite = laterAccesses.first {
                 $0.storeKey == access.storeKey && $0.isAcceptedChange
@@ -63,12 +67,13 @@ extension Diagnosis {
     ///     {"7":[3,4]} → {"7":[4]}                                           drops the 3
     ///     {"a":1,"b":0,"c":0} → {"a":2,"b":0,"c":0} → {"a":1,"b":5,"c":0}   restores the 1
     ///
-    /// Changes during a `commit_offsets` are ignored, since commits do not count for the verdict.
+    /// A change is ignored if its node is handling a `commit_offsets` of the `kafka` workload,
+    /// since the checker does not judge commits.
     func droppedParts() -> Observation? {
-        // Only these workloads never write the same value twice. In any other, an older value may
-        // rightly come back.
-        let areValuesUnique =
-            workload.replyFieldsByType["txn"] != nil || (counterFailure?.isGrowOnly ?? false)
+        // Transactions never write the same value twice, and a grow-only counter never returns to
+        // an older sum. In any other workload, an older value may rightly come back.
+        let hasTransactions = workload.replyFieldsByType["txn"] != nil
+        let canDetectRestoredParts = hasTransactions || (counterFailure?.isGrowOnly ?? false)
 
         // For each key, the leaves of the values that earlier changes have replaced.
         var pastLeaves: [StoreAccess.StoreKey: Set<StoredLeaf>] = [:]
@@ -80,12 +85,15 @@ extension Diagnosis {
             let old = oldValue.leaves()
             let new = newValue.leafSet
 
+            // A leaf is restored if the old value lacks it, but an even older value had it.
             var restored: Set<StoredLeaf> = []
-            if areValuesUnique {
+            if canDetectRestoredParts {
                 restored = new.subtracting(old).intersection(pastLeaves[change.storeKey] ?? [])
             }
             pastLeaves[change.storeKey, default: []].formUnion(old)
 
+            // A leaf that merely got a new value does not count as dropped, unless that value is a
+            // restored one.
             let dropped = StoredLeaf.dropped(from: old, in: new, restoring: restored)
             if !dropped.isEmpty, !isCommittingOffsets(change) {
                 return observation(of: change, dropping: dropped)
@@ -103,8 +111,10 @@ extension Diagnosis {
         var list = dropped.prefix(3).map(\.text).joined(separator: ", ")
         if dropped.count > 3 { list += " and \(dropped.count - 3) more" }
 
+        let positionAfterChange = change.request.sendOrder + 1
         let upToChange = (storeAccessesByNode[change.node] ?? [])
-            .between(-1, and: change.request.sendOrder + 1, by: \.request.sendOrder)
+            .between(
+                TrafficLog.positionBeforeStart, and: positionAfterChange, by: \.request.sendOrder)
         let ofSameKey = upToChange.suffix(Limit.nearbyAccesses).filter {
             $0.storeKey == change.storeKey
         }
