@@ -6,15 +6,23 @@ import Workloads
 /// Observations on data that nodes lose in a key-value service, for any workload.
 ///
 /// The classic case is a *lost update*: n0 and n1 both read 5, n0 writes 8, and n1 overwrites that
-/// with 6. A *change* is a `write` or a `cas` (compare-and-set) that the service has accepted. Its
-/// `latestStoredValue` is the value that it replaced, and its `attemptedValue` the new one.
+/// with 6. The value from which both started, 5, is the *base*.
+///
+/// A `StoreAccess` is a node's request to the service, with the reply. A *change* is a `write` or a
+/// `cas` (compare-and-set) that the service has accepted. Its `latestStoredValue` is the value that
+/// it replaced, and its `attemptedValue` the new value.
+///
+/// A message's `sendOrder` and `arrivalOrder` are positions in the order of all sends and arrivals.
+/// A client's request is *open* until the node replies.
 extension Diagnosis {
-    /// The number of a key's latest requests that are searched for a change and the reads before.
+    /// The number of a key's latest requests that are searched for an earlier change and for reads.
     private static var searchedKeyHistory: Int { 60 }
     /// The number of the clients' latest requests to a node that are searched for an open commit.
     private static var searchedClientRequests: Int { 50 }
 
-    /// Returns the first sign that data in a service was lost; nil if there is none.
+    /// Returns the first sign that data in a service was lost; nil if there is none. The
+    /// signs are a lost update, a stored value that names a missing key, and a change that drops
+    /// parts of a list or an object.
     func observationOfLostData() -> Observation? {
         overlappingUpdates() ?? danglingReference() ?? droppedParts()
     }
@@ -31,14 +39,14 @@ extension Diagnosis {
                 let steps = lostUpdate(
                     endingWith: access, after: history.suffix(Self.searchedKeyHistory))
             {
-                let inOrder = steps.sorted {
+                let inOrderOfArrival = steps.sorted {
                     ($0.request.arrivalOrder ?? 0) < ($1.request.arrivalOrder ?? 0)
                 }
                 return Observation(
                     .wrongResult, at: access.request.time,
                     "two changes of \(access.key.abridged) in \(access.store) both followed the "
                         + "same old value, and the second overwrote the first",
-                    evidence: inOrder.map(\.line))
+                    evidence: inOrderOfArrival.map(\.line))
             }
             histories[access.storeKey, default: []].append(access)
         }
@@ -56,11 +64,12 @@ extension Diagnosis {
         // `write`, the read before it shows the value.
         var steps = [first, second]
         if second.request.type == "cas" {
-            // Only lww-kv accepts a `cas` from a value that has been replaced.
-            let expected = first.requestBody["from"]
-            guard second.requestBody["from"] == expected, first.attemptedValue != expected else {
-                return nil
-            }
+            // Example: `cas` from 5 to 8, and then `cas` from 5 to 6. Only the last-write-wins
+            // service, lww-kv, accepts a `cas` from a value that has been replaced.
+            let base = first.requestBody["from"]
+            guard second.requestBody["from"] == base else { return nil }
+            let hasFirstReplacedBase = first.attemptedValue != base
+            guard hasFirstReplacedBase else { return nil }
         } else {
             guard let reads = readsOfSameValue(before: first, and: second, in: history) else {
                 return nil
@@ -84,6 +93,7 @@ extension Diagnosis {
         guard let secondRead = reads(before: second).last, secondRead.replyBody["value"] == base
         else { return nil }
 
+        // If one node made both changes, the same read must not count for both.
         let firstRead = reads(before: first).last {
             $0.request.sendOrder != secondRead.request.sendOrder
         }
@@ -105,23 +115,24 @@ extension Diagnosis {
 
         switch firstValue {
         case .array, .object:
-            // The leaves are the simple values, however deeply they are nested.
+            // A `leafSet` has the simple values, however deeply they are nested. If `first` changed
+            // [1] to [1,2], then a `second` of [1,3] lacks the addition 2.
             let addedByFirst = firstValue.leafSet.subtracting(base?.leafSet ?? [])
             let lacksAddition = !addedByFirst.isSubset(of: secondValue.leafSet)
-            // In a Kafka log, the checker does not judge the committed offsets.
+            // The checker of a Kafka log ignores committed offsets, so their loss explains nothing.
             return lacksAddition && !isCommittingOffsets(second)
         default:
             return losesDelta(of: first, by: second)
         }
     }
 
-    /// Returns true if both changes are of a counter, and `second` added to the sum that `first`
-    /// had replaced, the *base*.
+    /// Returns true if both changes are of a counter, and `second` added to the base instead of to
+    /// the sum that `first` had stored. A *delta* is the number in a client's `add`.
     ///
-    /// An add is *open* while its client waits for the reply. For example, `first` has changed 5 to
-    /// 8, and `second` writes 6 while its node has an open add of 1. That write follows from the
-    /// base 5, and no open add explains the step from 8 to 6.
+    /// For example, `first` has changed 5 to 8, and `second` writes 6 while its node has an open
+    /// add of 1. That write follows from the base 5, and no open add explains the step from 8 to 6.
     private func losesDelta(of first: StoreAccess, by second: StoreAccess) -> Bool {
+        // `storedCounter` and `counterFailure` exist only if a counter had a wrong final read.
         let isCounterKey = storedCounter?.values[second.storeKey] != nil
         guard isCounterKey, let counter = counterFailure else { return false }
 
@@ -133,22 +144,24 @@ extension Diagnosis {
         let base = first.latestStoredValue?.integer ?? 0
         let addedToBase = (second.attemptedValue?.integer ?? 0) - base
 
-        // A node may batch deltas, so any amount will do, unless it lowers a grow-only counter. But
-        // a node whose own changes overlap does not batch: it must have added a single delta.
-        let mayFollowBase =
-            if first.node == second.node {
-                openDeltas.contains(addedToBase)
-            } else {
-                addedToBase >= 0 || !counter.isGrowOnly
-            }
+        let mayFollowBase: Bool
+        if first.node == second.node {
+            // A node whose own changes overlap does not batch, so it has added a single delta.
+            mayFollowBase = openDeltas.contains(addedToBase)
+        } else {
+            // The node may batch deltas, so any amount fits, except a negative amount in a counter
+            // that only grows.
+            let lowersGrowOnlyCounter = addedToBase < 0 && counter.isGrowOnly
+            mayFollowBase = !lowersGrowOnlyCounter
+        }
 
-        // `difference` is the step from the stored sum, that of `first`, to the written one.
+        // The step from the sum of `first` to the sum of `second`: -2 in the example.
         let addedToFirst = second.attemptedIncrement ?? 0
         let mayFollowFirst = openDeltas.contains(addedToFirst)
         return mayFollowBase && !mayFollowFirst
     }
 
-    /// Returns true if the node has a commit of offsets open, which does not count for the verdict.
+    /// Returns true if a client's `commit_offsets` was open at the node when it sent `change`.
     func isCommittingOffsets(_ change: StoreAccess) -> Bool {
         let position = change.request.sendOrder
         let requests = requestsByNode[change.node] ?? []

@@ -1,14 +1,17 @@
 import Maelstrom
 
-/// Chooses the few messages that show how nodes handled some *calls*: requests of clients with
-/// their replies. A call's `start` and `end`, like a message's `sendOrder`, are positions in the
-/// traffic log.
+/// Chooses the few messages that a report prints to show how nodes handled some *calls*. A call is
+/// a client's request with its reply. Its `start` and `end`, like a message's `sendOrder` and
+/// `arrivalOrder`, are positions in the order of all sends and arrivals.
 ///
 /// Messages do not say which call they serve, so they are chosen by their time, and by *terms*:
-/// numbers such as a key and an offset. These are sought first in a message's *subject*, which is
-/// its key or, without a key, its whole body. The subject `"log-7-12"` has the terms 7 and 12.
+/// numbers that the calls are about, such as key 7 and offset 12. Terms are sought first in a
+/// message's *subject*, which is its key or, without a key, its whole body. The key `"log-7-12"`
+/// contains both terms.
+///
+/// A `StoreAccess` is a node's request to a key-value service, with the reply.
 extension Diagnosis {
-    /// The messages that an observation shows besides its calls.
+    /// The messages that are printed besides the calls themselves.
     struct MessageSelection {
         private(set) var messagesBySendOrder: [Int: Message] = [:]
         /// The changes that other nodes made meanwhile to the service keys that the calls used.
@@ -21,8 +24,7 @@ extension Diagnosis {
         }
     }
 
-    /// The number of lines for messages to nodes and services, which the calls of an observation
-    /// share.
+    /// The number of lines, one for each message, that is divided among the calls.
     private static var messageLineBudget: Int { 12 }
 
     // Each search looks only at this many of its first candidates.
@@ -32,7 +34,7 @@ extension Diagnosis {
 
     /// Selects the requests that nodes sent while they handled `calls`:
     ///
-    /// 1. The first and the last requests during each call, at most five in all.
+    /// 1. The first and the last requests during each call, at most five for a call.
     /// 2. The first stale read from a service during each call, even if it is in the middle.
     /// 3. Up to three changes that other nodes made meanwhile to the same keys, at most two for
     ///    each call.
@@ -47,13 +49,13 @@ extension Diagnosis {
         var selection = MessageSelection()
         for call in calls {
             let sent = requestsSent(during: call)
-            // If the node had other calls open, some of the requests may serve those.
             var relevant = sent
             if !isOnlyOpenRequest(call.request) {
+                // Some of the requests may serve other calls that the node was handling too.
                 relevant = bestMessages(among: sent, mentioning: terms) ?? sent
             }
 
-            // The head and the tail may overlap, but the selection holds each message only once.
+            // With few requests, the head and the tail overlap. `add` ignores the repetitions.
             let headAndTail = Array(relevant.prefix(headCount) + relevant.suffix(tailCount))
             selection.add(headAndTail)
 
@@ -70,8 +72,8 @@ extension Diagnosis {
         return selection
     }
 
-    /// Returns the first two and the last of the messages in `exchanged` that match `terms`, and
-    /// are not selected yet.
+    /// Returns up to three more messages with `terms`: the first two matches and the last match.
+    /// `exchanged` is the result of `messagesBetweenNodes`.
     func furtherMessages(
         among exchanged: [Message], besides selection: MessageSelection, mentioning terms: [String]
     ) -> ArraySlice<Message> {
@@ -80,14 +82,16 @@ extension Diagnosis {
         return matches.prefix(2) + matches.suffix(1)
     }
 
-    /// Returns the requests of a node during a call, and the requests of the nodes that it asked.
+    /// Returns the requests that a node sent during a call. If n0 asked n1, they include the
+    /// requests that n1 sent before it answered n0.
     private func requestsSent(during call: CompletedCall) -> [Message] {
         let requests = nonClientMessages.between(call.start, and: call.end, by: \.sendOrder)
             .prefix(Self.maxRequestsPerCall)
             .filter { $0.inReplyTo == nil }
         let ownRequests = requests.filter { $0.sender == call.node }
-        let answeredByPeers = ownRequests.prefix(Self.maxFollowedRequests).filter {
-            isNode($0.destination) && $0.answerIndex != nil
+        let answeredByPeers = ownRequests.prefix(Self.maxFollowedRequests).filter { request in
+            let wasAnswered = request.answerIndex != nil
+            return isNode(request.destination) && wasAnswered
         }
 
         return requests.filter { message in
@@ -119,6 +123,7 @@ extension Diagnosis {
         let withAllInSubject = matches.filter { $0.subjectNumbers.isSuperset(of: terms) }
         if !withAllInSubject.isEmpty { return withAllInSubject }
 
+        // `digitRuns` are the numbers in a message's body, as text.
         let withAllAnywhere = matches.filter { message in
             let numbersInReply = trafficLog.answer(to: message)?.digitRuns ?? []
             return message.digitRuns.union(numbersInReply).isSuperset(of: terms)
@@ -126,7 +131,8 @@ extension Diagnosis {
         return withAllAnywhere.isEmpty ? matches : withAllAnywhere
     }
 
-    /// Returns the changes that other nodes made to the keys of `requests` between two of them.
+    /// Returns the changes that other nodes made to the service keys that `node` used in
+    /// `requests`, between the arrivals of its first and its last request at a service.
     private func foreignChanges(between requests: [Message], of node: String) -> [StoreAccess] {
         let ownAccesses = requests.compactMap(storeAccess(for:)).filter { $0.node == node }
         let arrivals = ownAccesses.compactMap(\.request.arrivalOrder)
@@ -137,8 +143,9 @@ extension Diagnosis {
             .filter { $0.isAcceptedChange && $0.node != node && keys.contains($0.storeKey) }
     }
 
-    /// Returns the messages, from the start of the sorted `calls` to their end, between the nodes
-    /// that got a call or are the destination of a selected message.
+    /// Returns the messages that the nodes involved sent to each other while `calls` ran. A node is
+    /// involved if it got a call, or is the destination of a selected message. `calls` must be
+    /// sorted by their starts.
     func messagesBetweenNodes(of calls: [CompletedCall], and selection: MessageSelection)
         -> [Message]
     {

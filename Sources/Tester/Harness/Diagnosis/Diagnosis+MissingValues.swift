@@ -3,9 +3,15 @@ import Text
 
 /// Observations about the values that the final reads of a set workload lack.
 ///
+/// Clients add values at any node, and each node's last read, its *final read*, must show them all.
+/// An `IncompleteRead` is a final read that lacks values. A `ValueFlow` has each value's
+/// *addition*, the client's request that added it, and the *carriers*, the messages in which nodes
+/// and services passed values on. A read's `start` and `end`, like a message's `sendOrder` and
+/// `arrivalOrder`, are positions in the order of all sends and arrivals.
+///
 /// A summary comes first: `the final reads lack values: 5 of 30 at n0, 12 at n1`. Then the missing
 /// values are grouped by their *fate*, such as "dropped by the network". For up to two of the
-/// largest groups, one value is followed through its *carriers*: the messages that contain it.
+/// largest groups, one value is followed through its carriers.
 extension Diagnosis {
     /// A statement about a missing value, with the messages that show it.
     struct TracedFact {
@@ -22,7 +28,7 @@ extension Diagnosis {
         case delivered
         /// The network dropped every message that carried the value to this node.
         case dropped
-        /// The value arrived after the final read, or never.
+        /// A message with the value was not dropped, but had not arrived when the final read began.
         case late
         /// No message to this node contained the value.
         case neverSent
@@ -50,13 +56,14 @@ extension Diagnosis {
     func observationsOfMissingValues() -> [Observation] {
         guard let first = incompleteReads.first else { return [] }
         let summary = summaryOfIncompleteReads(startingWith: first)
-        // The flow says which messages carried which values. It needs a complete traffic log.
+        // There is no flow if the traffic log has discarded its oldest messages.
         guard let flow = valueFlow else { return [summary] }
 
         var groups = groupsByFate(in: flow).sorted { $0.values.count > $1.values.count }
         var details: [Observation] = []
         if let backlog {
-            // A node was still working off a queue of values, so these were only waiting.
+            // A backlog is a queue of values that a node was still working off. It explains the
+            // values that were late or never sent, so it is reported in their place.
             groups.removeAll { $0.fate == .neverSent || $0.fate == .late }
             details.append(observation(of: backlog))
         }
@@ -70,7 +77,8 @@ extension Diagnosis {
         return [summary] + details
     }
 
-    /// Returns how many values each node lacks. For a single node, it also lists the first values:
+    /// Returns how many values each node lacks. Only the first count has the total, `of 30`. If
+    /// just one node lacks values, the first of those values are listed too:
     /// `the final reads lack values: 5 of 30 at n1 (3 5 8 …)`.
     private func summaryOfIncompleteReads(startingWith first: IncompleteRead) -> Observation {
         let counts = incompleteReads.map { finalRead in
@@ -89,8 +97,9 @@ extension Diagnosis {
 
     // MARK: Grouping the values by fate
 
-    /// Groups the missing values by fate. Each value counts once, under the first fate that it has
-    /// at any node: nodes downstream of the loss add no information.
+    /// Groups the missing values by fate. Each value counts once, under the first `Fate` that it
+    /// has at any node. If n1 lost 5 after its delivery and so never sent it to n2, then 5 counts
+    /// only as `delivered`.
     private func groupsByFate(in flow: ValueFlow) -> [FateGroup] {
         let carriersByReceiver = Dictionary(grouping: flow.carriers, by: \.message.destination)
         var counted = ValueSet()
@@ -100,8 +109,8 @@ extension Diagnosis {
             var earliest: (value: ValueID, finalRead: IncompleteRead)?
             for finalRead in incompleteReads {
                 let carriers = carriersByReceiver[finalRead.node] ?? []
-                let uncounted = missingValues(of: finalRead, with: fate, carriers, in: flow)
-                    .subtracting(counted)
+                let missing = missingValues(of: finalRead, with: fate, carriers: carriers, in: flow)
+                let uncounted = missing.subtracting(counted)
                 values.formUnion(uncounted)
 
                 guard let value = uncounted.min() else { continue }
@@ -119,9 +128,9 @@ extension Diagnosis {
     }
 
     /// Returns the missing values of a final read that have a fate, given the `carriers` to its
-    /// node. The result may include values that also have an earlier fate.
+    /// node. The result may include values that also have a fate that `Fate` lists earlier.
     private func missingValues(
-        of finalRead: IncompleteRead, with fate: Fate, _ carriers: [ValueFlow.Carrier],
+        of finalRead: IncompleteRead, with fate: Fate, carriers: [ValueFlow.Carrier],
         in flow: ValueFlow
     ) -> ValueSet {
         let missing = finalRead.missingValues
@@ -139,13 +148,16 @@ extension Diagnosis {
         case .delivered:
             return carried { $0.arrives(before: finalRead.read.start) }
         case .dropped:
-            let dropped = carried { $0.dropReason != nil }
-            return dropped.subtracting(carried { $0.dropReason == nil })
+            let dropped = carried { $0.wasDropped }
+            return dropped.subtracting(carried { !$0.wasDropped })
         case .late:
-            return carried { $0.dropReason == nil }
+            // The values that arrived in time have already been counted as `delivered`.
+            return carried { !$0.wasDropped }
         case .neverSent:
             // The absence of a carrier proves nothing if values also travel in unknown encodings.
             guard flow.explainsAllReads else { return ValueSet() }
+
+            // Any number in a message to the node might be the value, even outside a carrier.
             let possiblySent = flow.possibleValuesByReceiver[finalRead.node] ?? ValueSet()
             return missing.subtracting(possiblySent).subtracting(carried { _ in true })
         }
@@ -177,8 +189,8 @@ extension Diagnosis {
     private func describeAdded(
         _ group: FateGroup, addition: Message, in flow: ValueFlow
     ) -> TracedFact {
-        // Show where the value disappeared: the reads on both sides, and the last arrival of
-        // values before the second read.
+        // Show where the value disappeared: the last read with the value, the next read, and the
+        // last carrier that arrived before that next read.
         let reads = successfulReads(of: group.node)
         let lastReadWithValue = reads.last { $0.answer.shownValues.contains(group.example) }
         let lastSeen = lastReadWithValue?.end ?? addition.sendOrder
@@ -198,14 +210,18 @@ extension Diagnosis {
     ) -> TracedFact {
         let read = group.finalRead.read
         let arrived = carriers.filter { $0.arrives(before: read.start) }
-        let first = arrived.first
-        let previous = lastArrival(at: group.node, before: first?.arrivalOrder ?? 0, in: flow)
+
+        // Show the first delivery with its reply, the carrier that reached the node just before
+        // that delivery, and the final read.
+        let delivery = arrived.first
+        let carrierBefore = lastArrival(
+            at: group.node, before: delivery?.arrivalOrder ?? 0, in: flow)
 
         return TracedFact(
             text: "\(group.subject) arrived at a node whose final read lacks \(group.pronoun): "
                 + "\(group.example) reached \(group.node) \(arrived.count.times); "
                 + describeShareShown(by: read, in: flow),
-            messages: [previous, first, first.flatMap(trafficLog.answer), read.answer])
+            messages: [carrierBefore, delivery, delivery.flatMap(trafficLog.answer), read.answer])
     }
 
     /// Example: `3 values went to a node only in messages that the network dropped: 5 was sent to
@@ -225,7 +241,7 @@ extension Diagnosis {
     private func describeLate(
         _ group: FateGroup, addition: Message, carriers: [Message]
     ) -> TracedFact {
-        let lateCarrier = carriers.first { $0.dropReason == nil }
+        let lateCarrier = carriers.first { !$0.wasDropped }
         return TracedFact(
             text: "\(group.subject) had not arrived yet at a final read, such as \(group.example) "
                 + "at \(group.node)",
@@ -237,7 +253,7 @@ extension Diagnosis {
     private func describeNeverSent(
         _ group: FateGroup, addition: Message, in flow: ValueFlow
     ) -> TracedFact {
-        // The omission is that of a node which had the value, and did not pass it on.
+        // `describeOmission` names a node that had the value, and did not pass it on.
         let omission = describeOmission(of: group.example, addedBy: addition, in: flow)
         return TracedFact(
             text: "\(group.subject) appeared in no message to a node that lacks \(group.pronoun): "
@@ -261,6 +277,7 @@ extension Diagnosis {
         for carrier in flow.carriers where carrier.message.destination == read.node {
             if carrier.message.arrives(before: read.start) { received.formUnion(carrier.values) }
         }
+        // Leave out the values that clients added at this node itself.
         let fromOthers = received.filter { flow.additions[$0]?.destination != read.node }
 
         let shown = read.answer.shownValues
@@ -268,7 +285,8 @@ extension Diagnosis {
             + "\(fromOthers.count.withNoun("value")) that came from others"
     }
 
-    /// Returns the messages after the addition of a missing value, if their contents are unknown.
+    /// Counts the messages that a node sent after a client gave it a value that is now missing.
+    /// This is the fallback if no fate can be shown, as when values travel in an unknown encoding.
     ///
     ///     after it got a value that n1 lacks, n0 sent 14 messages, of which the network dropped 3;
     ///     its values cannot be traced through them
@@ -285,7 +303,7 @@ extension Diagnosis {
         }
         guard !later.isEmpty else { return nil }
 
-        let dropped = later.filter { $0.dropReason != nil }
+        let dropped = later.filter(\.wasDropped)
         return Observation(
             .missingValues, at: addition.sentAt,
             "after it got a value that \(finalRead.node) lacks, \(origin) sent "
@@ -296,6 +314,8 @@ extension Diagnosis {
 }
 
 extension TrafficLog.Message {
+    fileprivate var wasDropped: Bool { dropReason != nil }
+
     /// Returns true if the message arrives before a position in the traffic log.
     fileprivate func arrives(before position: Int) -> Bool { (arrivalOrder ?? .max) < position }
 }

@@ -8,6 +8,13 @@ import Text
 /// In a log workload, a client *sends* a message to a key and gets the message's offset. A *poll*
 /// returns the messages of a key from a given offset on. The checker names an anomaly, such as
 /// `poll-skip`, and these methods find an instance of it in the traffic log.
+///
+/// A *call* is a client's request with its reply. Its `start` and `end` are positions in the order
+/// of all sends and arrivals. `sends` has the acknowledged sends, and `polls` has one `LogPoll` for
+/// each key in the reply to a poll.
+///
+/// `observation(_:of:mentioning:)` adds to a sentence what the nodes did during some calls. It
+/// prefers the nodes' messages that contain the numbers in `mentioning`.
 extension Diagnosis {
     /// The number of keys to try if the anomaly's own key has no instance.
     private static var maxFallbackKeys: Int { 20 }
@@ -29,6 +36,8 @@ extension Diagnosis {
         return nil
     }
 
+    /// Runs the search that fits the checker's name for an anomaly. The prefix `int-` means
+    /// "within one operation".
     private func instance(ofAnomaly type: String, in key: String) -> Observation? {
         let pollsOfKey = polls.filter { $0.key == key }.sorted { $0.call.end < $1.call.end }
         switch type {
@@ -40,7 +49,7 @@ extension Diagnosis {
             return nonmonotonicPoll(in: pollsOfKey)
         case "nonmonotonic-send":
             return nonmonotonicSend(of: key)
-        case "G1a":
+        case "G1a":  // Adya's name for an aborted read.
             return abortedRead(of: key, in: pollsOfKey)
         default:
             return mismatchedOffset(of: key, in: pollsOfKey)
@@ -73,13 +82,14 @@ extension Diagnosis {
                 let sendOfMessage = sendsByMessage[message]
                 let sendAtOffset = sendsByOffset[offset]
 
-                // A message without an acknowledged send is wrong only at another send's offset.
-                let isMismatch =
-                    if let sendOfMessage {
-                        sendOfMessage.offset != offset
-                    } else {
-                        sendAtOffset != nil
-                    }
+                let isMismatch: Bool
+                if let sendOfMessage {
+                    isMismatch = sendOfMessage.offset != offset
+                } else {
+                    // No send of this message was acknowledged, so its offset is unknown. The poll
+                    // is wrong only if the send of another message got this offset.
+                    isMismatch = sendAtOffset != nil
+                }
                 guard isMismatch else { continue }
 
                 var fact = "a poll showed message \(message) at offset \(offset) of key \(key)"
@@ -122,6 +132,7 @@ extension Diagnosis {
         return nil
     }
 
+    /// Says whether a send had been acknowledged when a poll began, and how long before.
     private func describeState(of send: LogSend, at poll: LogPoll) -> String {
         if send.call.end > poll.call.start { return "was not yet acknowledged when the poll came" }
 
@@ -140,6 +151,8 @@ extension Diagnosis {
         let unseen = sendsOfKey.filter { !shown.contains($0.message) }
         guard let first = unseen.first else { return nil }
 
+        // The later polls that asked for the first unseen offset, or for a lower offset. A poll's
+        // request has an offset for each key: {"type":"poll","offsets":{"7":2}}.
         let laterPolls = completedCalls("poll").filter { poll in
             guard poll.start > first.call.end else { return false }
             let requestedOffset = poll.request.body["offsets"]?.value(at: key)?.integer ?? .max
@@ -154,7 +167,7 @@ extension Diagnosis {
 
     // MARK: Wrong order
 
-    /// Finds a poll that begins too early, or whose offsets do not ascend:
+    /// Finds a poll that begins below the requested offset, or whose offsets do not ascend:
     /// `a poll of key 7 from offset 2 returned the offsets [3,4,2]`.
     private func nonmonotonicPoll(in polls: [LogPoll]) -> Observation? {
         for poll in polls {

@@ -6,13 +6,18 @@ import Text
 ///
 /// A *holder* is a node that has got the value. If n0 gets 5 from a client and sends it only to the
 /// hub n2, and n2 never sends anything to n4, then n0 and n2 are holders, and the omission is n2's.
-/// A *relay* is a holder that has passed the value on, as n0 has. The *carriers* of a `ValueFlow`
-/// are the messages that contain any values.
+/// A *relay* is a holder that has passed the value on, as n0 has. A *lacking node* is a node whose
+/// last read lacks the value, here n4.
+///
+/// The *carriers* of a `ValueFlow` are the messages that contain any values. An *arrival* is the
+/// message that brought the value to a holder, so its `destination` is that holder. A message's
+/// `sendOrder` and `arrivalOrder` are positions in the order of all sends and arrivals.
 extension Diagnosis {
     /// Finds a holder of `value` that did not send it to a node that lacks it. Returns a clause
-    /// about that holder, and the messages around the arrival of the value.
+    /// about that holder, and the messages around the arrival of the value. `addition` is the
+    /// client's request that added the value.
     ///
-    /// 1. If a holder sends other values to such a node, the clause is about their link.
+    /// 1. If a holder sends other values to a lacking node, the clause is about their link.
     /// 2. Otherwise it lists the receivers of the holder at which the value stopped.
     func describeOmission(
         of value: ValueID, addedBy addition: Message, in flow: ValueFlow
@@ -20,6 +25,7 @@ extension Diagnosis {
         let lackingNodes = Set(
             incompleteReads.filter { $0.missingValues.contains(value) }.map(\.node))
         let arrivals = arrivalsAtHolders(of: value, addedBy: addition, in: flow)
+        // A message such as `gossip_ack` may repeat values, but does not count as passing them on.
         let valueMessages = flow.carriers.map(\.message).filter { !$0.isBareAcknowledgement }
         let sentByNode = Dictionary(grouping: valueMessages, by: \.sender)
 
@@ -38,8 +44,8 @@ extension Diagnosis {
         return describeReceivers(of: sent, thatOmitted: value, after: arrival)
     }
 
-    /// Returns one message for each holder: of those that brought it the value, the first that was
-    /// sent.
+    /// Returns one arrival for each holder. If several messages brought a holder the value, the
+    /// message that was sent first counts.
     private func arrivalsAtHolders(
         of value: ValueID, addedBy addition: Message, in flow: ValueFlow
     ) -> [Message] {
@@ -67,6 +73,8 @@ extension Diagnosis {
         let holder = arrival.destination
         let receiver = link[0].destination
         let position = arrival.arrivalOrder ?? 0
+
+        // The holder's messages to the receiver just before and just after the value arrived.
         let previous = peerMessages.last {
             $0.sender == holder && $0.destination == receiver && $0.type == link[0].type
                 && $0.sendOrder < position
@@ -92,16 +100,13 @@ extension Diagnosis {
 
     // MARK: A link that is missing
 
-    /// Returns the arrival of a value at the holder where it stopped, by the first rule that
-    /// applies:
+    /// Returns the arrival at the holder where the value stopped, by the first rule that applies:
     ///
-    /// 1. The last holder that should have told a lacking node, preferring a relay. If n0 and the
-    ///    lacking n4 both send values to the hub n2, which sends values only to n0, that is n2.
+    /// 1. The last hub that should have told a lacking node; see `arrivalAtSilentHub`.
     /// 2. The last relay, if it told several nodes, and none of them passed the value on. These are
-    ///    then taken for leaves, which have nobody to tell. If n0 told n1 and n2, that is n0.
-    /// 3. The last holder. If n0 told only n1, that is n1.
+    ///    then taken for leaves of a tree, with nobody to tell. If n0 told n1 and n2, it is n0.
+    /// 3. The last holder. If n0 told only n1, it is n1.
     ///
-    /// An arrival's `destination` is a holder, and its `sender` has told that holder the value.
     /// `sentByNode` has each node's messages with values.
     private func lastStop(
         among arrivals: [Message], lackingNodes: Set<String>, sentByNode: [String: [Message]]
@@ -109,15 +114,11 @@ extension Diagnosis {
         let arrivals = arrivals.sorted { ($0.arrivalOrder ?? 0) < ($1.arrivalOrder ?? 0) }
         guard let lastArrival = arrivals.last else { return nil }
         let relays = Set(arrivals.map(\.sender))
-        let receiversByNode = sentByNode.mapValues { Set($0.map(\.destination)) }
 
-        // 1. A holder that should have told a lacking node.
-        let arrivalsAtSuspects = arrivals.filter { arrival in
-            shouldHaveTold(
-                anyOf: lackingNodes, holder: arrival.destination, receiversByNode: receiversByNode)
-        }
-        let arrivalAtRelay = arrivalsAtSuspects.last { relays.contains($0.destination) }
-        if let arrival = arrivalAtRelay ?? arrivalsAtSuspects.last { return arrival }
+        // 1. A hub that should have told a lacking node.
+        let atHub = arrivalAtSilentHub(
+            among: arrivals, relays: relays, lackingNodes: lackingNodes, sentByNode: sentByNode)
+        if let atHub { return atHub }
 
         // 2. A relay that told only leaves.
         let lastRelay = lastArrival.sender
@@ -129,19 +130,28 @@ extension Diagnosis {
         return lastArrival
     }
 
-    /// Returns true if one of the `lackingNodes` sends values to `holder`, and `holder` exchanges
-    /// values in both directions with some node. Like a hub, it is then expected to send values
-    /// back to every node that sends it any.
+    /// Returns the last of the `arrivals` at a hub that should have told a lacking node, preferring
+    /// a hub that is a relay; nil if there is no such hub.
     ///
-    /// `receiversByNode` has the nodes to which each node has sent values.
-    private func shouldHaveTold(
-        anyOf lackingNodes: Set<String>, holder: String, receiversByNode: [String: Set<String>]
-    ) -> Bool {
-        func sendsToHolder(_ node: String) -> Bool {
-            receiversByNode[node, default: []].contains(holder)
+    /// A holder counts as a *hub* if it exchanges values in both directions with some node. It is
+    /// then expected to send values back to every node that sends it any. If n0 and the lacking n4
+    /// both send values to n2, which sends values only to n0, then n2 should have told n4.
+    private func arrivalAtSilentHub(
+        among arrivals: [Message], relays: Set<String>, lackingNodes: Set<String>,
+        sentByNode: [String: [Message]]
+    ) -> Message? {
+        let receiversByNode = sentByNode.mapValues { Set($0.map(\.destination)) }
+
+        let arrivalsAtHubs = arrivals.filter { arrival in
+            let holder = arrival.destination
+            func sendsToHolder(_ node: String) -> Bool {
+                receiversByNode[node, default: []].contains(holder)
+            }
+            let isHub = receiversByNode[holder, default: []].contains(where: sendsToHolder)
+            return isHub && lackingNodes.contains(where: sendsToHolder)
         }
-        let hasMutualLink = receiversByNode[holder, default: []].contains(where: sendsToHolder)
-        return hasMutualLink && lackingNodes.contains(where: sendsToHolder)
+        let arrivalAtRelay = arrivalsAtHubs.last { relays.contains($0.destination) }
+        return arrivalAtRelay ?? arrivalsAtHubs.last
     }
 
     /// Describes to whom a holder has `sent` its messages with values.
@@ -153,7 +163,8 @@ extension Diagnosis {
         let holder = arrival.destination
         let destinations = Set(sent.map(\.destination))
         let nodes = nodeNames.filter(destinations.contains)
-        let receivers = nodes + destinations.subtracting(nodeNames).sorted()
+        let services = destinations.subtracting(nodeNames).sorted()
+        let receivers = nodes + services
 
         var text = "\(holder) got \(value), and in the whole run sent values "
         if receivers.isEmpty {
@@ -171,7 +182,7 @@ extension Diagnosis {
         return TracedFact(text: text, messages: [arrival, next])
     }
 
-    /// Returns the neighbours that `topology` gave a node.
+    /// Returns the neighbours that the tester's `topology` message gave a node.
     private func neighborNames(of node: String) -> [String] {
         guard let neighbors, let index = nodeNames.firstIndex(of: node) else { return [] }
         return neighbors[index].map { nodeNames[$0.index] }

@@ -9,6 +9,10 @@ import Workloads
 /// A request is *open* until a reply names its `msg_id` as `in_reply_to`. `Diagnosis+Stalls`
 /// reports the nodes that have stopped answering for good.
 ///
+/// A message's `answerIndex` is that of its reply in the traffic log, and nil while it is open. Its
+/// `sendOrder` and `arrivalOrder` are positions in the order of all sends and arrivals; a message
+/// that never arrived has no `arrivalOrder`.
+///
 /// A report prints the `evidence` below the text, so a text may end in `; the first`.
 extension Diagnosis {
     // MARK: Requests of clients
@@ -49,10 +53,13 @@ extension Diagnosis {
             $0.sender == request.destination && $0.sendOrder > request.sendOrder
                 && $0.inReplyTo == nil
         }
-        // This leaves room for a message to each peer, and three more.
-        let soonAfter = later.prefix(nodeNames.count + 2)
-        let stillOpen = soonAfter.first {
-            $0.id != nil && trafficLog.answer(to: $0)?.arrivalOrder == nil
+        // "Soon" leaves room for a message to each peer, and three more.
+        let peerCount = nodeNames.count - 1
+        let soonAfter = later.prefix(peerCount + 3)
+        let stillOpen = soonAfter.first { message in
+            let expectsReply = message.id != nil
+            let hasReplyArrived = trafficLog.answer(to: message)?.arrivalOrder != nil
+            return expectsReply && !hasReplyArrived
         }
         return stillOpen ?? later.first
     }
@@ -60,7 +67,7 @@ extension Diagnosis {
     /// Finds a node that answers with errors although no fault explains it:
     /// `n0 answered its final read with an error`, or `… all 12 read requests with an error`.
     func observationOfRefusals() -> Observation? {
-        // Nodes with keys may refer clients to their leader.
+        // In a workload with keys, such as `lin-kv`, a node may refer clients to its leader.
         guard !workload.hasKeys else { return nil }
 
         let endOfFaults = trafficLog.timing.lastFault ?? .zero
@@ -74,15 +81,20 @@ extension Diagnosis {
         return nil
     }
 
-    /// Judges the `requests` of one type that a node got after the last fault.
+    /// Judges the `requests` of one type that a node got after the last fault. Errors count if:
+    ///
+    /// 1. the run had no fault, and the node refused all of at least three requests; or
+    /// 2. the node refused its *final read*, which checks its state at the end of the run.
     private func refusal(of requests: [Message], by node: String) -> Observation? {
         let timing = trafficLog.timing
         let replies = requests.map(trafficLog.answer)
         let trailingErrorCount = replies.reversed().prefix { $0?.type == "error" }.count
         guard let last = requests.last, trailingErrorCount > 0 else { return nil }
 
+        let areAllRefused = trailingErrorCount == requests.count
+        let isRunFaultless = timing.lastFault == nil
         let refused: String
-        if trailingErrorCount == requests.count, requests.count >= 3, timing.lastFault == nil {
+        if isRunFaultless, areAllRefused, requests.count >= 3 {
             refused = "all \(requests.count) \(last.type) requests"
         } else if let finalReadsStart = timing.finalReadsStart, last.sentAt >= finalReadsStart {
             refused = "its final read"
@@ -104,6 +116,7 @@ extension Diagnosis {
 
         // Some programs set `msg_id` on messages that need no reply. So a type that never gets a
         // reply counts only if a client was left waiting, or a node keeps retransmitting.
+        // `answeredTypes` are the types that got a reply at least once.
         let isAnyoneWaiting = !unansweredRequests.isEmpty || retransmission != nil
         func needsReply(_ request: Message) -> Bool {
             isAnyoneWaiting || answeredTypes.contains(request.type)
@@ -125,8 +138,8 @@ extension Diagnosis {
             evidence: Message.timeline([first, strayReply(after: first)]))
     }
 
-    /// The requests between nodes that arrived before the last second, and whose receiver was not
-    /// killed after they were sent.
+    /// The requests between nodes that their receiver had the chance to answer: they have a
+    /// `msg_id`, arrived before the run's last second, and the receiver was not killed afterwards.
     private var answerablePeerRequests: [Message] {
         let deadline = trafficLog.timing.end - .seconds(1)
         return peerMessages.filter { message in
@@ -138,10 +151,13 @@ extension Diagnosis {
         }
     }
 
-    /// Returns the next reply of a request's receiver that matches no request.
+    /// Returns the next reply from the receiver of `request` that matches no request, such as a
+    /// `gossip_ok` whose `in_reply_to` is wrong or missing.
     private func strayReply(after request: Message) -> Message? {
         peerMessages.first { message in
-            let isStray = message.requestIndex == nil && (message.isOk || message.inReplyTo != nil)
+            let looksLikeReply = message.isOk || message.inReplyTo != nil
+            let matchesRequest = message.requestIndex != nil
+            let isStray = looksLikeReply && !matchesRequest
             return isStray && message.source == request.destination
                 && message.sendOrder > request.sendOrder
         }

@@ -6,8 +6,12 @@ import Workloads
 /// Rules about nodes that keep registers, and fail to put the operations on a key in one order.
 ///
 /// A *register* is a key that clients read, `write`, or change with `cas` (compare-and-set). A node
-/// *coordinates* a request if it hears from a peer or a service before it replies. The `start` and
-/// `end` of an operation are positions in the traffic log.
+/// *coordinates* a request if it hears from a peer or a service before it replies.
+///
+/// `keyOperations` has the successful reads and *changes* that clients saw: writes, `cas`
+/// operations and, in transactions, appends. An *indeterminate* change may or may not have taken
+/// effect, as after a time-out. The `start` and `end` of an operation are positions in the order of
+/// all sends and arrivals, and its `call` is the client's request with the reply.
 extension Diagnosis {
     /// The number of a key's earlier changes that are searched for an overlapping `cas`.
     private static var maxSearchedChanges: Int { 50 }
@@ -28,11 +32,13 @@ extension Diagnosis {
             return nil
         }
 
+        // Each history has the changes of one key, in the order of their replies.
         for changes in keyOperations.changeHistories {
             for (index, second) in changes.enumerated() {
-                // Only a `cas` has an expected value, which it replaces by its own.
+                // `second` must be a `cas`, such as from 3 to 4, that changes the value.
                 guard let replaced = second.expected, replaced != second.value else { continue }
 
+                // `first` is another `cas` from 3, which had not ended when `second` began.
                 let earlierChanges = changes[..<index].suffix(Self.maxSearchedChanges)
                 let first = earlierChanges.last { earlier in
                     earlier.replaces(replaced) && earlier.end > second.start
@@ -57,6 +63,7 @@ extension Diagnosis {
         guard wronglyAcceptedCASes.isEmpty else { return false }
 
         return keyOperations.reads.allSatisfy { read in
+            // Without an unambiguous last change, the key's value is uncertain, so any read passes.
             guard let last = unambiguousLastChange(of: read.key, for: read.call) else {
                 return true
             }
@@ -108,7 +115,8 @@ extension Diagnosis {
         return nil
     }
 
-    /// True if clients saw changes in different orders, or too late.
+    /// True if clients saw changes in different orders, or too late, and the workload's consistency
+    /// model forbids that. The strings are the checker's names for such anomalies.
     private var isOrderingAnomaly: Bool {
         findings.anomalies.filter(\.isForbidden).map(\.type).contains { type in
             type == "nonlinearizable" || type == "incompatible-order" || type.hasSuffix("-realtime")
@@ -141,7 +149,8 @@ extension Diagnosis {
             outdated.append(OutdatedRead(read: read, missedChange: change))
         }
 
-        // If other requests were open, the messages during a read may belong to them.
+        // A read is known to be coordinated only if the node handled no other request meanwhile.
+        // Otherwise, the messages during the read may belong to the other requests.
         let isCoordinatedReadStale = outdated.contains {
             hasCoordinated(during: $0.read.call) && isOnlyOpenRequest($0.read.call.request)
         }
@@ -150,6 +159,7 @@ extension Diagnosis {
         let localWriters = nodesWithUncoordinatedChanges
         if outdated.contains(where: { localWriters.contains($0.read.node) }) { return nil }
 
+        // A change that no read ever shows may have been lost, which is another mistake.
         let example = outdated.first {
             !hasCoordinated(during: $0.read.call) && isShownByAnyRead($0.missedChange)
         }
@@ -175,10 +185,11 @@ extension Diagnosis {
     ///
     /// If `write 3`, `write 4` and a read of 3 follow each other, the read has missed `write 4`.
     private func change(missedBy read: KeyOperation) -> KeyOperation? {
-        // `changes(of:before:)` may include some that began shortly after the position.
+        // `changes(of:before:)` is coarse and may include later changes, so filter them out.
         let past = keyOperations.changes(of: read.key, before: read.end)
             .filter { $0.start < read.end }
         if isListAppendWorkload {
+            // A list must contain every element whose append had completed before the read.
             return past.first { $0.end < read.start && !read.value.arrayOrEmpty.contains($0.value) }
         }
 

@@ -6,13 +6,18 @@ import Workloads
 /// Rules about replies that do not match what clients wrote to a key, such as a read that returns
 /// `"3"` after a write of `3`.
 ///
-/// A *change* is a `write`, a `cas` (compare-and-set) or an append. The `start` and `end` of an
-/// operation are positions in the traffic log. Several rules judge only the requests during which
-/// the key's value is certain; `unambiguousLastChange(of:for:)` decides that.
+/// `keyOperations` has the successful reads and *changes* that clients saw. A change is a `write`,
+/// a `cas` (compare-and-set) or an append; each step of a transaction counts on its own. An
+/// *indeterminate* change may or may not have taken effect, as after a time-out.
+///
+/// A *call* is a client's request with its reply. The `start` and `end` of a call or an operation
+/// are positions in the order of all sends and arrivals. Several rules judge only the calls during
+/// which the key's value is certain; `unambiguousLastChange(of:for:)` decides that.
 extension Diagnosis {
     // MARK: Wrong values in reads
 
-    /// Finds a node that echoes transactions without executing them.
+    /// Finds a node that echoes transactions without executing them: it answers the read step
+    /// `["r", 7, null]` with the same `["r", 7, null]`.
     ///
     /// - Symptom: every read is a step of a transaction, and returns null.
     /// - Evidence: at least ten reads came after a change of their key at the same node.
@@ -49,6 +54,7 @@ extension Diagnosis {
         for read in keyOperations.reads.prefix(maxExaminedReads) {
             let changes = keyOperations.changes[read.key] ?? []
             let writtenValues = Set(changes.map(\.value))
+            // A read returns either a list of appended values, or a single value.
             let readValues = if case .array(let list) = read.value { list } else { [read.value] }
             for value in readValues where value != .null && !writtenValues.contains(value) {
                 let original = changes.first { $0.value.equalsIgnoringForm(value) }
@@ -68,10 +74,10 @@ extension Diagnosis {
     /// Finds a node that prepends instead of appending: `n0 put 2 in front of an older element of
     /// key 7: all lists have their newest element first`.
     ///
-    /// - Symptom: a list has an element directly before one whose append had completed earlier.
+    /// - Symptom: a list has a newer element directly before an older one, as in `[2, 1]` if the
+    ///   append of 1 had completed before the append of 2 began.
     /// - Evidence: the elements of at least three transactions are misplaced in that way.
-    /// - Ruled out: if any list has an element directly after one whose append had completed
-    ///   earlier.
+    /// - Ruled out: if any list has an older element directly before a newer one.
     func findPrependedElements() -> Mistake? {
         guard isListAppendWorkload else { return nil }
         let appendsByKeyAndValue = keyOperations.changes.mapValues { appends in
@@ -82,6 +88,7 @@ extension Diagnosis {
         // Each transaction is identified by its start.
         var misplacedTransactions: Set<Int> = []
         for read in keyOperations.reads {
+            // The append behind each element, in the order of the list.
             let appends = read.value.arrayOrEmpty.compactMap { appendsByKeyAndValue[read.key]?[$0] }
             for (left, right) in zip(appends, appends.dropFirst()) {
                 let isNewestFirst = right.end < left.start
@@ -109,11 +116,12 @@ extension Diagnosis {
     ///
     /// - Symptom: at least five reads do not return the latest value of their key.
     /// - Evidence: every read that has a value returns the latest value of all keys together.
-    /// - Ruled out: if the outcome of any change is unknown. This cheap test comes first.
+    /// - Ruled out: if any change is indeterminate, or if the workload is not one of plain
+    ///   registers with `cas`. These cheap tests come first.
     func findRegisterSharedByKeys() -> Mistake? {
         guard keyOperations.indeterminateChanges.isEmpty else { return nil }
-        let workloadHasCAS = workload.replyFieldsByType["cas"] != nil
-        guard workloadHasCAS else { return nil }
+        let hasPlainRegisters = workload.replyFieldsByType["cas"] != nil
+        guard hasPlainRegisters else { return nil }
 
         let allChanges = keyOperations.changes.values.joined().sorted { $0.start < $1.start }
         let changesByKey = Dictionary(grouping: allChanges, by: \.key)
@@ -123,6 +131,7 @@ extension Diagnosis {
 
         guard reads.allSatisfy({ $0.returnsLatestValue(of: allChanges) }) else { return nil }
 
+        // Mixed-up keys have no kind of mistake of their own, and are filed as a miscount.
         return read.call.mistake(
             .miscount,
             "mixes up keys: a read of key \(read.key) gave \(read.value), which was "
@@ -135,7 +144,7 @@ extension Diagnosis {
     /// Finds a `cas` that should have succeeded:
     /// `n0 refused to change key 7 from 2, although that value was there`.
     ///
-    /// - Symptom: a `cas` fails with error 22.
+    /// - Symptom: a `cas` fails with error 22, `preconditionFailed`.
     /// - Evidence: the key certainly had the expected value.
     func findSpuriousCASFailure() -> Mistake? {
         for call in completedCalls("cas") where call.registerError == .preconditionFailed {
@@ -157,7 +166,7 @@ extension Diagnosis {
     /// Finds a node that reports an existing key as missing:
     /// `n0 says that key 7 does not exist, although 0 was written to it before`.
     ///
-    /// - Symptom: a read or a `cas` fails with error 20.
+    /// - Symptom: a read or a `cas` fails with error 20, `keyDoesNotExist`.
     /// - Evidence: the key certainly had a value.
     func findKeyReportedMissing() -> Mistake? {
         if keyOperations.changes.isEmpty { return nil }
@@ -210,8 +219,10 @@ extension Diagnosis {
             advice: "Answer with error 22, and change nothing, if the key has another value.")
     }
 
+    /// The successful `cas` operations whose key certainly had another value than they expected.
     var wronglyAcceptedCASes: [WronglyAcceptedCAS] {
         keyOperations.changeHistories.joined().compactMap { change in
+            // Only a `cas` has an expected value.
             guard let expected = change.expected,
                 let previous = unambiguousLastChange(of: change.key, for: change.call),
                 previous.value != expected
@@ -227,17 +238,22 @@ extension Diagnosis {
     ///
     ///     ├─ previous ─┤   ├─ last ─┤   ├─ call ─┤
     func unambiguousLastChange(of key: JSONValue, for call: CompletedCall) -> KeyOperation? {
-        // The call's own changes, which have its start, do not count.
-        let latestTwo = keyOperations.changes(of: key, before: call.end).reversed().lazy
-            .filter { $0.start < call.end && $0.start != call.start }
+        // `changes(of:before:)` is coarse, and may include changes that began after the call.
+        let candidates = keyOperations.changes(of: key, before: call.end)
+        let latestTwo = candidates.reversed().lazy
+            .filter { change in
+                let isPartOfCall = change.start == call.start
+                return change.start < call.end && !isPartOfCall
+            }
             .prefix(2)
 
-        // The same node must have completed the change before the call began.
+        // The node that got the call must itself have completed the change before the call began.
         guard let last = latestTwo.first, last.node == call.node, last.end < call.start else {
             return nil
         }
 
-        // A change with an unknown outcome, or one that overlapped, may have taken effect later.
+        // An indeterminate change may have taken effect after `last`. So may a previous change that
+        // overlapped with `last`.
         if keyOperations.hasIndeterminateChange(of: key, before: call.end) { return nil }
         if let previous = latestTwo.dropFirst().first, previous.end > last.start { return nil }
 
@@ -258,14 +274,15 @@ extension KeyOperation {
     fileprivate func returnsLatestValue(of changes: [KeyOperation]) -> Bool {
         let beforeFirstPosition = -1
         let maxCandidateCount = 100
-        let begunBeforeReply = changes.between(beforeFirstPosition, and: end, by: \.start)
+        let read = self
+        let begunBeforeReply = changes.between(beforeFirstPosition, and: read.end, by: \.start)
         let candidates = begunBeforeReply.suffix(maxCandidateCount)
 
         // The last change that was complete before the read (B) has overwritten every change that
         // ended before it began.
-        let lastCompleted = candidates.last { $0.end < start }
+        let lastCompleted = candidates.last { $0.end < read.start }
         let overwrittenUntil = lastCompleted?.start ?? beforeFirstPosition
-        return candidates.contains { $0.end > overwrittenUntil && $0.value == value }
+        return candidates.contains { $0.end > overwrittenUntil && $0.value == read.value }
     }
 }
 

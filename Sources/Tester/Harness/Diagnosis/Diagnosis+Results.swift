@@ -10,12 +10,17 @@ import Workloads
 /// counterexample. These observations add what the nodes did meanwhile. This file chooses them by
 /// workload, and makes those for registers and transactions, such as
 /// `2 operations of the first anomaly overlap in time, at n0 and n1`.
+///
+/// A *call* is a client's request with its reply. Its `start` and `end` are positions in the order
+/// of all sends and arrivals.
 extension Diagnosis {
     /// Returns the facts around the first wrong result; none if the results are right.
     func observationsOfResults() -> [Observation] {
         guard findings.validity != .valid else { return [] }
         if workload.kind == .counter { return observationsOfCounter() }
         guard let anomaly = findings.worstForbiddenAnomaly else { return [] }
+
+        // Without keys, the results that remain to be explained are generated identifiers.
         guard workload.hasKeys else { return observationsOfIdentifiers() }
 
         // The workloads with keys are registers, which include transactions, and logs.
@@ -24,6 +29,7 @@ extension Diagnosis {
             ? observationOfCounterexample(anomaly) : observationOfLog(anomaly)
         var found: [Observation] = []
         if let counterexample { found.append(counterexample) }
+        // The nodes may also have lost data in a key-value service.
         if let loss = observationOfLostData() {
             found.append(withoutRepeatedEvidence(loss, after: counterexample))
         }
@@ -46,7 +52,8 @@ extension Diagnosis {
         let calls = callsInCounterexample(of: anomaly)
         guard let first = calls.first else { return nil }
 
-        let noun = workload.replyFieldsByType["txn"] == nil ? "operation" : "transaction"
+        let hasTransactions = workload.replyFieldsByType["txn"] != nil
+        let noun = hasTransactions ? "transaction" : "operation"
         var fact =
             "\(calls.count.withNoun(noun)) of the first anomaly \(describeOverlap(of: calls))"
 
@@ -57,10 +64,11 @@ extension Diagnosis {
                 ". \(others.count.withNoun("other request")) to change the key overlapped with them"
         }
 
-        let terms = anomaly.firstKey.map { [$0] } ?? []
-        let found = observation(fact, of: calls + others.suffix(2), mentioning: terms)
+        // Add the messages that nodes sent during the calls, preferably those with the key.
+        let keys = anomaly.firstKey.map { [$0] } ?? []
+        let found = observation(fact, of: calls + others.suffix(2), mentioning: keys)
 
-        // A single operation on one key adds nothing to the counterexample.
+        // A single line of evidence only repeats the counterexample, unless it is a transaction.
         let isInformative = found.evidence.count > 1 || first.request.type == "txn"
         return isInformative ? found : nil
     }
@@ -83,7 +91,7 @@ extension Diagnosis {
         let node = node(ofProcess: line.process)
 
         // The history has the time at which the tester began to read the reply, so the reply's own
-        // time may be a little later.
+        // time may be a little later. Accept replies from 1 ms before to 20 ms after it.
         let time = Instant(microseconds: line.moment.nanoseconds / 1_000)
         let nearby = calls.filter { call in
             let repliedAt = call.answer.sentAt
@@ -94,7 +102,7 @@ extension Diagnosis {
         // Prefer the call that lacks the fewest of the operation's numbers, 3 and 4 in the example
         // above, and then the nearest in time.
         let operationText = String(line.text.prefix { $0 != "(" && $0 != ";" })
-        let numbers = operationText.digitRuns
+        let numbers = operationText.digitRuns  // "cas from 3 to 4 " has "3" and "4".
         func mismatch(of call: CompletedCall) -> (missingCount: Int, microseconds: Int64) {
             let missing = numbers.subtracting(call.request.digitRuns)
                 .subtracting(call.answer.digitRuns)
@@ -103,9 +111,11 @@ extension Diagnosis {
         return nearby.min { mismatch(of: $0) < mismatch(of: $1) }
     }
 
-    /// Returns the node to which a *process*, a client as the history numbers it, sends requests.
+    /// Returns the node to which a *process* sends requests. A process is a client's number in the
+    /// history. With 4 clients and 3 nodes, process 7 is client 3, which asks n0.
     private func node(ofProcess process: Int) -> String {
-        // After an operation with an unknown outcome, a client goes on under a higher number.
+        // After an operation with an unknown outcome, a client adds the number of clients to its
+        // process number. A nil `clientCount` means one client for each node.
         let client = process % (clientCount ?? nodeNames.count)
         // The clients are assigned to the nodes in turn.
         return nodeNames[client % nodeNames.count]
@@ -123,8 +133,9 @@ extension Diagnosis {
                 return false
             }
             let isInCounterexample = calls.contains { $0.start == other.start }
-            // A `registerError`, a missing key or a failed precondition, rules out a change.
-            return !isInCounterexample && other.registerError == nil
+            // The errors "no such key" and "precondition failed" prove that nothing was changed.
+            let wasRefused = other.registerError != nil
+            return !isInCounterexample && !wasRefused
         }
 
         return others.sorted { left, right in

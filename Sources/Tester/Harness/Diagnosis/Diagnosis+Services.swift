@@ -7,10 +7,16 @@ import Maelstrom
 /// For a client's `add 2`, such a node reads the stored count 3, and stores 5 with a `write` or a
 /// `cas` (compare-and-set). The number that the client adds is the *delta*, and the add is *open*
 /// until the node replies. A `StoreAccess` is one request to the service with its reply, and its
-/// `difference` is the number that it tries to add to the count, here 2.
+/// `attemptedIncrement` is the number that it tries to add to the count, here 2. A *change* is a
+/// `write` or a `cas` that the service has accepted.
 ///
-/// Three rules explain a stored total that is wrong, and the last explains wrong final reads of a
-/// total that is right.
+/// The rules apply if a *final read*, a client's read at the end of the run, has a wrong sum. Then
+/// `counterFailure` has the clients' adds and reads, and `storedCounter` has the service's keys.
+/// Their counts add up to the *stored total*. Three rules explain a stored total that is wrong, and
+/// the last rule explains wrong final reads although the stored total is right.
+///
+/// An add's `start` and `end`, like a message's `sendOrder` and `arrivalOrder`, are positions in
+/// the order of all sends and arrivals.
 extension Diagnosis {
     // MARK: Lost updates
 
@@ -39,13 +45,17 @@ extension Diagnosis {
         var example: BlindWrite?
         for write in accesses where write.isAcceptedChange {
             let previousChange = latestChanges.updateValue(write, forKey: write.storeKey)
+
+            // A write of 0 to a key that is new or still 0 belongs to no add.
             let isInitialization = write.attemptedValue == 0 && write.attemptedIncrement == 0
             if isInitialization { continue }
 
             // Even after an example is found, one write that fits no read rules the mistake out.
-            let bases = possibleBases(of: write, among: readsByNode[write.node] ?? [], counter)
+            let readsOfWriter = readsByNode[write.node] ?? []
+            let bases = possibleBases(of: write, among: readsOfWriter, in: counter)
             guard let read = bases.last else { return nil }
 
+            // A write is blind if none of those reads returned the count that the write replaced.
             guard example == nil, let previousChange else { continue }
             let replacedCount = write.latestCount
             let hasReadReplacedCount = bases.contains { $0.countInReply == replacedCount }
@@ -57,9 +67,10 @@ extension Diagnosis {
     }
 
     /// Returns the reads from which a node may have computed a `write`: it made them during an open
-    /// add, and their count plus that add's delta is the written count.
+    /// add, and their count plus that add's delta is the written count. For a `write` of 5 during
+    /// an `add 2`, these are the reads of 3. A `cas` has no such reads.
     private func possibleBases(
-        of write: StoreAccess, among reads: [StoreAccess], _ counter: MiscountedStore
+        of write: StoreAccess, among reads: [StoreAccess], in counter: MiscountedStore
     ) -> [StoreAccess] {
         guard write.request.type == "write", let writtenCount = write.attemptedValue?.integer else {
             return []
@@ -97,8 +108,8 @@ extension Diagnosis {
     /// ms, although the first one had worked: its reply came after 42 ms, and 2 was added twice`.
     ///
     /// - Symptom: the stored total is wrong, in a way that a repeated add explains.
-    /// - Evidence: a node made more changes by some delta than it got adds, and two of them during
-    ///   an add that was its only open request.
+    /// - Evidence: a node has a *surplus* of changes, such as four changes by 2 for three adds of
+    ///   2. It made two of these changes during one add, which was its only open request.
     /// - Ruled out: if the node had the reply to the first change before it used the key again.
     func findCASAppliedTwice() -> Mistake? {
         guard let counter = miscountedStore, counter.mayHaveRepeatedAdds,
@@ -141,15 +152,16 @@ extension Diagnosis {
     /// `n0 answered add 2 with ok, although lin-kv had refused the change`.
     ///
     /// - Symptom: the stored total is wrong, in a way that a lost add explains.
-    /// - Evidence: a node made fewer changes by some delta than it acknowledged adds, and the
-    ///   service refused every `cas` for such an add.
+    /// - Evidence: a node has a negative surplus, such as one change by 2 for two acknowledged adds
+    ///   of 2. The service accepted no `cas` for one of these adds.
     /// - Ruled out: if the node acknowledged the add before the last refusal had arrived.
     func findAcknowledgedFailedCAS() -> Mistake? {
         guard let counter = miscountedStore, counter.mayHaveLostAdds, let tally = CASTally(counter)
         else { return nil }
 
         for add in counter.failure.allAdds where add.isAcknowledged && tally.surplus(for: add) < 0 {
-            // If other requests were open, only the delta links a `cas` to this add.
+            // Collect the `cas` requests for this add; a `cas` that adds 0 is no try. If other
+            // requests were open, only the delta links a `cas` to this add.
             let isAlone = isOnlyOpenRequest(add.request)
             let tries = nodeStoreAccesses(during: add).filter { access in
                 guard access.request.type == "cas", access.attemptedIncrement != 0 else {
@@ -161,6 +173,7 @@ extension Diagnosis {
                 !tries.contains(where: \.isAcceptedChange)
             else { continue }
 
+            // The node must have known of the last refusal when it acknowledged the add.
             guard let refusalArrival = lastTry.answer?.arrivalOrder, refusalArrival < add.end else {
                 continue
             }
@@ -187,11 +200,13 @@ extension Diagnosis {
     /// - Ruled out: if the latest values would not have corrected one of these reads.
     func findStaleStoreRead() -> Mistake? {
         guard let failure = counterFailure, let stored = storedCounter else { return nil }
+        // The deviation is the distance from the nearest sum that the adds allow.
         let isTotalRight = failure.deviation(of: stored.total) == 0
         guard isTotalRight else { return nil }
 
         var example: (finalRead: CounterFailure.Read, stale: StoreAccess)?
         for finalRead in failure.wrongReads {
+            // The reads from the service on which the node based its answer.
             let readsPerKey = stored.reads(for: finalRead.call)
             let stale = readsPerKey.joined().last { $0.isStale && $0.store == "seq-kv" }
             guard let stale else { return nil }
@@ -242,11 +257,12 @@ extension Diagnosis {
         let isTotalWrong = failure.deviation(of: stored.total) != 0
         guard isTotalWrong else { return nil }
 
-        // `lww-kv` loses accepted changes by itself.
+        // The last-write-wins service loses accepted changes by itself, so no node is to blame.
         let storedKeys = stored.storeKeys
         if storedKeys.contains(where: { $0.store == "lww-kv" }) { return nil }
 
-        // Without keys the stored total is 0, which explains only reads of 0.
+        // If no key holds the counter, the stored total is 0. A wrong read of another number then
+        // did not come from the service.
         if storedKeys.isEmpty, failure.wrongReads.contains(where: { $0.value != 0 }) {
             return nil
         }
@@ -268,10 +284,12 @@ private struct MiscountedStore {
     /// The keys in the service, with the requests for them.
     let stored: StoredCounter
 
+    // The deviation is the signed distance from the nearest sum that the adds allow.
     private var isTotalTooLow: Bool { failure.deviation(of: stored.total) < 0 }
     private var isTotalTooHigh: Bool { failure.deviation(of: stored.total) > 0 }
 
-    // With negative deltas, either mistake can move the total in either direction.
+    // If the counter only grows, a lost add lowers the total, and a repeated add raises it. With
+    // negative deltas, either mistake can move the total in either direction.
     var mayHaveLostAdds: Bool { !failure.isGrowOnly || isTotalTooLow }
     var mayHaveRepeatedAdds: Bool { !failure.isGrowOnly || isTotalTooHigh }
 }

@@ -6,13 +6,17 @@ import Workloads
 /// Rules about nodes that do not replicate their data, or that forget values of a set.
 ///
 /// In a set workload, such as `broadcast`, clients add values at any node, and each node's *final
-/// read* must show them all. An *incomplete read* is a final read that lacks values. A *carrier* is
-/// a message to a node or a service that contains values. The `start` and `end` of a call are
-/// not times, but positions in the order of all sends and arrivals.
+/// read*, at the end of the run, must show them all. An *incomplete read* is a final read that
+/// lacks values. A *carrier* is a message to a node or a service that contains values, and a
+/// `ValueFlow` has all carriers of a run.
+///
+/// A *call* is a client's request with its reply. Its `start` and `end`, a message's `arrivalOrder`
+/// and a node's kill are not times, but positions in the order of all sends, arrivals and kills.
 ///
 /// The other rules about sets are in `Diagnosis+Forwarding` and `Diagnosis+EndlessMessages`.
 extension Diagnosis {
-    /// The rules of set workloads. They look at the final reads, whatever the verdict is.
+    /// The rules of set workloads, in the order in which they are tried. They run even if the
+    /// checker has accepted the run.
     var setWorkloadRules: [() -> Mistake?] {
         [
             findLossByRestart, findReplacedSet, findMissingRelay, findMissingRetry,
@@ -36,7 +40,8 @@ extension Diagnosis {
     ///
     /// - Symptom: several nodes sent nothing to each other or to a service in the whole run.
     /// - Evidence: they answered updates. Reads alone give them nothing to replicate.
-    /// - Ruled out: if a request timed out, or if the nodes share data in another way.
+    /// - Ruled out: if a request timed out, or if the nodes share data in another way. A traffic
+    ///   log that has discarded its oldest messages proves nothing either.
     func findMissingReplication() -> Mistake? {
         guard nodeNames.count > 1, workload.needsReplication, trafficLog.isComplete,
             nonClientMessages.isEmpty
@@ -58,14 +63,16 @@ extension Diagnosis {
     /// True if a reply shows data that only other nodes were given. The nodes may share a file.
     private var isDataShared: Bool {
         switch workload.kind {
-        case .independent: false
-        case .set: valueFlow?.hasSpread ?? false
-        case .counter: findings.validity == .valid
+        case .independent: false  // Such as `echo`, which has no data to share.
+        case .set: valueFlow?.hasSpread ?? false  // A read shows a value added at another node.
+        case .counter: findings.validity == .valid  // The sums include the other nodes' adds.
         case .log: polls.contains(where: showsMessageOfOtherNode)
         case .register: keyOperations.reads.contains(where: showsValueOfOtherNode)
         }
     }
 
+    /// Returns true if a poll of a Kafka-style log returned an entry that a client had sent to
+    /// another node.
     private func showsMessageOfOtherNode(_ poll: LogPoll) -> Bool {
         poll.messages.contains { entry in
             guard let send = sendsByKeyAndMessage[poll.key]?[entry.message] else { return false }
@@ -73,6 +80,7 @@ extension Diagnosis {
         }
     }
 
+    /// Returns true if a read of a key returned a value that clients wrote only at other nodes.
     private func showsValueOfOtherNode(_ read: KeyOperation) -> Bool {
         let changes = keyOperations.changes[read.key] ?? []
         // A read returns either a list of appended values, or a single value.
@@ -117,8 +125,8 @@ extension Diagnosis {
         return nil
     }
 
-    /// Returns true if, of the `reads` that began from `start` on, those that ended before `kill`
-    /// all show `value`, and none of the others does.
+    /// Returns true if every read between `start` and `kill` shows `value`, and no read that ends
+    /// after `kill` shows it. Reads that began before `start` are ignored.
     private func isShown(
         _ value: ValueID, by reads: [CompletedCall], from start: Int, onlyUntil kill: Int
     ) -> Bool {
@@ -151,7 +159,8 @@ extension Diagnosis {
 
         for node in incompleteReads.map(\.node) {
             guard let loss = firstReplacedValue(at: node, in: flow) else { continue }
-            if trafficLog.wasKilled(node, from: 0, to: .max) { continue }
+            let wasEverKilled = trafficLog.wasKilled(node, from: 0, to: .max)
+            if wasEverKilled { continue }
 
             return Mistake(
                 .forgetting, of: node, at: loss.carrier.time,
@@ -179,20 +188,20 @@ extension Diagnosis {
         var previousRead: CompletedCall?
         for read in successfulReads(of: node) {
             defer { previousRead = read }
-            guard let latest = carriers(before: read.start).last else { continue }
+            guard let latestCarrier = carriers(before: read.start).last else { continue }
             let shown = read.answer.shownValues
 
             // Evidence: since the previous read, a carrier has arrived and a value has gone.
-            if firstLoss == nil, let previousRead, previousRead.end < arrival(of: latest),
+            if firstLoss == nil, let previousRead, previousRead.end < arrival(of: latestCarrier),
                 let value = previousRead.answer.shownValues.subtracting(shown).min()
             {
                 firstLoss = ReplacedValue(
-                    value: value, earlierReply: previousRead.answer, carrier: latest.message)
+                    value: value, earlierReply: previousRead.answer, carrier: latestCarrier.message)
             }
 
             // Ruled out: the read shows more than a replacement leaves.
             let possibleValues = valuesLeft(
-                byReplacementAt: latest.message.time, carriers: carriers(before: read.end),
+                byReplacementAt: latestCarrier.message.time, carriers: carriers(before: read.end),
                 additions: additions)
             guard shown.isSubset(of: possibleValues) else { return nil }
         }
@@ -200,7 +209,8 @@ extension Diagnosis {
     }
 
     /// Returns the values that a node may have if a carrier replaced its set at `time`: those of
-    /// that carrier, and of the `carriers` and clients' `additions` that came after it.
+    /// that carrier, and of the `carriers` and clients' `additions` that came after it. `carriers`
+    /// are in the order of their arrival.
     private func valuesLeft(
         byReplacementAt time: Instant, carriers: ArraySlice<ValueFlow.Carrier>, additions: [Message]
     ) -> ValueSet {
