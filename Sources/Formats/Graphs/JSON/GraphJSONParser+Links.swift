@@ -4,7 +4,8 @@ import JSON
 ///
 ///     {"nodes": [{"id": "a"}, {"id": "b"}], "links": [{"source": "a", "target": "b"}]}
 ///
-/// The *ends* of a link are the two values that refer to its nodes, by name or by index.
+/// The *ends* of a link are the two values that refer to its nodes, by name or by index. A
+/// subscript with several keys, as in `end["id", "name"]`, gives the first member that is present.
 extension GraphJSONParser {
     private struct LinkEnds {
         let source: Element
@@ -13,7 +14,7 @@ extension GraphJSONParser {
 
     private static let sourceKeys = ["source", "from", "src", "source_id", "sourceid"]
     private static let targetKeys = ["target", "to", "dst", "dest", "target_id", "targetid"]
-    /// The keys of the two ends that are tried after `sourceKeys` and `targetKeys`, in order.
+    /// Rarer pairs of source keys and target keys, tried in order: `{"u": "a", "v": "b"}`.
     private static let otherEndKeys = [
         (["u"], ["v"]), (["v"], ["w"]), (["a"], ["b"]), (["node1"], ["node2"]),
         (sourceKeys, ["destination"]),
@@ -21,9 +22,11 @@ extension GraphJSONParser {
     /// The keys that identify a link or its ends, and so are not attributes.
     static let linkIdentityKeys = sourceKeys + targetKeys + ["id", "key", "u", "v"]
 
-    /// Reads nodes and the links between them. `nodeNames` are the keys of the nodes, if the nodes
-    /// are the members of an object. `isYUpwards` is true if the y of their positions grows
-    /// upwards.
+    /// Reads nodes and the links between them.
+    ///
+    /// - Parameters:
+    ///   - nodeNames: The keys in `"nodes": {"a": {…}, "b": {…}}`; nil if the nodes are an array.
+    ///   - isYUpwards: True if the y of the nodes' positions grows upwards.
     mutating func readNodeLinkGraph(
         nodes: [Element], nodeNames: [String]?, links: [Element], isYUpwards: Bool
     ) throws(GraphFileError) {
@@ -34,7 +37,7 @@ extension GraphJSONParser {
         if let nodeNames {
             try readNodes(nodes, names: nodeNames, isYUpwards: isYUpwards)
         } else {
-            try readNodes(nodes, referredToBy: ends, isYUpwards: isYUpwards)
+            try identifyAndReadNodes(nodes, referredToBy: ends, isYUpwards: isYUpwards)
         }
 
         let endNodes = try resolveEnds(ends)
@@ -82,7 +85,7 @@ extension GraphJSONParser {
 
     /// Returns the source and the target of the first link, then of the second link, and so on.
     private func allEnds(of links: [Element]) throws(GraphFileError) -> [Element] {
-        // After a simulation, d3 has replaced the ids with the nodes themselves.
+        // d3's force layout replaces each id with the whole node: "source": {"id": "a", "x": 1}.
         func id(in end: Element) -> Element { end["id", "index", "name"] ?? end }
 
         var result: [Element] = []
@@ -105,10 +108,11 @@ extension GraphJSONParser {
     }
 
     /// Returns the link's own direction, as in `"directed": true`, or else that of the graph.
+    /// If neither declares a direction, the link goes both ways.
     private func isOneWay(_ link: Element) -> Bool {
         if let isOneWay = link["directed"]?.booleanValue { return isOneWay }
         if let isTwoWay = link["undirected", "bidirectional"]?.booleanValue { return !isTwoWay }
-        return isDirected ?? false
+        return declaredIsDirected ?? false
     }
 
     // MARK: Finding the nodes of the ends
@@ -116,42 +120,54 @@ extension GraphJSONParser {
     /// Returns the node at each end, by the first rule that applies. A node is *listed* if the
     /// file's list of nodes has it. The examples are for `"nodes": ["a", "b"]`.
     ///
-    /// 1. Every end is the name of a listed node, as in `["a", "b"]`: those nodes.
-    /// 2. Every end is the index of a listed node, as in `[0, 1]`: those nodes.
-    /// 3. There are listed nodes, but no end names any of them, as in `["x", "y"]`: an error.
-    /// 4. The ends are names, and a name that is not listed adds a node, as in `["a", "c"]`.
+    /// 1. No node is listed, or every end names a listed node, as in `["a", "b"]`: the named nodes.
+    /// 2. Every end is the index of a listed node, as in `[0, 1]`: the nodes at those indices.
+    /// 3. No end names a listed node, as in `["x", "y"]`: an error.
+    /// 4. Only some ends name listed nodes, as in `["a", "c"]`: the rest are added, with a warning.
     private mutating func resolveEnds(_ ends: [Element]) throws(GraphFileError) -> [Int] {
         let listedCount = builder.nodeNames.count
+        // For each end, the listed node that has the end as its name; nil if there is none.
         let listedNodes = ends.map { $0.nodeName.flatMap(builder.existingNode) }
 
-        // Rules 2 and 3 need a list of nodes, and an end that names none of them. Without a list,
-        // it is normal that the links introduce the nodes.
-        let firstUnlisted = listedCount > 0 ? listedNodes.firstIndex(of: nil) : nil
-        if let firstUnlisted {
-            // Rule 2.
-            let indices = ends.compactMap(\.value.integer)
-            let areAllIntegers = indices.count == ends.count
-            let firstOutOfRange =
-                areAllIntegers ? indices.firstIndex { !(0..<listedCount).contains($0) } : nil
-            if areAllIntegers && firstOutOfRange == nil { return indices }
-
-            // Rule 3.
-            let wrongEnd = ends[firstOutOfRange ?? firstUnlisted]
-            let namesNoNode = listedNodes.allSatisfy { $0 == nil }
-            if namesNoNode, let name = wrongEnd.nodeName {
-                throw makeError(
-                    "a link names \(name.quotedExcerpt), which is neither the 'id' nor "
-                        + "the index of a node, and no link names an 'id'", at: wrongEnd)
-            }
+        // Rule 1.
+        guard listedCount > 0, let firstUnlisted = listedNodes.firstIndex(of: nil) else {
+            return try findOrAddNodes(namedBy: ends, listedNodes: listedNodes)
         }
 
-        // Rules 1 and 4 both take the ends for names.
+        // Rule 2.
+        let indices = ends.compactMap(\.value.integer)
+        var firstOutOfRange: Int?
+        let areAllIntegers = indices.count == ends.count
+        if areAllIntegers {
+            firstOutOfRange = indices.firstIndex { !(0..<listedCount).contains($0) }
+            if firstOutOfRange == nil { return indices }
+        }
+
+        // Rule 3. An end that cannot be a name, such as `true`, gets its own error under rule 4.
+        let wrongEnd = ends[firstOutOfRange ?? firstUnlisted]
+        let namesNoNode = listedNodes.allSatisfy { $0 == nil }
+        if namesNoNode, let name = wrongEnd.nodeName {
+            throw makeError(
+                "a link names \(name.quotedExcerpt), which is neither the 'id' nor "
+                    + "the index of a node, and no link names an 'id'", at: wrongEnd)
+        }
+
+        // Rule 4.
+        let nodes = try findOrAddNodes(namedBy: ends, listedNodes: listedNodes)
+        warnOfUnlistedNodes(after: listedCount, at: ends[firstUnlisted])
+        return nodes
+    }
+
+    /// Returns the node that each end names. `listedNodes` has the nodes that are already known,
+    /// and nil for each end whose node may have to be added.
+    private mutating func findOrAddNodes(
+        namedBy ends: [Element], listedNodes: [Int?]
+    ) throws(GraphFileError) -> [Int] {
         var nodes: [Int] = []
         for (end, listed) in zip(ends, listedNodes) {
             let node = if let listed { listed } else { try findOrAddNode(end.nodeName, at: end) }
             nodes.append(node)
         }
-        if let firstUnlisted { warnOfUnlistedNodes(after: listedCount, at: ends[firstUnlisted]) }
         return nodes
     }
 }

@@ -7,6 +7,10 @@ import JSON
 ///     {"a": ["b"], "b": ["a"]}                                        lists
 ///     {"a": {"b": 1.5}, "b": {"a": 1.5}}                              lists with weights
 ///     [{"id": "a", "peers": ["b"]}, {"id": "b", "peers": ["a"]}]      records
+///
+/// A subscript with an array of keys, as in `entry[idKeys]`, gives the first member that is
+/// present. `neighborKeys` are `neighbors`, `peers`, `adj` and the like. `isNode(name)` is true
+/// once a node of that name has been added.
 extension GraphJSONParser {
     /// One item in a list of neighbours.
     private struct Neighbor {
@@ -30,19 +34,23 @@ extension GraphJSONParser {
         return list
     }
 
-    /// Returns true if the keys of `links` are nodes, as in `{"a": ["b"], "b": ["a"]}`, and false
-    /// if they are the ids of links, as in `{"e1": ["a", "b"]}`.
+    /// Returns true if the keys of a graph's member `links` are nodes, as in
+    /// `{"a": ["b"], "b": ["a"]}`. Returns false if they are the ids of links, as in
+    /// `{"e1": ["a", "b"]}`, or if `links` has no keys.
     static func isKeyedByNode(_ links: Element) -> Bool {
         guard let keys = links.keys, !keys.isEmpty else { return false }
 
-        // The evidence for a node is that its key also occurs in some list. Names are compared as
-        // bytes: `==` would equate different spellings, and is slow with many combining marks.
+        // A key that some list also mentions is probably a node. Names are compared as bytes, here
+        // and by `hasSameScalars`, because `==` is slow with many combining marks.
         let entries = links.children
-        let lists = entries.map { $0.keys ?? $0.children.compactMap(\.nodeNameWithinLimit) }
+        let lists = entries.map { entry in
+            // Both {"b": 1.5} and ["b"] mention the name b.
+            entry.keys ?? entry.children.compactMap(\.nodeNameWithinLimit)
+        }
         let mentionedNames = Set(lists.joined().map { Array($0.utf8) })
         let mentionedKeyCount = keys.count { mentionedNames.contains(Array($0.utf8)) }
 
-        // If some entry, such as ["b"], cannot be a link, one such key is enough.
+        // If some entry, such as ["b"], cannot be a link, one mentioned key is enough.
         let couldAllBeLinks = entries.allSatisfy(isLink)
         if !couldAllBeLinks { return mentionedKeyCount > 0 }
 
@@ -65,8 +73,10 @@ extension GraphJSONParser {
         let nodes = try addNodes(for: entries, keys: keys, areRecords: areRecords)
 
         // With '--topology-format neighbor-list', the user says that every key is a neighbour.
-        if !areRecords && rowFormat != .neighborList { try checkEntriesAreLists(in: graph) }
+        let isDeclaredByUser = rowFormat == .neighborList
+        if !areRecords && !isDeclaredByUser { try checkEntriesAreLists(in: graph) }
 
+        // Even among records, an array is a plain list: [{"id": 0, "peers": [1]}, [0]].
         let lists = entries.map { entry in
             let isRecord = areRecords && !entry.isArray
             return isRecord ? Self.neighborList(in: entry) : entry
@@ -79,7 +89,8 @@ extension GraphJSONParser {
     private static func areRecords(_ entries: [Element], keys: [String]?) -> Bool {
         guard let keys else { return true }
 
-        // A node may itself be called 'peers': {"a": {"peers": {}}, "peers": {"a": {}}}.
+        // If a node is itself called 'peers', that key in an entry is a neighbour, not a list:
+        // {"a": {"peers": {}}, "peers": {"a": {}}}.
         let shortKeys = Set(keys.filter { $0.utf8.count < keywordLengthLimit })
         guard shortKeys.isDisjoint(with: neighborKeys) else { return false }
 
@@ -107,6 +118,7 @@ extension GraphJSONParser {
                         + Self.formatAdvice, at: entry)
             }
 
+            // A record may also give a label and a position.
             if areRecords { setNodeAttributes(node, from: entry, isYUpwards: false) }
             nodes.append(node)
         }
@@ -116,7 +128,8 @@ extension GraphJSONParser {
     /// Links each of `nodes` to the neighbours in its list, which is an array, such as
     /// `["b", "c"]`, or an object with the neighbours as keys, such as `{"b": 1.5, "c": 2}`.
     ///
-    /// A neighbour that is no node yet is *unlisted*. It is added as a node.
+    /// A list is nil for a record that has none. A neighbour that is not a node yet is *unlisted*,
+    /// and is added as a node.
     mutating func addLinks(
         from nodes: [Int], to lists: [Element?], warnsOfUnlisted: Bool
     ) throws(GraphFileError) {
@@ -124,7 +137,7 @@ extension GraphJSONParser {
         let listedCount = builder.nodeNames.count
 
         // pandas writes a matrix as an object for each node, with a number for every node:
-        // {"a": {"a": 0, "b": 1}, "b": {"a": 1, "b": 0}}.
+        // {"a": {"a": 0, "b": 1}, "b": {"a": 1, "b": 0}}. There, a 0 means that there is no link.
         let isMatrix = listedCount > 1 && lists.allSatisfy { $0?.keys?.count == listedCount }
 
         var firstUnlisted: Element?
@@ -157,7 +170,7 @@ extension GraphJSONParser {
     private func neighbor(in item: Element) -> Neighbor {
         if let id = item[Self.idKeys] { return Neighbor(node: id, linkAttributes: item) }
 
-        // An array such as [0, 1] may itself be the name of a node.
+        // [0, 1] is the node 0 with the weight 1, unless some node has that pair as its name.
         if item.isArray && !isNode(item.nodeName) {
             let parts = item.children
             let isNameWithAttributes =
@@ -170,7 +183,8 @@ extension GraphJSONParser {
     // MARK: Refusing other data
 
     /// Throws if the members of `graph`, whose keys have become nodes, hold something other than
-    /// neighbours. Without this check, the keys of unrelated JSON would be read as nodes.
+    /// neighbours. Without this check, unrelated JSON such as `{"db": {"host": "x"}}` would be read
+    /// as a graph.
     private func checkEntriesAreLists(in graph: Element) throws(GraphFileError) {
         let entries = graph.members
         let objects = entries.filter(\.element.isObject)
@@ -181,13 +195,15 @@ extension GraphJSONParser {
         if !someListNamesNode { try checkKeysAreNodes(in: entries) }
     }
 
+    /// Returns true if `list`, an object or an array, has a neighbour that is a known node.
     private func namesSomeNode(_ list: Element) -> Bool {
         if let keys = list.keys { return keys.contains(where: isNode) }
         return list.children.contains { isNode(neighbor(in: $0).node.nodeName) }
     }
 
-    /// Refuses a key that is not a node, such as `host` in `{"a": {"host": "x"}}`. The key passes
-    /// as a new neighbour if it has a weight or attributes, and some list does name a node.
+    /// Refuses a key that is not a node, such as `host` in `{"a": {"host": "x"}}`. The exception is
+    /// a key with a weight or attributes, such as `c` in `{"a": {"b": 1, "c": 2}, "b": {}}`. It is
+    /// a new neighbour, provided that some list names a known node, here `b`.
     private func checkKeysAreNeighbors(
         in objects: [Element.Member], someListNamesNode: Bool
     ) throws(GraphFileError) {
@@ -200,11 +216,11 @@ extension GraphJSONParser {
         }
     }
 
-    /// The number of the first object's unknown keys that `checkNoSettingIsShared` tries.
+    /// The most keys that `checkNoSettingIsShared` looks for in all objects.
     private static var maximumSettingCandidateCount: Int { 30 }
 
-    /// Refuses a key that is not a node and occurs in each of several objects, such as `port` in
-    /// `{"a": {"b": 1, "port": 80}, "b": {"a": 1, "port": 81}}`.
+    /// Refuses a *setting*: a key that is not a node and occurs in each of several objects, such as
+    /// `port` in `{"a": {"b": 1, "port": 80}, "b": {"a": 1, "port": 81}}`.
     private func checkNoSettingIsShared(by objects: [Element.Member]) throws(GraphFileError) {
         guard objects.count > 1, let first = objects.first else { return }
 
@@ -217,9 +233,10 @@ extension GraphJSONParser {
         }
     }
 
-    /// Refuses a key that seems to name a part of a graph. Either it is a word such as `source`, as
-    /// in `{"source": ["a"], "target": ["b"]}`, or its list has more than strings and numbers, as
-    /// in `{"cables": [["a", "b"]]}`. The check applies only if no list names a node.
+    /// Refuses a key that seems to name a part of a graph, and not a node:
+    ///
+    ///     {"source": ["a"], "target": ["b"]}     the key is a word for a part of a graph
+    ///     {"cables": [["a", "b"]]}               the list has more than strings and numbers
     private func checkKeysAreNodes(in entries: [Element.Member]) throws(GraphFileError) {
         for entry in entries {
             let keyword = entry.key.prefix(Self.keywordLengthLimit).lowercased()

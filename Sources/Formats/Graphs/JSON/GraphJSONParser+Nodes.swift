@@ -6,12 +6,15 @@ import JSON
 ///
 /// Links refer to a node by its *id*, which becomes its name, or else by its index.
 /// A subscript with several keys, as in `entry["id", "key"]`, gives the first that is present.
+/// `nodeName` is a JSON value as a name, such as `7` or `a`; nil if the value cannot be a name.
 extension GraphJSONParser {
-    // MARK: Telling the nodes and their ids from the links
+    // MARK: Identifying the nodes
 
     /// Finds out which `entries` of an array are nodes, and which key holds their ids, and then
     /// adds them. The evidence is in `ends`, the sources and targets of all links.
-    mutating func readNodes(
+    ///
+    /// `isYUpwards`, here and below, is true if the file's y grows upwards, as in networkx.
+    mutating func identifyAndReadNodes(
         _ entries: [Element], referredToBy ends: [Element], isYUpwards: Bool
     ) throws(GraphFileError) {
         let linkedNames = Set(ends.compactMap(\.nodeNameWithinLimit))
@@ -38,9 +41,9 @@ extension GraphJSONParser {
         return realNodes
     }
 
-    /// The number of the first node's keys that `customIDs` tries.
+    /// The most keys of a node that are tried as the key of the ids.
     private static var maximumIDCandidateCount: Int { 30 }
-    /// The number of characters to which `customIDs` cuts a key.
+    /// The most characters in the key of the ids.
     private static var maximumIDKeyLength: Int { 40 }
 
     /// Returns the ids of the nodes if they are under a key of the program's own, such as `node_id`
@@ -48,8 +51,9 @@ extension GraphJSONParser {
     ///
     ///     {"nodes": [{"mac": "a"}, {"mac": "b"}], "links": [{"src": "a", "dst": "b"}]}
     ///
-    /// The key must have a different value for each node. Among such keys, the winner has the most
-    /// values in `linkedNames`, which are the names in `ends`.
+    /// The candidates are `name`, `label` and the keys of the first node. A candidate must have a
+    /// different value for each node. The winner is the first with the most values in
+    /// `linkedNames`, which are the names in `ends`.
     ///
     /// If all `ends` could be indices, as in `{"source": 0, "target": 1}`, a number such as d3's
     /// `group` may match them by chance. The key must then sound like an id, and match all ends.
@@ -72,7 +76,8 @@ extension GraphJSONParser {
         for key in ["name", "label"] + ownKeys {
             let ids = nodes.compactMap { $0[key]?.nodeNameWithinLimit }
             let matchCount = ids.count(where: linkedNames.contains)
-            guard Set(ids).count == nodes.count, matchCount > bestMatchCount else { continue }
+            let hasEachNodeUniqueID = Set(ids).count == nodes.count
+            guard hasEachNodeUniqueID, matchCount > bestMatchCount else { continue }
 
             if couldEndsBeIndices {
                 let soundsLikeID =
@@ -88,11 +93,13 @@ extension GraphJSONParser {
     // MARK: Adding nodes
 
     /// Adds nodes with their labels and positions. An entry is a name, such as `"a"`, or an object,
-    /// such as `{"id": "a", "x": 1, "y": 2}`. If there are `names`, they override the entries' own.
+    /// such as `{"id": "a", "x": 1}` or `{"data": {"id": "a"}}`. `names`, if given, has a name for
+    /// each entry, which overrides the entry's own.
     mutating func readNodes(
         _ entries: [Element], names: [String]?, isYUpwards: Bool = false
     ) throws(GraphFileError) {
-        // Without an id, d3 refers to nodes by index, and their titles may repeat.
+        // A node without an id is named by its *title*, the member 'name' or 'label', if every node
+        // has a different title. Otherwise it is named by its index, as d3's links refer to it.
         let titles = entries.compactMap { $0["name", "label"]?.nodeNameWithinLimit }
         let areTitlesUnique = Set(titles).count == entries.count && !titles.contains("")
 
@@ -106,6 +113,7 @@ extension GraphJSONParser {
         for (index, entry) in entries.enumerated() {
             let name = names?[index] ?? ownName(of: entry, at: index)
             let node = try findOrAddNode(name, at: entry)
+            // Nodes are numbered as they are added, so a repeated name gives an earlier number.
             let isNew = node == index
             guard isNew else {
                 throw makeError(
@@ -117,8 +125,6 @@ extension GraphJSONParser {
 
     /// Sets the label and the position of a node from an entry such as
     /// `{"label": "Bern", "location": {"latitude": 47, "longitude": 7}}` or `{"pos": [1, 2]}`.
-    ///
-    /// `isYUpwards` is true if the file's y grows upwards, as in networkx; otherwise y is negated.
     mutating func setNodeAttributes(_ node: Int, from entry: Element, isYUpwards: Bool) {
         guard entry.isObject else { return }
         let attributeObject = entry.attributeObject
@@ -128,7 +134,8 @@ extension GraphJSONParser {
             builder.setLabel(label, of: node)
         }
 
-        // A later object overrides the coordinates of an earlier object.
+        // `attributes` picks out the coordinates: x, y, latitude and so on. If several of these
+        // objects give the same coordinate, the last one counts.
         var attributes = NodeAttributes()
         let position = entry["pos", "position"]
         for object in [attributeObject, entry, entry["location", "coordinates"], position] {
@@ -136,6 +143,8 @@ extension GraphJSONParser {
                 attributes.set(member.key, to: member.text)
             }
         }
+
+        // In the finished graph, y grows upwards. A pair such as "pos": [1, 2] is taken as it is.
         if !isYUpwards { attributes.y?.negate() }
         if let position, position.isArray {
             attributes.coordinates = position.children.prefix(2).compactMap(\.number)
@@ -144,7 +153,8 @@ extension GraphJSONParser {
     }
 
     /// Adds the nodes that a graph only counts, such as node 2 in `{"n": 3, "edges": [[0, 1]]}`.
-    /// Their names are known only if the nodes are numbered from 0 or 1; otherwise it warns.
+    /// `count` is the value of `n`. The missing names are known only if the nodes are numbered from
+    /// 0 or 1; otherwise nothing is added, with a warning.
     mutating func addUnlinkedNodes(upTo count: Element) throws(GraphFileError) {
         let namedCount = builder.nodeNames.count
         guard let total = count.value.integer, total > namedCount else { return }

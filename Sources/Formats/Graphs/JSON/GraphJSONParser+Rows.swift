@@ -7,7 +7,8 @@ import JSON
 ///     [[1], [0, 2], [1]]                     neighbour lists: row i has the neighbours of node i
 ///     [[0, 1, 0], [1, 0, 1], [0, 1, 0]]      an adjacency matrix
 ///
-/// `JSONTableEvidence` tells which formats fit a table.
+/// `JSONTableEvidence` tells which formats fit a table. A link in a list or a matrix goes one way,
+/// unless the file declares the graph undirected: that is `areListedLinksDirected`.
 extension GraphJSONParser {
     static let rowFormats: [GraphFormat] = [.edgeList, .neighborList, .matrix]
 
@@ -20,12 +21,14 @@ extension GraphJSONParser {
         _ table: Element, of nodes: Element?, as formats: [GraphFormat], isYUpwards: Bool = false
     ) throws(GraphFileError) {
         let rows = table.children
+        // A null passes as an empty row.
         if let row = rows.first(where: { !$0.isArray && !$0.isNull }) {
             throw makeError("expected an array like the first, found \(row.value.summary)", at: row)
         }
 
         let format = try detectFormat(of: table, among: formats)
         if format == .edgeList {
+            // The links introduce the nodes.
             try readNodeLinkGraph(nodes: [], nodeNames: nil, links: rows, isYUpwards: false)
             return
         }
@@ -40,9 +43,10 @@ extension GraphJSONParser {
             try addNumberedNodes(for: rows, in: format)
         }
 
+        let hasNodeList = nodes != nil
         if format == .matrix {
             try readMatrix(rows)
-        } else if nodes != nil, let lists = listsOfIndices(in: rows) {
+        } else if hasNodeList, let lists = listsOfIndices(in: rows) {
             // The neighbours are positions in `nodes`: `[[1], [0]]`.
             for (source, targets) in lists.enumerated() {
                 for target in targets {
@@ -50,12 +54,14 @@ extension GraphJSONParser {
                 }
             }
         } else {
-            // The neighbours are names: `[["b"], ["a"]]`.
+            // The neighbours are names, as in `[["b"], ["a"]]`. A numbered node's name is its
+            // number.
             try addLinks(from: Array(rows.indices), to: rows, warnsOfUnlisted: true)
         }
     }
 
-    /// Adds a node for each row. Neighbour lists may count from 1, whereas a matrix counts from 0.
+    /// Adds a node for each row, named by a number. A matrix counts from 0, whereas neighbour lists
+    /// may count from 1, as in `[[2], [1]]`.
     private mutating func addNumberedNodes(
         for rows: [Element], in format: GraphFormat
     ) throws(GraphFileError) {
@@ -70,6 +76,7 @@ extension GraphJSONParser {
     /// position and not by name, as in `{"nodes": ["a", "b"], "adj": [[1], [0]]}`; otherwise nil.
     private func listsOfIndices(in rows: [Element]) -> [[Int]]? {
         let cells = rows.map(\.children)
+        // The file may count its positions from 0 or from 1.
         let firstNumber = JSONTableEvidence.firstNodeNumber(in: cells)
         let positions = firstNumber..<firstNumber + rows.count
 
@@ -91,8 +98,8 @@ extension GraphJSONParser {
         return areNames ? nil : lists
     }
 
-    /// Reads a matrix such as `[[0, 1.5], [1.5, 0]]`, whose numbers are weights. The diagonal is
-    /// ignored.
+    /// Reads a matrix such as `[[0, 1.5], [1.5, 0]]`, whose numbers are weights. A cell with null,
+    /// false, 0 or a negative number means no link, and the diagonal is ignored.
     private mutating func readMatrix(_ rows: [Element]) throws(GraphFileError) {
         for (source, row) in rows.enumerated() {
             let cells = row.children
@@ -117,18 +124,18 @@ extension GraphJSONParser {
 
     /// Returns the format of `table`, by the first rule that applies:
     ///
-    /// 1. The user has given one of `formats`, or there is only one.
+    /// 1. The user has given one of `formats` with `--topology-format`, or there is only one.
     /// 2. The cells prove a format: `[[1], [0, 2], [1]]` lists each link at both of its ends.
-    /// 3. Only one format fits the cells: `[["a", "b"], ["b", "c"]]` can only be links. If an
-    ///    edge list is among `formats`, the other two need more evidence than that.
+    /// 3. Only one format fits the cells: `[["a", "b"], ["b", "c"]]` can only be links. For two
+    ///    exceptions, see `refuseWeakFit`.
     /// 4. Several formats fit, and the rows could be links: an edge list, with a warning. For
     ///    example, `[[1, 2], [2, 3], [3, 0], [0, 1]]` could also be neighbour lists.
     ///
-    /// Any other doubt throws.
+    /// Throws if several formats fit, and the rows cannot be links.
     mutating func detectFormat(
         of table: Element, among formats: [GraphFormat]
     ) throws(GraphFileError) -> GraphFormat {
-        if let rowFormat, formats.contains(rowFormat) { return rowFormat }
+        if let userFormat = rowFormat, formats.contains(userFormat) { return userFormat }
         if formats.count == 1 { return formats[0] }
 
         let allowsEdgeList = formats.contains(.edgeList)
@@ -149,12 +156,13 @@ extension GraphJSONParser {
         return .edgeList
     }
 
-    /// Throws if only neighbour lists or only a matrix fit `table`, and the evidence is weak. It is
-    /// for a table without a key such as `adjacency`, which would give each row to a node.
+    /// Throws if the only fitting format is a matrix, or neighbour lists of anything but row
+    /// numbers. The check is for a table that might have been meant as an edge list, because no key
+    /// such as `adjacency` says that each row belongs to a node.
     private func refuseWeakFit(
         of table: Element, to fitting: [GraphFormat], evidence: JSONTableEvidence
     ) throws(GraphFileError) {
-        // Lists must contain the numbers of rows, unlike `[["a"], ["b", "c"]]`.
+        // In `[["a"], ["b", "c"]]`, nothing tells which node has which row.
         if fitting == [.neighborList] && !evidence.areListsOfIndices {
             throw makeError(
                 "the rows are neither links of two nodes, nor the neighbours of the nodes 0 to "
@@ -162,7 +170,7 @@ extension GraphJSONParser {
                     + #"[["a", "b"], ["b", "c"]] or {"a": ["b"], "b": ["a"]}"#, at: table)
         }
 
-        // A square that is not a proven matrix is left to the user's choice.
+        // A typical matrix was proven earlier. Any other square needs '--topology-format matrix'.
         if fitting == [.matrix] {
             throw makeError(
                 "the rows are no links of two nodes, and no typical matrix: write "

@@ -6,10 +6,11 @@ import JSON
 ///     {"a": ["b"], "b": ["a"]}                                            lists of neighbours
 ///     [[0, 1], [1, 0]]                                                    rows
 ///
-/// This file finds the graph in the document and recognizes its form. The extensions `+Links`,
-/// `+Lists` and `+Rows` each read one family into `builder`.
+/// This file finds the graph in the document, and has the steps that all forms share. The extension
+/// `+Forms` recognizes the form, and `+Links`, `+Lists` and `+Rows` each read one family.
 ///
-/// A subscript with several keys, as in `graph["links", "edges"]`, returns the first that is there.
+/// A subscript with several keys, as in `graph["links", "edges"]`, returns the first member that
+/// is present.
 struct GraphJSONParser {
     typealias Element = JSONElement
 
@@ -19,29 +20,24 @@ struct GraphJSONParser {
         "adj", "peers", "connections",
     ]
 
-    /// The keys under which a graph has the number of its nodes.
-    private static let countKeys = [
-        "n", "num_nodes", "numnodes", "n_nodes", "node_count", "nodecount", "num_vertices", "nodes",
-        "vertices",
-    ]
-
     private let bytes: [UInt8]
     /// The offset of the JSON value that is being read. A file may contain several.
     private var documentStart: Int
     /// The format that the user has given with `--topology-format`, if it is a format of rows.
     let rowFormat: GraphFormat?
     var builder = GraphBuilder()
-    /// The direction that the file declares; nil if it declares none.
-    private(set) var isDirected: Bool?
+    /// True or false if the file says whether the graph is directed; nil if it does not say.
+    private(set) var declaredIsDirected: Bool?
 
     /// True if a link in a list of neighbours or in a matrix goes one way, which is the default.
-    var areListedLinksDirected: Bool { isDirected ?? true }
+    var areListedLinksDirected: Bool { declaredIsDirected ?? true }
 
     /// Parses the JSON in `bytes`, which may begin with comments.
     static func parse(
         _ bytes: [UInt8], rowFormat: GraphFormat? = nil
     ) throws(GraphFileError) -> GraphBuilder {
-        // The comments have the same forms as in DOT: `# note`, `// note` and `/* note */`.
+        // The scanner of Graphviz's language DOT is borrowed to skip the leading comments, which
+        // may be `# note`, `// note` or `/* note */`.
         var scanner = DOTScanner(bytes)
         try scanner.skipBlanks()
 
@@ -60,15 +56,18 @@ struct GraphJSONParser {
 
     // MARK: Finding the graph
 
-    /// Returns the only value of the file, or the first topology message among several values:
+    /// Returns the only value of the file, or else the first of several values that is a topology
+    /// message of the test tool Maelstrom, like the second value here:
     ///
     ///     {"body": {"type": "init"}} {"body": {"topology": {"n0": ["n1"], "n1": ["n0"]}}}
     private mutating func readDocument() throws(GraphFileError) -> Element {
+        func isTopologyMessage(_ value: Element) -> Bool { value["body"]?["topology"] != nil }
+
         var parsed = try parseValue()
         if parsed.rest.isEmpty { return parsed.value }
 
         let secondValueStart = parsed.rest.startIndex
-        while parsed.value["body"]?["topology"] == nil {
+        while !isTopologyMessage(parsed.value) {
             guard !parsed.rest.isEmpty else {
                 throw GraphFileError(
                     "a second JSON value begins here, and none is a topology message: keep one "
@@ -97,14 +96,16 @@ struct GraphJSONParser {
     private mutating func findGraph(in document: Element) -> Element {
         var current = document
         while true {
-            isDirected = Self.declaredDirection(of: current) ?? isDirected
-            if current["links", "edges", "nodes"] != nil { return current }
+            declaredIsDirected = Self.declaredDirection(of: current) ?? declaredIsDirected
+            let isGraph = current["links", "edges", "nodes"] != nil
+            if isGraph { return current }
 
             if let content = Self.contentOfKnownWrapper(current) {
                 current = content
                 continue
             }
 
+            // If no child is a graph either, `current` may be one of the other forms: {"a": ["b"]}.
             let graphs = Self.nodeLinkGraphs(in: current)
             guard let first = graphs.first else { return current }
             if graphs.count > 1 { builder.warnings.append(.secondGraph(line: line(of: graphs[1]))) }
@@ -130,6 +131,7 @@ struct GraphJSONParser {
         guard let content = wrapper["body", "topology", "elements", "graph", "graphs", "network"]
         else { return nil }
 
+        // The key may also be a node's name, as in {"network": ["a"], "a": ["network"]}.
         let mayHoldGraph =
             content.hasNestedContainer || content["nodes"] != nil || content["topology"] != nil
         return mayHoldGraph ? content : nil
@@ -142,120 +144,20 @@ struct GraphJSONParser {
         return candidates.filter { candidate in
             guard let links = candidate["links", "edges"] else { return false }
 
-            // The child may also be a node, as in {"a": {"links": ["b"]}}. But a node has no
-            // 'nodes', and its 'links' do not name both ends.
             if candidate["nodes", "vertices"] != nil { return true }
+
+            // Without 'nodes', the child may be a node with its neighbours: {"a": {"links":
+            // ["b"]}}. It counts as a graph only if it is the sole candidate, and its links have
+            // two ends.
             return candidates.count == 1 && beginsWithLink(links)
         }
     }
 
-    private static func beginsWithLink(_ list: Element) -> Bool {
+    /// Returns true if the first item of `list` has two ends, like `["a", "b"]` or
+    /// `{"source": "a", "target": "b"}`.
+    static func beginsWithLink(_ list: Element) -> Bool {
         guard let first = list.children.first else { return false }
         return isLink(first)
-    }
-
-    // MARK: Recognizing the form
-
-    /// Reads `graph` in the first form that it has.
-    private mutating func readGraph(_ graph: Element) throws(GraphFileError) {
-        builder.isDeclaredDirected = isDirected ?? false
-        let nodes = graph["nodes", "vertices"]
-        let links = try findLinks(in: graph)
-        // Only networkx has this key, and its y grows upwards.
-        let isYUpwards = graph["multigraph"] != nil
-
-        if let links, !Self.isKeyedByNode(links) {
-            // {"nodes": ["a", "b"], "links": [["a", "b"]]}
-            try readNodeLinkGraph(
-                nodes: nodes?.children ?? [], nodeNames: nodes?.keys, links: links.children,
-                isYUpwards: isYUpwards)
-            if let count = graph[Self.countKeys] { try addUnlinkedNodes(upTo: count) }
-        } else if let rows = graph["matrix", "adjacency_matrix", "adjacencymatrix"], rows.isTable {
-            // {"labels": ["a", "b"], "matrix": [[0, 1], [1, 0]]}
-            try readRows(rows, of: nodes ?? graph["labels", "names"], as: [.matrix])
-        } else if let rows = graph[Self.neighborKeys], rows.isTable {
-            // {"nodes": ["a", "b"], "adjacency": [["b"], ["a"]]}
-            try readRows(rows, of: nodes, as: [.neighborList, .matrix], isYUpwards: isYUpwards)
-        } else if let lists = links ?? graph[Self.neighborKeys], lists.hasNestedContainer {
-            // {"nodes": ["a", "b"], "edges": {"a": ["b"], "b": ["a"]}}
-            if let nodes { try readNodes(nodes.children, names: nodes.keys) }
-            try readNeighborLists(lists)
-        } else if let nodes, nodes.hasNestedContainer {
-            // {"nodes": [{"id": "a", "peers": ["b"]}, {"id": "b", "peers": ["a"]}]}
-            try checkSomeNodeHasNeighbors(nodes)
-            try readNeighborLists(nodes)
-        } else if graph.isObject {
-            // {"a": ["b"], "b": ["a"]}
-            try readNeighborLists(graph)
-        } else {
-            try readArray(graph)
-        }
-    }
-
-    /// Returns the member of `graph` that holds its links, as in `{"edges": [["a", "b"]]}`; nil if
-    /// there is none.
-    private mutating func findLinks(in graph: Element) throws(GraphFileError) -> Element? {
-        guard let links = graph["links", "edges"] else {
-            return try findArcsOrConnections(in: graph)
-        }
-        guard links.isContainer else {
-            throw makeError("the links must be an array, not \(links.value.summary)", at: links)
-        }
-
-        if let edges = graph["edges"], edges.path != links.path, edges.value != links.value {
-            builder.warnings.append(
-                makeError("'edges' differs from 'links', and is ignored: delete one", at: edges))
-        }
-        return links
-    }
-
-    /// Returns the links in `{"connections": [["a", "b"], ["b", "c"]]}`. The key `connections` is
-    /// also used for lists of neighbours, so the content must look like links.
-    private mutating func findArcsOrConnections(
-        in graph: Element
-    ) throws(GraphFileError) -> Element? {
-        guard let list = graph["arcs", "connections"], list.isArray, Self.beginsWithLink(list)
-        else { return nil }
-        guard list.isTable else { return list }
-
-        let format = try detectFormat(of: list, among: Self.rowFormats)
-        return format == .edgeList ? list : nil
-    }
-
-    private func checkSomeNodeHasNeighbors(_ nodes: Element) throws(GraphFileError) {
-        let hasLists = nodes.children.contains { $0.isArray || Self.neighborList(in: $0) != nil }
-        guard hasLists else {
-            throw makeError(
-                "there are 'nodes', but no 'links' or 'edges': add them, as in "
-                    + #""links": [{"source": "a", "target": "b"}]"#, at: nodes)
-        }
-    }
-
-    /// Reads a graph that is an array, in the first form that it has.
-    private mutating func readArray(_ array: Element) throws(GraphFileError) {
-        let entries = array.children
-        if array.isTable {
-            // [["a", "b"], ["b", "c"]]
-            try readRows(array, of: nil, as: Self.rowFormats)
-        } else if entries.contains(where: Self.isNodeWithNeighbors) {
-            // [{"id": "a", "peers": ["b"]}, {"id": "b", "peers": ["a"]}]
-            try readNeighborLists(array)
-        } else {
-            // [{"source": "a", "target": "b"}], or Cytoscape's nodes and links in any order.
-            let nodes = entries.filter(Self.isCytoscapeNode)
-            let links = entries.filter { !Self.isCytoscapeNode($0) }
-            try readNodeLinkGraph(nodes: nodes, nodeNames: nil, links: links, isYUpwards: false)
-        }
-    }
-
-    private static func isNodeWithNeighbors(_ entry: Element) -> Bool {
-        neighborList(in: entry) != nil && !isLink(entry)
-    }
-
-    /// Returns true for `{"data": {"id": "a"}}`, and false if `data` has an end of a link.
-    private static func isCytoscapeNode(_ entry: Element) -> Bool {
-        guard let fields = entry["data"], fields.isObject else { return false }
-        return !isLink(entry) && fields["source", "target"] == nil
     }
 
     // MARK: Steps that all forms share
@@ -289,7 +191,8 @@ struct GraphJSONParser {
         }
     }
 
-    /// Warns that links have added nodes after the first `listedCount`, beginning at `firstEnd`.
+    /// Warns that links name more nodes than the `listedCount` that the file lists. `firstEnd` is
+    /// the first value in a link that names an unlisted node.
     mutating func warnOfUnlistedNodes(after listedCount: Int, at firstEnd: Element) {
         let names = Array(builder.nodeNames[listedCount...])
         builder.warnings.append(.unlistedNodes(names, line: line(of: firstEnd)))
@@ -302,6 +205,7 @@ struct GraphJSONParser {
 
         let nested = element["data", "attributes", "properties", "metadata", "value"]
         for member in element.scalarMembers + (nested?.scalarMembers ?? []) {
+            // Keys such as 'source' and 'id' are not attributes.
             if Self.linkIdentityKeys.contains(where: member.key.equalsASCII) { continue }
             builder.setLinkAttribute(member.key, to: member.text)
         }
@@ -309,11 +213,6 @@ struct GraphJSONParser {
 }
 
 extension JSONElement {
-    /// True for an array whose first element is an array.
-    fileprivate var isTable: Bool {
-        if case .array(let rows) = value, case .array = rows.first { true } else { false }
-    }
-
     /// True if the value has an array or an object in it.
-    fileprivate var hasNestedContainer: Bool { children.contains(where: \.isContainer) }
+    var hasNestedContainer: Bool { children.contains(where: \.isContainer) }
 }

@@ -4,7 +4,7 @@ import JSON
 ///
 /// A `JSONValue` does not know where it is in the file, so an error finds its line by following
 /// the path through the text. In `{"nodes": [], "links": [["a", "b"]]}`, the path of `"b"` is
-/// `[1, 0, 1]`.
+/// `[1, 0, 1]`: the second member, its first link, and that link's second element.
 struct JSONElement {
     /// A key of an object, with its value.
     struct Member {
@@ -67,6 +67,7 @@ struct JSONElement {
     subscript(keys: [String]) -> JSONElement? {
         guard case .object(let object) = value else { return nil }
         for key in keys {
+            // Comparing the lengths first spares most members the conversion to lower case.
             let index = object.members.lastIndex {
                 $0.key.utf8.count == key.utf8.count && $0.key.lowercased() == key
             }
@@ -100,7 +101,7 @@ struct JSONElement {
     /// The value as a number, which may be in quotes.
     var number: Double? { scalarText.flatMap { Double($0) } }
 
-    /// The value as a Boolean, which may be a number or in quotes.
+    /// The value as a Boolean: `true`, `false`, `1` or `0`, with or without quotes.
     var booleanValue: Bool? {
         if case .bool(let flag) = value { flag } else { scalarText?.booleanValue }
     }
@@ -111,6 +112,7 @@ struct JSONElement {
         case .string(let text):
             return text
         case .number(let number):
+            // `7.0` and `7` must give the same name.
             return number.text.hasSuffix(".0") ? String(number.text.dropLast(2)) : number.text
         case .array(let elements) where arrayDepth > 0:
             let parts = elements.compactMap { text(of: $0, arrayDepth: arrayDepth - 1) }
@@ -161,11 +163,12 @@ struct JSONElement {
             }
         }
 
+        /// Moves past white space, whose ASCII codes are at most that of the space.
         mutating func skipBlanks() {
             while offset < bytes.count, bytes[offset].ascii <= " " { offset += 1 }
         }
 
-        /// Skips a string as a whole, since the brackets and commas in it must not be counted.
+        /// Skips one byte, or a whole string, whose brackets and commas must not be counted.
         private mutating func skipByteOrString() {
             if bytes[offset].ascii == "\"" {
                 offset += 1

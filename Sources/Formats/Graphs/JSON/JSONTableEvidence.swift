@@ -6,6 +6,9 @@ import JSON
 /// The shape alone often leaves a choice. `[[1, 2], [2, 3], [3, 0], [0, 1]]` could be four links,
 /// or the neighbours of the nodes 0 to 3. So a format is *proven* if the cells have a pattern that
 /// is typical of it, and merely *fits* if it remains plausible.
+///
+/// In an edge list, each row is a link: two *ends*, and perhaps a weight. In neighbour lists, row i
+/// has the neighbours of node i. In a matrix, null, false, 0 and negative numbers mean no link.
 struct JSONTableEvidence {
     private let rows: [[JSONElement]]
     /// True if there are as many columns as rows, and each cell is a number, a Boolean or null.
@@ -35,7 +38,8 @@ struct JSONTableEvidence {
         return nil
     }
 
-    /// The formats that fit the cells; never empty.
+    /// The formats that fit the cells. It is never empty: rows that cannot be links fit a matrix if
+    /// they are a square, and otherwise neighbour lists.
     var fittingFormats: [GraphFormat] {
         var formats: [GraphFormat] = []
         if couldBeLinks { formats.append(.edgeList) }
@@ -54,6 +58,8 @@ struct JSONTableEvidence {
         return countsFromOne ? 1 : 0
     }
 
+    /// Returns the rows with the nodes counted from 0, so `[[2], [1]]` gives `[[1], [0]]`. Returns
+    /// nil if a cell is not the number of another row, or occurs twice in its row.
     private static func indexLists(in rows: [[JSONElement]]) -> [[Int]]? {
         let firstNumber = firstNodeNumber(in: rows)
         var lists: [[Int]] = []
@@ -85,13 +91,17 @@ struct JSONTableEvidence {
 
     /// True if the rows may be neighbour lists.
     private var fitsNeighborLists: Bool {
-        if listsReachEveryNode || hasNodeInThirdColumn { return true }
+        let hasEvidenceOfLists = listsReachEveryNode || hasNodeInThirdColumn
+        if hasEvidenceOfLists { return true }
 
-        // Without such evidence, rows that could be links are not taken for lists.
+        // [["a", "b"], ["b", "c"]] is taken for links only.
         if couldBeLinks { return false }
 
-        // A square of other numbers than those of rows is left to the matrix: [[0, 5], [5, 0]].
-        return !isSquare || areListsOfIndices
+        // A square is taken for a matrix only, unless its cells are the numbers of other rows.
+        if isSquare { return areListsOfIndices }
+
+        // [["a"], ["b", "c"]] can be neither links nor a matrix.
+        return true
     }
 
     /// True if the rows are lists, and each node is in some list: `[[1], [2], [0]]`.
@@ -119,9 +129,9 @@ struct JSONTableEvidence {
         return !couldBeLinks || hasEmptyDiagonal
     }
 
-    /// True if the rows, which must be a square, are unlike a list of links.
+    /// True if the rows, which must be a square, look like a matrix and not like links.
     private var isTypicalMatrix: Bool {
-        // The first two columns are not the numbers of nodes: [[0, 1.5], [2.5, 0]].
+        // Links would begin with the numbers of two nodes, which [[0, 1.5], [2.5, 0]] does not.
         let beginsWithNodeNumbers = rows.allSatisfy { row in
             row.prefix(2).allSatisfy { cell in Int(cell.scalarText ?? "") != nil }
         }
@@ -131,12 +141,12 @@ struct JSONTableEvidence {
         let isBinary = rows.joined().allSatisfy { $0.meansNoLink || $0.number == 1 }
         if isBinary { return true }
 
-        // An empty diagonal and symmetry each suggest a matrix. A small square needs both, as in
-        // [[0, 5], [5, 0]]. For a larger square, one is enough.
+        // An empty diagonal and symmetry each suggest a matrix. Together they always suffice, as
+        // in [[0, 5], [5, 0]]. The diagonal alone suffices from 4 rows, and symmetry alone from 5.
         switch (hasEmptyDiagonal, isSymmetricMatrix) {
         case (true, true): return true
-        case (true, false): return rows.count > 3
-        case (false, true): return rows.count > 4
+        case (true, false): return rows.count >= 4
+        case (false, true): return rows.count >= 5
         case (false, false): return false
         }
     }

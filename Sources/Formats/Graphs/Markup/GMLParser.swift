@@ -6,7 +6,8 @@ import Text
 ///
 /// A file is a list of *entries*. Each entry is a key with a number, a string, or a further list in
 /// brackets. `nextEntry()` opens a list when it returns the list's key, so the caller must then
-/// read or skip that list.
+/// read or skip that list. In the switches below, `("node", nil)` matches a key with a list, and
+/// `("id", let text?)` a key with a number or a string.
 ///
 /// Published files often break the specification, so the parser is lenient: ids may be strings, and
 /// parallel edges need no `multigraph 1`.
@@ -30,7 +31,8 @@ struct GMLParser {
     /// The entries whose lists are open, from the outside in.
     private var openLists: [Entry] = []
     private var graph = MarkupGraph()
-    /// The program that wrote the file, in lower case, such as `gephi`, or `yfiles` for yEd.
+    /// The program that wrote the file, in lower case, such as `gephi`. The graph editor yEd calls
+    /// itself `yfiles`.
     private var creator = ""
 
     static func parse(_ bytes: [UInt8]) throws(GraphFileError) -> GraphBuilder {
@@ -41,7 +43,9 @@ struct GMLParser {
 
     private init(bytes: [UInt8]) { self.bytes = bytes }
 
-    /// Returns true if a file that begins with `head`, in lower case, has `graph [` and then a key.
+    /// Returns true if a file is GML. `head` is the start of the file, in lower case. It must have
+    /// `graph [` at the start of a line, or anywhere if the file begins with `creator` or
+    /// `version`.
     static func recognizes(_ head: String) -> Bool {
         // Matches `graph [ node [` and `graph [ directed 1`. In place of the key, there may be `]`,
         // a comment, or the end of the text.
@@ -51,7 +55,7 @@ struct GMLParser {
         let hasPreamble = head.hasPrefix("creator") || head.hasPrefix("version")
         if hasPreamble { return head.contains(graphStart) }
 
-        // After a brace, the same text gives the attributes of a graph in DOT.
+        // The search stops at a brace, because Graphviz has `digraph { graph [ rankdir = LR ] }`.
         let text = head.prefix { $0 != "{" }
         return text.matches(of: graphStart).contains { match in
             let previous = text[..<match.range.lowerBound].last { $0 != " " && $0 != "\t" }
@@ -96,7 +100,8 @@ struct GMLParser {
             case ("graph", nil): try readGraph()
             case ("creator", let text?): setCreator(text)
             case ("directed", _?) where isOutermost: graph.isDirected = try Self.boolean(in: entry)
-            // The coordinate reference system, such as "epsg:4326".
+            // The coordinate reference system: with "epsg:4326", x and y are longitude and
+            // latitude.
             case ("crs", let text?): graph.isGeographic = text.isGeographicCRS
             default: try skip(entry)
             }
@@ -108,6 +113,9 @@ struct GMLParser {
     }
 
     /// Reads the list in `node [ id 1 label "a" graphics [ x 15.0 y 30.0 ] ]`.
+    ///
+    /// Of several ids, the first counts; without any, the label serves as the id. A *group* is a
+    /// node that is drawn around other nodes.
     private mutating func readNode(line: Int) throws(GraphFileError) {
         // The node takes its place now, so that it precedes the nodes of a graph inside it.
         let index = graph.nodes.count
@@ -123,7 +131,7 @@ struct GMLParser {
                 try readGraph()
             case ("graphics", nil):
                 var drawing = try readCoordinates(addingTo: NodeAttributes())
-                // The y of a drawing grows downwards, except in Gephi.
+                // The y of `center` grows upwards, but only Gephi draws that way.
                 if creator != "gephi" { drawing.y?.negate() }
                 node.attributes.center = (x: drawing.x, y: drawing.y)
             case ("pos", nil), ("position", nil), ("location", nil):
@@ -137,7 +145,8 @@ struct GMLParser {
         graph.nodes[index] = node
     }
 
-    /// Reads the list in `position [ x 1 y 2 ]` or `graphics [ center [ x 1 y 2 ] ]`.
+    /// Reads the list in `position [ x 1 y 2 ]` or `graphics [ center [ x 1 y 2 ] ]`, and returns
+    /// `attributes` with the coordinates added.
     private mutating func readCoordinates(
         addingTo attributes: NodeAttributes
     ) throws(GraphFileError) -> NodeAttributes {
@@ -152,7 +161,8 @@ struct GMLParser {
         return attributes
     }
 
-    /// Reads the list in `edge [ source 0 target 1 delay 1.5 ]`.
+    /// Reads the list in `edge [ source 0 target 1 delay 1.5 ]`. A second `source` or `target` is
+    /// an ordinary attribute, like `delay`.
     private mutating func readEdge(line: Int) throws(GraphFileError) {
         var link = MarkupGraph.Link(line: line)
         while let entry = try nextEntry() {
@@ -170,7 +180,8 @@ struct GMLParser {
         graph.links.append(link)
     }
 
-    /// Reads the list in `graphics [ targetArrow "standard" ]` or `graphics [ arrow "last" ]`.
+    /// Reads the list in `graphics [ targetArrow "standard" ]` or `graphics [ arrow "last" ]`,
+    /// where `first` is the edge's source and `last` is its target.
     private mutating func readArrowheads() throws(GraphFileError) -> MarkupGraph.Arrowheads {
         var arrowheads = MarkupGraph.Arrowheads()
         while let entry = try nextEntry() {
@@ -207,6 +218,7 @@ struct GMLParser {
     /// which opens a list. At the end of the list, closes it and returns nil.
     private mutating func nextEntry() throws(GraphFileError) -> Entry? {
         guard let first = skipBlanks() else {
+            // The file has ended, which is right only outside of all lists.
             guard let list = openLists.last else { return nil }
             throw GraphFileError(
                 "'\(list.key.prefix(40)) [' is not closed: add ']'", line: list.line)
@@ -245,6 +257,7 @@ struct GMLParser {
                     "lists may be nested at most \(MarkupGraph.maximumDepth) deep", line: keyLine)
             }
             position += 1
+            // The key is escaped, because an error prints it if the list is never closed.
             let list = Entry(keyword: keyword, key: key.terminalEscaped, text: nil, line: keyLine)
             openLists.append(list)
             return list
@@ -257,7 +270,10 @@ struct GMLParser {
 
     /// Skips the list of `entry`, if it has one.
     private mutating func skip(_ entry: Entry) throws(GraphFileError) {
-        guard entry.text == nil else { return }
+        let hasList = entry.text == nil
+        guard hasList else { return }
+
+        // The entry's list is the innermost open list. Read until it is closed.
         let depth = openLists.count
         while openLists.count >= depth { _ = try nextEntry() }
     }
@@ -275,7 +291,7 @@ struct GMLParser {
             } else if character == "#" {
                 isInComment = true
             } else if isAtNoBreakSpace {
-                // It has a second byte.
+                // A no-break space has two bytes. The other is skipped below.
                 position += 1
             } else if character > " " && !isInComment {
                 return character
@@ -303,7 +319,7 @@ struct GMLParser {
         return String(decoding: bytes[start..<position], as: UTF8.self)
     }
 
-    /// Reads a string such as `"Z&#252;rich"`, and decodes its character references.
+    /// Reads a string such as `"Z&#252;rich"` from its opening quote, and returns `Zürich`.
     private mutating func readString() throws(GraphFileError) -> String {
         let startLine = line
         var text: [UInt8] = []
@@ -318,6 +334,8 @@ struct GMLParser {
                     position = index + 1
                     return String(decoding: text, as: UTF8.self).decodingCharacterReferences
                 }
+
+                // The quote replaces the backslash.
                 text.removeLast()
             }
             text.append(bytes[index])

@@ -13,6 +13,9 @@ import Text
 /// A *key* declares an attribute for a *domain*, such as `node`, `edge` or `all`, and a `data`
 /// element gives its value. The nodes and edges of nested graphs become part of the outermost
 /// graph.
+///
+/// `scanner.nextChild()` returns the start tag of the next child, or nil at the end of the current
+/// element. Each child must be read or skipped to its end before the next one.
 struct GraphMLParser {
     private typealias Tag = XMLScanner.Tag
 
@@ -59,7 +62,8 @@ struct GraphMLParser {
             throw GraphFileError("there is no <graph> in <graphml>", line: root.line)
         }
 
-        // Only a second document may follow, and it counts as a further graph.
+        // Only another <graphml> may follow. It is ignored, with the same single warning as a
+        // further <graph>.
         guard let next = try scanner.nextChild() else { return }
         guard next.name == "graphml" else {
             throw GraphFileError("this <\(next.name)> is outside of <graphml>", line: next.line)
@@ -111,8 +115,8 @@ struct GraphMLParser {
             ?? id
     }
 
-    /// Returns the UTF-8 of a text such as `edge d0`, so that ids are compared byte by byte. Two
-    /// domains may use the same id.
+    /// Returns the index into `attributeNames`, such as `edge d0`. It includes the domain, because
+    /// two domains may use the same id. It is in UTF-8, so that ids are compared byte by byte.
     private static func lookupKey(domain: String, id: String) -> [UInt8] {
         Array("\(domain) \(id)".utf8)
     }
@@ -120,7 +124,7 @@ struct GraphMLParser {
     // MARK: Graphs
 
     /// Reads `<graph edgedefault="directed">…</graph>`. Without `edgedefault`, its edges have the
-    /// inherited direction.
+    /// `inherited` direction, which is that of the enclosing graph.
     private mutating func readGraph(_ tag: Tag, isDirected inherited: Bool) throws(GraphFileError) {
         let isDirected = try Self.declaredDirection(of: tag) ?? inherited
         while let child = try scanner.nextChild() {
@@ -142,7 +146,8 @@ struct GraphMLParser {
     /// Returns true for `edgedefault="directed"`; nil if the graph has no such attribute.
     private static func declaredDirection(of graph: Tag) throws(GraphFileError) -> Bool? {
         guard let text = graph["edgedefault"] else { return nil }
-        switch text.prefix(20).trimmed.lowercased() {
+        let maximumLength = 20
+        switch text.prefix(maximumLength).trimmed.lowercased() {
         case "directed": return true
         case "undirected": return false
         default:
@@ -150,7 +155,8 @@ struct GraphMLParser {
         }
     }
 
-    /// Returns the error for an element that would hide nodes or links if it were skipped.
+    /// Returns the error for an element that is not supported where it stands. Skipping the element
+    /// could lose nodes or links unnoticed.
     private static func unsupportedElementError(_ tag: Tag) -> GraphFileError {
         let problem =
             switch tag.name {
@@ -168,8 +174,11 @@ struct GraphMLParser {
         let index = graph.nodes.count
         var node = MarkupGraph.Node(id: tag["id"], attributes: nodeDefaults, line: tag.line)
         graph.nodes.append(node)
+
+        // The start tag may itself have a label or a position: <node id="a" x="1" y="2">.
         for attribute in tag.attributes { node.attributes.set(attribute.name, to: attribute.text) }
 
+        // yEd describes the node's shape and label in elements inside <data>.
         var drawing = NodeAttributes()
         while let child = try scanner.nextChild() {
             switch child.name {
@@ -180,6 +189,7 @@ struct GraphMLParser {
                 node.attributes.set(attributeName(of: child, in: "node"), to: text)
             case "graph":
                 try readGraph(child, isDirected: isDirected)
+                // A group is a node that is drawn around other nodes.
                 let hasInnerNodes = graph.nodes.count > index + 1
                 node.isGroup = hasInnerNodes
             case "node", "edge", "locator": throw Self.unsupportedElementError(child)
@@ -228,6 +238,7 @@ struct GraphMLParser {
                     throw GraphFileError("'directed' must be true or false", line: tag.line)
                 }
                 link.isDirected = ownDirection
+            // These identify the edge and its points of attachment, so they are not attributes.
             case "id", "sourceport", "targetport": break
             default: link.setAttribute(attribute.name, to: attribute.text)
             }
@@ -246,7 +257,8 @@ struct GraphMLParser {
         case "NodeLabel", "Label", "Label.Text":
             if drawing.label == nil { drawing.set("label", to: tag["Text"] ?? text) }
         case "Geometry", "RectD":
-            guard drawing.center.x == nil else { return }
+            let isFirstRectangle = drawing.center.x == nil
+            guard isFirstRectangle else { return }
             guard let left = number("x", in: tag), let top = number("y", in: tag) else { return }
             let width = number("width", in: tag) ?? 0
             let height = number("height", in: tag) ?? 0
@@ -256,7 +268,7 @@ struct GraphMLParser {
         }
     }
 
-    /// Returns the number in the attribute `name`, which is in lower case and matches any case.
+    /// Returns the number in an attribute such as `x="1.5"` or `X="1,5"`. `name` is in lower case.
     private static func number(_ name: String, in tag: Tag) -> Double? {
         let attribute = tag.attributes.first { $0.name.lowercased() == name }
         guard let attribute else { return nil }

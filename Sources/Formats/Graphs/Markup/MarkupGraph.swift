@@ -4,6 +4,9 @@ import Text
 ///
 /// A file may have a link before its nodes, as in `edge [ source 1 target 2 ] node [ id 1 ] …`. So
 /// the parsers first collect everything here, and `makeBuilder()` then resolves the ids.
+///
+/// A node has up to three texts. Links refer to its *id*, and its *label* is a caption. Its *name*
+/// identifies it in the finished graph, and is usually the id.
 struct MarkupGraph {
     struct Node {
         /// The text by which links refer to the node.
@@ -68,11 +71,11 @@ struct MarkupGraph {
     var isDirected = false
     /// True if x and y are longitude and latitude.
     var isGeographic = false
-    /// The link whose attributes the others have, unless they give their own.
+    /// The holder of the default attributes, which each link has unless it gives its own.
     var defaultLink = Link(line: 0)
     var warnings: [GraphFileError] = []
 
-    /// Returns a builder with the nodes and links.
+    /// Returns a builder with the nodes and links, in which a node is an index.
     func makeBuilder() throws(GraphFileError) -> GraphBuilder {
         if nodes.isEmpty && links.isEmpty { throw GraphFileError("the graph has no nodes") }
         var builder = GraphBuilder()
@@ -83,6 +86,8 @@ struct MarkupGraph {
         let indexByID = try Self.indexByID(of: realNodes)
         try addNodes(realNodes, indexByID: indexByID, to: &builder)
 
+        // A link may add a node that the file does not list. But if the file lists nodes, at least
+        // one link must name one of them.
         let someLinkNamesNode = linkedIDs.contains { indexByID[$0] != nil }
         if !realNodes.isEmpty, !someLinkNamesNode, let link = links.first {
             throw GraphFileError(
@@ -108,7 +113,8 @@ struct MarkupGraph {
 
     // MARK: Nodes
 
-    /// Returns the nodes without the mere *frames*: groups that no link names. Warns of any frames.
+    /// Returns the nodes without the *frames*, and warns if there are any. A frame is a group that
+    /// no link names, so it is only a box in the drawing.
     private func nodesWithoutFrames(
         linkedIDs: Set<IDBytes>, warnings: inout [GraphFileError]
     ) -> [Node] {
@@ -128,7 +134,8 @@ struct MarkupGraph {
             guard let id = node.id else {
                 throw GraphFileError("a node needs an 'id'", line: node.line)
             }
-            guard indexByID.updateValue(index, forKey: IDBytes(id.utf8)) == nil else {
+            let earlierIndex = indexByID.updateValue(index, forKey: IDBytes(id.utf8))
+            guard earlierIndex == nil else {
                 throw GraphFileError(
                     "two nodes have the id \(id.quotedExcerpt): rename one", line: node.line)
             }
@@ -146,7 +153,8 @@ struct MarkupGraph {
         for (index, node) in nodes.enumerated() {
             builder.line = node.line
             let name = (areLabelsNames ? labels[index] : node.id) ?? ""
-            guard try builder.findOrAddNode(name) == index else {
+            let isNew = try builder.findOrAddNode(name) == index
+            guard isNew else {
                 throw GraphFileError(
                     "two nodes are called \(name.quotedExcerpt): rename one", line: node.line)
             }
@@ -161,8 +169,8 @@ struct MarkupGraph {
         }
     }
 
-    /// Returns the attribute `label` of each node, or else its attribute `name`. If the labels only
-    /// repeat the ids, they are ignored.
+    /// Returns the attribute `label` of each node, or else its attribute `name`. If every `label`
+    /// only repeats its node's id, all nodes use the attribute `name`.
     private static func labels(of nodes: [Node]) -> [String?] {
         let labelsRepeatIDs = nodes.allSatisfy { node in
             node.attributes.label == nil || node.attributes.label == node.id
@@ -171,8 +179,8 @@ struct MarkupGraph {
         return nodes.map { $0.attributes.label ?? $0.attributes.name }
     }
 
-    /// Returns true if the labels can be names, and the ids would be mistaken for them. That
-    /// happens when a program gives the nodes 1, 2 … the ids 0, 1 …:
+    /// Returns true if each node has a unique label, and some label is the id of another node.
+    /// Named by its id, the second node here would be called 1, which is the first node's label:
     ///
     ///     node [ id 0 label "1" ] node [ id 1 label "2" ]
     private static func shouldNameNodes(by labels: [String?], indexByID: [IDBytes: Int]) -> Bool {
@@ -202,6 +210,7 @@ struct MarkupGraph {
         var linksReadAsDrawn: [Link] = []
         for link in links {
             builder.line = link.line
+            // `linkedIDs()` has checked that both ends are present.
             var source = try Self.findOrAddNode(
                 id: link.source ?? "", indexByID: indexByID, in: &builder, unlisted: &unlisted)
             var target = try Self.findOrAddNode(
@@ -230,7 +239,8 @@ struct MarkupGraph {
         }
     }
 
-    /// Returns the node at one end of the link in `builder.line`, adding it if it is not listed.
+    /// Returns the node with the `id` that a link names, adding it if the file does not list it.
+    /// Throws if `id` is instead the name of a listed node, as when nodes are named by labels.
     private static func findOrAddNode(
         id: String, indexByID: [IDBytes: Int], in builder: inout GraphBuilder,
         unlisted: inout UnlistedNodes
@@ -282,8 +292,8 @@ struct MarkupGraph {
 extension String {
     /// The value of `true`, `false`, `1` or `0`, in any letter case; nil for any other text.
     var booleanValue: Bool? {
-        let isShort = utf8.count < 20
-        guard isShort else { return nil }
+        let lengthLimit = 20
+        guard utf8.count < lengthLimit else { return nil }
 
         switch trimmed.lowercased() {
         case "true", "1": return true
@@ -292,11 +302,11 @@ extension String {
         }
     }
 
-    /// True if the text names a coordinate reference system with degrees, as osmnx's `crs` does
-    /// with `epsg:4326`.
+    /// True if the text names a coordinate reference system (CRS) of longitudes and latitudes, such
+    /// as `epsg:4326`, which the street-map library osmnx writes.
     var isGeographicCRS: Bool {
-        let isShort = utf8.count < 200
-        guard isShort else { return false }
+        let lengthLimit = 200
+        guard utf8.count < lengthLimit else { return false }
         return lowercased().contains("epsg:4326") || contains("+proj=longlat")
     }
 }

@@ -6,8 +6,8 @@ import Text
 /// calls of `nextChild()` return `graph`, `node`, nil for the end of `node`, and nil for the end of
 /// `graph`. So the caller must read each child to its end before it asks for the next child.
 ///
-/// Names lose their namespace prefix. A document type declaration is skipped, so no entity is ever
-/// fetched or expanded: a reference to one is an error.
+/// Names lose their namespace prefix. A document type declaration is skipped, so no entity that
+/// it declares is ever fetched or expanded: a reference to such an entity is an error.
 ///
 /// The scanner is our own, because on Linux we import only FoundationEssentials, which has no XML
 /// parser.
@@ -67,6 +67,7 @@ struct XMLScanner {
     private mutating func nextChild(
         collectingTextIn text: inout String
     ) throws(GraphFileError) -> Tag? {
+        // `<node/>` has no children and no end tag, so it ends here.
         if isInEmptyElement {
             isInEmptyElement = false
             openElements.removeLast()
@@ -118,6 +119,7 @@ struct XMLScanner {
 
     /// Reads `<node id="a">` or `<node id="a"/>`, and opens the element.
     private mutating func readStartTag() throws(GraphFileError) -> Tag {
+        // Skip the `<`.
         position += 1
         let name = try readName(expected: "the name of an element after '<'")
         var tag = Tag(name: name, line: line)
@@ -198,7 +200,7 @@ struct XMLScanner {
         while position < bytes.count, bytes[position].ascii <= " " { advance() }
     }
 
-    /// Skips `text` and returns true if it is next. It must not contain a line break.
+    /// If `text` is next, skips it and returns true. `text` must not contain a line break.
     private mutating func take(_ text: String) -> Bool {
         guard position < bytes.count, bytes[position] == text.utf8.first,
             bytes[position...].starts(with: text.utf8)
@@ -214,7 +216,7 @@ struct XMLScanner {
         return nil
     }
 
-    /// Skips the next `end`, and returns the bytes before it.
+    /// Moves past the next occurrence of `end`, and returns the bytes before that occurrence.
     private mutating func read(through end: String) throws(GraphFileError) -> ArraySlice<UInt8> {
         let start = position
         let startLine = line
@@ -228,6 +230,7 @@ struct XMLScanner {
     }
 
     /// Reads a name such as `y:NodeLabel`, and returns it without its prefix: `NodeLabel`.
+    /// `expected` describes the name for the error if there is none.
     private mutating func readName(
         expected: @autoclosure () -> String
     ) throws(GraphFileError) -> String {
@@ -264,6 +267,7 @@ struct XMLScanner {
 
         var unknownEntity: String?
         let rawText = String(decoding: bytes[start..<position], as: UTF8.self)
+        // `name` is the text between `&` and `;`, such as `amp`, or `#xFC` for a character's code.
         let text = rawText.replacingReferences { name in
             let isPredefined =
                 name.hasPrefix("#") || ["lt", "gt", "amp", "quot", "apos"].contains(name)
@@ -272,6 +276,7 @@ struct XMLScanner {
         }
 
         if let unknownEntity {
+            // The error gives the line of the reference, since the text may have several lines.
             let reference = "&\(unknownEntity);"
             let referenceStart = bytes[start..<position].firstRange(of: reference.utf8)?.lowerBound
             let textBefore = bytes[start..<(referenceStart ?? start)]
