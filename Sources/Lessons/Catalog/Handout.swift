@@ -20,7 +20,9 @@ import Text
 ///     The value travels both ways.
 ///
 /// Each chapter has such a *code block*, whose `key: value` lines, its *fields*, say what it runs.
-/// The *choices* of its question are the items of a Markdown task list.
+/// The *choices* of its question are the items of a Markdown task list. A choice may end with the
+/// *condition* under which it is right, such as `max = 600ms`. The text below the choices is the
+/// *explanation*. A chapter may also set a *puzzle*: a goal, for which the author has a solution.
 ///
 /// The copy is the author's text with lines removed, so that it still reads well on GitHub.
 /// `HandoutCheck` then refuses it if an answer remains in it.
@@ -74,9 +76,12 @@ package struct Handout {
 
     /// Returns the author's text: that of a built-in course, or else that of the lesson's file.
     private static func markdown(of lesson: Lesson) throws -> String {
-        if lesson.path == nil, let course = Course.all.first(where: { $0.name == lesson.name }) {
+        let isBuiltIn = lesson.path == nil
+        if isBuiltIn, let course = Course.all.first(where: { $0.name == lesson.name }) {
             return course.text
         }
+
+        // The name of any other lesson is the path of its file.
         return try TextFile(path: lesson.name).text
     }
 
@@ -100,13 +105,14 @@ package struct Handout {
 
     /// Removes the front matter and the comments, also those that are written as links to nowhere.
     private mutating func removeComments(of document: MarkdownDocument) {
-        // Of `Push <!-- or pull -->`, the rest `Push` stays.
+        // A comment's `rest` is the text around it, which stays: `Push` of `Push <!-- or pull -->`.
         for comment in document.comments {
             removeLines(comment.lines)
             lines[comment.lines.lowerBound] = comment.rest
         }
 
-        // `[//]: # (a note)`. These come second, because the rest of a line may be one.
+        // A link to nowhere is a line such as `[//]: # (a note)`. These links are removed second,
+        // because a comment's `rest` may be such a link. Only the start of a line is searched.
         let linkToNowhere = #/\[[^\]]+\]: *(#|<>) /#
         let maxSearchedLength = 80
         for number in lines.indices {
@@ -117,10 +123,12 @@ package struct Handout {
 
     // MARK: Chapters
 
-    /// Runs each chapter and hides its answers. Throws the first mistake that it finds.
+    /// Simulates each chapter and hides its answers. Throws the first mistake that a run shows in
+    /// the lesson, such as a `check:` that does not hold.
     private mutating func hideAnswers(of lesson: Lesson, in document: MarkdownDocument)
         throws(LessonError)
     {
+        // A chapter's `line` is that of its heading, and the chapter ends before the next heading.
         let endLines = lesson.chapters.dropFirst().map(\.line) + [lines.count]
         var remainingBlocks = document.blocks[...]
         for (chapter, endLine) in zip(lesson.chapters, endLines) {
@@ -138,6 +146,8 @@ package struct Handout {
     private mutating func hideAnswers(
         of chapter: Chapter, in blocks: [MarkdownBlock], endLine: Int, readings: Readings
     ) throws(LessonError) {
+        // `scenarioIndex` finds the chapter's code block, and `code` is the lines between its
+        // fences.
         guard let codeBlockIndex = blocks.scenarioIndex,
             case .code(let code) = blocks[codeBlockIndex].kind
         else { return }
@@ -151,8 +161,8 @@ package struct Handout {
 
         // 2. Hide the answers in the chapter's text.
         if chapter.hasQuestionOrPuzzle {
-            removeExplanations(of: chapter, in: blocks, endLine: endLine)
-            removeFoldMarkup(in: chapter.line..<endLine)
+            blankExplanations(of: chapter, in: blocks, endLine: endLine)
+            blankFoldMarkup(in: chapter.line..<endLine)
             let choices = chapter.question?.choices ?? []
             let taskListItems = blocks.filter(\.isTask)
             rewriteChoices(choices, in: taskListItems, readings: readings)
@@ -175,10 +185,12 @@ package struct Handout {
     private static func fieldLines(of chapter: Chapter, in code: [String], openingLine: Int)
         throws(LessonError) -> [String]
     {
-        var fields = try ChapterFields(code, start: openingLine, budget: WorkBudget()).fields
+        let workLimit = WorkBudget()
+        var fields = try ChapterFields(code, start: openingLine, budget: workLimit).fields
         if chapter.hasQuestionOrPuzzle { fields.removeAll { secretKeys.contains($0.key) } }
 
         var fieldLines = fields.map { field in
+            // Some keys are followed by a label, such as `pull` in `compare pull: …`.
             let keyAndLabel = "\(field.key) \(field.label)".trimmed
             return "\(keyAndLabel): \(field.value)".trimmed
         }
@@ -190,6 +202,7 @@ package struct Handout {
     private func codeBlock(of code: [String], openingLine: Int, closingLine: Int) -> String {
         let openingFence = lines[openingLine] ?? ""
         let closingFence = lines[closingLine] ?? ""
+        // A fence is made of backticks or of tildes.
         let indentation = closingFence.prefix { $0 != "`" && $0 != "~" }
 
         var block = [openingFence]
@@ -200,13 +213,13 @@ package struct Handout {
 
     // MARK: Explanations
 
-    /// Removes the explanation, and the further text about an answer. For each section below a
+    /// Blanks the explanation, and the further text about an answer. For each section below a
     /// heading, the first rule that applies decides:
     ///
     /// 1. A question stays up to its last choice, and the explanation below that is blanked.
     /// 2. A hint stays whole.
     /// 3. Any other section, such as `### Answer`, is blanked with its heading.
-    private mutating func removeExplanations(
+    private mutating func blankExplanations(
         of chapter: Chapter, in blocks: [MarkdownBlock], endLine: Int
     ) {
         let headings = blocks.filter { $0.headingLevel != nil }
@@ -225,14 +238,17 @@ package struct Handout {
 
     /// Returns true if `section` is a hint.
     ///
-    /// Only the chapter's `furtherReadingOrHint` can be a hint. In a puzzle, it always is.
-    /// Otherwise its heading decides: `### Hint` begins a hint, and `### More` does not.
+    /// A chapter has at most one text that is either further reading or a hint. In a puzzle, this
+    /// text is a hint. Otherwise its heading decides: `### Hint` begins a hint, `### More` does
+    /// not.
     private static func isHint(
         _ section: Range<Int>, below heading: MarkdownBlock, of chapter: Chapter
     ) -> Bool {
         let candidate = chapter.furtherReadingOrHint
         guard !candidate.isEmpty, section.contains(candidate.line) else { return false }
-        return chapter.puzzle != nil || heading.text.lowercased().containsBytes("hint")
+
+        let isPuzzle = chapter.puzzle != nil
+        return isPuzzle || heading.text.lowercased().containsBytes("hint")
     }
 
     /// Makes these lines blank, except for definitions of links, which other chapters may use.
@@ -244,9 +260,10 @@ package struct Handout {
     }
 
     /// Blanks the lines that have only the HTML with which an author folds an explanation away.
-    private mutating func removeFoldMarkup(in numbers: Range<Int>) {
+    private mutating func blankFoldMarkup(in numbers: Range<Int>) {
         // `<details><summary>Why</summary>`, or `</details>`
         let foldMarkup = #/\s*(<details[^>]*>)?\s*(<summary>.*</summary>)?\s*(</details>)?\s*/#
+        // Longer lines stay as they are, and are never matched against the expression.
         let byteCountLimit = 200
         for number in numbers {
             guard let line = lines[number] else { continue }
@@ -266,7 +283,7 @@ package struct Handout {
         let markdowns = zip(choices, items).map { Self.markdownWithoutCondition(of: $0, in: $1) }
 
         // The right answer is often the only one with a placeholder or a style, so all choices
-        // become plain text if any has one.
+        // become plain text if any has one. `quantities` has one element for each placeholder.
         let hasPlaceholder = choices.contains { !$0.text.quantities.isEmpty }
         let hasStyle = markdowns.joined().contains(where: Self.styleCharacters.contains)
         let needsPlainText = hasPlaceholder || hasStyle
@@ -274,18 +291,21 @@ package struct Handout {
         for (index, markdown) in markdowns.enumerated() {
             let item = items[index]
             let plainText = Self.escaped(choices[index].text.singleLineText(readings))
+            // The text before `[x]` or `[ ]`.
             let bullet = lines[item.line]?.prefix { $0 != "[" } ?? "- "
 
             removeLines(item.lineNumbers)
             lines[item.line] = "\(bullet)[ ] \(needsPlainText ? plainText : markdown)"
 
-            if Self.verdicts.contains(where: plainText.lowercased().containsBytes) {
+            let hasVerdict = Self.verdicts.contains(where: plainText.lowercased().containsBytes)
+            if hasVerdict {
                 warnings.append("The choice in line \(item.line) may show whether it is right.")
             }
         }
     }
 
-    /// Returns the text of `item` before its condition, which is its last code span:
+    /// Returns the text of `item` before its condition, which is its last code span. A choice
+    /// without a condition keeps its whole text, code spans included.
     ///
     ///     after **600 ms** `max = 600ms`     becomes     after **600 ms**
     private static func markdownWithoutCondition(

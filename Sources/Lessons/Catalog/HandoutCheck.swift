@@ -14,12 +14,16 @@ struct HandoutCheck {
     /// rewritten code block is a single entry with line breaks.
     let lines: [String?]
 
-    /// Parses the copy, and returns the warnings about it. Throws unless it has the runs of
+    /// Parses the copy, and returns the warnings about it. Throws unless it has the chapters of
     /// `lesson`, and none of its answers.
     func verify(against lesson: Lesson) throws(LessonError) -> [String] {
         var warnings = answerKeyWarnings
 
+        // The copy may refer to files in the lesson's folder. A built-in lesson has no path, so
+        // its copy may refer to none.
         let files = lesson.path.map { FileScope.folder($0.pathParts.folder) } ?? .nowhere
+
+        // An error that names no line of its own is reported at line 1.
         let copy = try LessonError.attributingToLine(1) {
             try Lesson(text, name: "the copy for students", files: files)
         }
@@ -55,6 +59,7 @@ struct HandoutCheck {
     private static func looksLikeAnswerKey(_ line: String) -> Bool {
         guard line.containsBytes(":") else { return false }
 
+        // A remark in brackets is not part of the label: `Answers (for teachers): B`.
         let maxLabelLength = 200
         let label = line.prefix(maxLabelLength).prefix { $0 != ":" && $0 != "(" }
         let words = label.lowercased().split { !$0.isLetter && !$0.isNumber }
@@ -74,8 +79,11 @@ struct HandoutCheck {
 }
 
 extension Chapter {
-    /// Returns true if this chapter has the outline of `original`, and neither the conditions of
-    /// its choices nor an explanation give an answer away.
+    /// Returns true if this chapter has the outline of `original`, and gives no answer away.
+    ///
+    /// The outline is the chapter's names, and the numbers of its simulated clusters (`scenes`) and
+    /// of its question's choices. An explanation would give the answer away, and so would the
+    /// condition under which a choice is right, such as `max = 600ms`.
     fileprivate func isCopyWithoutAnswers(of original: Chapter) -> Bool {
         let hasSameOutline =
             names == original.names && scenes.count == original.scenes.count

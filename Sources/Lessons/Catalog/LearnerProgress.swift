@@ -1,16 +1,19 @@
 package import Files
 import JSON
 
-/// The chapters that the user has opened and completed, and their attempts at puzzles.
+/// The chapters of lessons that the user has opened and completed, and their attempts at puzzles.
 ///
-/// The file `progress.ndjson` has one `Record` per line and chapter, with the most recently used
-/// chapter last. A line looks like this, without the break:
+/// A chapter plays a simulation, and may ask a multiple-choice question or set a puzzle. An attempt
+/// at a puzzle consists of *moves*, such as `link n0 n4`.
+///
+/// The file `progress.ndjson` has one line for each chapter's `Record`, with the most recently
+/// used chapter last. A line looks like this, without the break:
 ///
 ///     {"format":1,"lesson":"puzzles","chapter":"first-link","done":true,
 ///      "attempt":"link n0 n4","best":"link n0 n5","correct":false}
 ///
-/// It stores the moves of a solution but never its score, which could go stale. Of an answer, it
-/// stores only whether it was right, so an author can reorder the choices.
+/// A record has the moves of a solution but never its score, which could go stale. Of an answer, it
+/// has only whether it was right, so an author can reorder the choices.
 package struct LearnerProgress: Hashable, Sendable {
     /// The progress in one chapter.
     package struct Record: Hashable, Sendable {
@@ -31,7 +34,7 @@ package struct LearnerProgress: Hashable, Sendable {
 
     package init() {}
 
-    /// Reads the file at `path`. A missing file, or a line that is no record, gives no progress.
+    /// Reads the file at `path`. A missing file gives no progress. Invalid lines are skipped.
     package init(path: String) {
         guard let lines = try? Self.lines(at: path) else { return }
         records = lines.compactMap(Record.init(line:))
@@ -43,8 +46,8 @@ package struct LearnerProgress: Hashable, Sendable {
         return records.last(where: new.isOfSameChapter) ?? new
     }
 
-    /// Returns the index of the chapter at which to resume: the most recent one, or if that is
-    /// done, the next that is not. A completed lesson begins again.
+    /// Returns the index of the chapter at which to resume: the most recently used chapter or, if
+    /// that is done, the next unfinished chapter. A completed lesson begins again.
     package func chapterIndexToResume(in lesson: Lesson) -> Int {
         let latestName = records.last { $0.lesson == lesson.id }?.chapter
         let latestIndex = lesson.chapters.firstIndex { $0.name == latestName } ?? 0
@@ -67,12 +70,13 @@ package struct LearnerProgress: Hashable, Sendable {
 
     /// Changes the record of a chapter in the file at `path`, and returns the file's progress.
     ///
-    /// The file is read again, because another dashboard may have changed it. Lines that are no
-    /// records stay.
+    /// The file is read again, because another instance of the program may have changed it. Lines
+    /// that are not records stay.
     package static func update(
         _ chapter: Chapter, of lesson: Lesson, at path: String, _ change: (inout Record) -> Void
     ) throws(SystemFailure) -> LearnerProgress {
-        // This locks out other writers until `finish`, so it comes before the reading.
+        // Opening the file locks out other writers until `finish`, so it comes before the reading.
+        // `.anything` allows replacing the file, whatever it contains.
         var file = try AtomicFile(path: path, mayReplaceKinds: [.anything])
         let oldLines = try lines(at: path)
         let oldRecords = oldLines.map(Record.init(line:))
@@ -82,6 +86,7 @@ package struct LearnerProgress: Hashable, Sendable {
         progress.update(chapter, of: lesson, change)
         let newRecord = progress[chapter, of: lesson]
 
+        // The chapter's line moves to the end. All other lines are copied as they are.
         var newLines: [String] = []
         for (line, record) in zip(oldLines, oldRecords) {
             if let record, record.isOfSameChapter(newRecord) { continue }
@@ -102,7 +107,7 @@ package struct LearnerProgress: Hashable, Sendable {
 }
 
 extension LearnerProgress.Record {
-    /// Parses a line of the file; nil if it is no record, or has another format.
+    /// Parses a line of the file; nil if it is not a record, or has another format.
     ///
     ///     {"format":1,"lesson":"basics","chapter":"flood","done":true,"attempt":null,"best":null}
     fileprivate init?(line: String) {

@@ -1,15 +1,16 @@
-/// A place in a lesson: a chapter, or the puzzle that a course sets after the chapter.
+/// A place in a lesson: a chapter, or the puzzle that follows the chapter.
 ///
-/// Such a puzzle is called an *exercise*. In the course `basics`, three steps in a row are:
+/// Such a puzzle is called an *exercise*. Only a *course*, which is a built-in lesson, has
+/// exercises. In the course `basics`, three steps in a row are:
 ///
 ///     chapter 3, `grid`  →  its exercise, `first-link`  →  chapter 4, `ring`
 ///
-/// An exercise is a chapter of the course `puzzles`, which has its text and its progress, so a
-/// solution counts in both courses. It has no number in the course that sets it. Adding an exercise
-/// therefore leaves the numbers of chapters and the stored progress valid.
+/// The exercise `first-link` is really a chapter of the course `puzzles`. Its text and the user's
+/// progress are kept there, so a solution counts in both courses. It has no number in `basics`, so
+/// adding an exercise leaves the numbers of chapters and the stored progress valid.
 package struct LessonStep: Hashable, Sendable {
     package let lesson: Lesson
-    /// The index of the chapter in `lesson`; for an exercise, that of the chapter before it.
+    /// The index of the chapter in `lesson`; for an exercise, the chapter that it follows.
     package let chapterIndex: Int
     /// True for the exercise after that chapter, and false for the chapter itself.
     package private(set) var isExercise = false
@@ -43,7 +44,8 @@ package struct LessonStep: Hashable, Sendable {
 
     /// The exercise after this chapter; nil if it has none, or if this step is that exercise.
     package var exercise: LessonStep? {
-        guard !isExercise, exerciseName != nil else { return nil }
+        let hasExercise = exerciseName != nil
+        guard hasExercise, !isExercise else { return nil }
 
         var step = self
         step.isExercise = true
