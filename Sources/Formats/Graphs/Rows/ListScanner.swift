@@ -2,7 +2,8 @@
 ///
 /// It returns the tokens of one line at a time: for `a: [b]`, a word, a relation symbol, an opening
 /// bracket, a word and a closing bracket. A *tuple* such as `(b, 3)` is one word. Other
-/// parentheses between tokens are skipped, as are comments and the types that Go prints.
+/// parentheses between tokens are skipped, as are comments and the types that Go prints before its
+/// values, such as `[]string`.
 struct ListScanner {
     struct Token {
         enum Kind {
@@ -26,14 +27,14 @@ struct ListScanner {
         /// The number of brackets around the token. A bracket does not count itself.
         let depth: Int
 
-        /// True for the sign between a key and its value in a dictionary, as in `{a: 1}`.
+        /// True for the symbol between a key and its value in a dictionary, as in `{a: 1}`.
         var isMemberSign: Bool {
             kind == .relationSymbol && (text == ":" || text == "=" || text == "=>")
         }
     }
 
-    /// The signs that need no spaces around them.
-    private static let tightSigns = ["<->", "-->", "->", "=>", "→", "="]
+    /// The relation symbols that need no spaces around them, as in `a->b`.
+    private static let tightSymbols = ["<->", "-->", "->", "=>", "→", "="]
     /// The types of Go whose braces do not begin a value.
     private static let goTypesWithBraces = ["interface {}", "interface{}", "struct {}", "struct{}"]
     /// The beginnings of the types of Go that are skipped.
@@ -49,7 +50,7 @@ struct ListScanner {
     /// Creates a scanner for UTF-8 whose lines end with LF.
     init(_ bytes: [UInt8]) { self.bytes = bytes }
 
-    /// Returns the pairs in the first line of `text`, such as `{'weight': 3}` or `[delay=5]`.
+    /// Returns the names and values in the first line of `text`: `{'weight': 3}` or `[delay=5]`.
     static func attributes(in text: String) -> [NeighborList.Attribute] {
         var scanner = ListScanner(Array(text.utf8))
         guard let tokens = scanner.nextLine() else { return [] }
@@ -108,6 +109,7 @@ struct ListScanner {
         guard "m[is".unicodeScalars.contains(peek()) else { return nil }
 
         var rest = bytes[position...].prefix(GraphBuilder.maximumNameLength)
+        /// Returns the length of the word with which `rest` begins; nil if it is none of `words`.
         func prefixLength(among words: [String]) -> Int? {
             words.first { rest.starts(with: $0.utf8) }?.utf8.count
         }
@@ -154,7 +156,7 @@ struct ListScanner {
         }
 
         let word = readWord()
-        // numpy prints a number in a list as np.int64(3).
+        // numpy prints the number 3 in a list as `np.int64(3)`. Keep only the number.
         if word.hasPrefix("np."), let number = word.tupleComponents?.parts.first {
             return (.word, number)
         }
@@ -166,6 +168,7 @@ struct ListScanner {
     private mutating func readWord() -> String {
         let start = position
         repeat {
+            // Jump to the last byte of a tuple, so that its commas and spaces do not end the word.
             if peek() == "(", let closing = closingParenthesisOfTuple { position = closing }
             position += 1
         } while peek() > " " && peek() != ")" && punctuation == nil
@@ -178,18 +181,18 @@ struct ListScanner {
         case "[", "{": return (.openingBracket, String(peek()))
         case "]", "}": return (.closingBracket, String(peek()))
         case ",", ";": return (.comma, String(peek()))
-        case ":": return isColonASign ? (.relationSymbol, ":") : nil
+        case ":": return isColonAfterKey ? (.relationSymbol, ":") : nil
         // E2 is the first byte of `→`.
         case "<", "-", "=", "\u{E2}":
-            let sign = Self.tightSigns.first { bytes[position...].starts(with: $0.utf8) }
-            return sign.map { (.relationSymbol, $0) }
+            let symbol = Self.tightSymbols.first { bytes[position...].starts(with: $0.utf8) }
+            return symbol.map { (.relationSymbol, $0) }
         default: return nil
         }
     }
 
     /// True if the colon at the position follows a key. An address such as `fe80::` or `host:80` is
     /// one word.
-    private var isColonASign: Bool {
+    private var isColonAfterKey: Bool {
         let before = position > 0 ? bytes[position - 1].ascii : " "
         let after = peek(1)
 
@@ -197,7 +200,7 @@ struct ListScanner {
         if after <= " " && before != ":" { return true }
         // `a:[b]`
         if "[{(\"'".unicodeScalars.contains(after) { return true }
-        // `"a":b` or `a :b`
+        // `"a":b` or `a :b`, but not the address in `a ::1`
         return " )\"'".unicodeScalars.contains(before) && after != ":"
     }
 
@@ -221,7 +224,7 @@ struct ListScanner {
         return stop
     }
 
-    /// Returns a byte as a character; a line break beyond the end.
+    /// Returns the byte `offset` after the position, as a character; a line break beyond the end.
     private func peek(_ offset: Int = 0) -> Unicode.Scalar {
         position + offset < bytes.count ? bytes[position + offset].ascii : "\n"
     }

@@ -1,5 +1,6 @@
 /// A node with its neighbours, as one row of a file gives them: `a b c` or `a: b, c`.
 struct NeighborList {
+    /// A property of a link, such as `("weight", "3")`.
     typealias Attribute = (name: String, text: String)
 
     struct Neighbor {
@@ -13,13 +14,14 @@ struct NeighborList {
         }
     }
 
-    /// The words that stand for no neighbour, pad a row or end it.
+    /// The words that are no nodes: they mark an empty list, pad a row or end it, as in `0 1 -1`.
     static let noNeighborPlaceholders: Set = [
         "", "-", "-1", "None", "none", "NULL", "null", "nil", "NaN", "nan", "set()", "()", "~", "/",
     ]
 
     var node: String
     var neighbors: [Neighbor]
+    /// The number of the list's line in the file.
     let line: Int
 
     init(node: String, neighbors: [Neighbor], line: Int) {
@@ -80,7 +82,9 @@ extension [NeighborList] {
             Self.weightedNeighbor(in: firstNeighbor) != nil
         else { return nil }
 
-        // Names such as 'Node 1' or 'host:80' end in a number by themselves.
+        // In `Node 1` or `host:80`, the number is no weight. That shows if the first neighbour,
+        // with its number, has a list of its own, or if every node with a list ends in a number
+        // too.
         let isNumberPartOfName =
             contains { $0.node == firstNeighbor }
             || allSatisfy { Self.weightedNeighbor(in: $0.node) != nil }
@@ -99,10 +103,11 @@ extension [NeighborList] {
     private static func weightedNeighbor(in text: String) -> NeighborList.Neighbor? {
         var parts: [String] = []
         if let tuple = text.tupleComponents {
-            // The name is the first part of `(b, 3)`, but the prefix of `b(3)`.
+            // The name is inside the parentheses in `(b, 3)`, but before them (`prefix`) in `b(3)`.
             parts = tuple.prefix.isEmpty ? tuple.parts : [tuple.prefix] + tuple.parts
         }
 
+        // Without parentheses, split at the last mark: `b:3` becomes `b` and `3`.
         let marksBeforeWeight = " :=,/".utf8
         if parts.isEmpty, let mark = text.utf8.lastIndex(where: marksBeforeWeight.contains) {
             parts = [text.utf8[..<mark], text.utf8[mark...].dropFirst()].map {

@@ -12,15 +12,18 @@ struct NeighborListGraph {
     /// The meaning of a link that only one of its ends lists.
     enum Direction {
         case oneWay, bothWays
-        /// Both ways if no link is listed at both ends, and with one-way links some node could not
-        /// reach another. networkx writes undirected graphs in this way.
+        /// Both ways if two things hold: no link is listed at both ends, and one-way links would
+        /// leave some node unable to reach another. So `a: b` and `b: c` are undirected, as
+        /// networkx writes such graphs, but with `c: a` they are a directed ring.
         case inferredFromConnectivity
-        /// Both ways if all links are on one side of the adjacency matrix's diagonal.
+        /// Both ways if all lists have only later nodes, or all have only earlier nodes, as in an
+        /// adjacency matrix of which only one triangle is filled in.
         case bothWaysIfTriangular
     }
 
     let lists: [NeighborList]
-    /// The nodes that have a list, and then the others. Here, a node is its index in this array.
+    /// The names of the nodes that have a list, and then of the others. In this type, a node is
+    /// identified by its index in this array.
     private(set) var nodeNames: [String] = []
     /// True if some node has two lists, or is twice in one list.
     private(set) var hasRepetitions = false
@@ -42,7 +45,8 @@ struct NeighborListGraph {
         var names: [String] = []
         var nodesByName: [String: Int] = [:]
         func findOrAddNode(_ name: String) -> Int {
-            // The builder refuses a longer name, which could be slow to hash.
+            // A very long name could be slow to hash, so all such names count as the empty name.
+            // `add(to:direction:)` refuses them later.
             let key = name.utf8.count > GraphBuilder.maximumNameLength ? "" : name
             if let node = nodesByName[key] { return node }
             nodesByName[key] = names.count
@@ -62,7 +66,7 @@ struct NeighborListGraph {
         countLinks(withKeys: linkKeys)
     }
 
-    /// Links `sources[i]` to each of `targets[i]`, and returns the keys of all links.
+    /// Links `sources[i]` to each of `targets[i]`, and returns the `linkKey` of every link.
     private mutating func fillNeighbors(sources: [Int], targets: [[Int]]) -> Set<Int> {
         neighbors = Array(repeating: [], count: nodeNames.count)
         var linkKeys = Set<Int>()
@@ -85,6 +89,7 @@ struct NeighborListGraph {
         for source in neighbors.indices {
             for target in neighbors[source].lazy.map(\.index) {
                 linkCount += 1
+                // The nodes with a list have the lowest indices.
                 if target < listOwnerCount { hasNeighborWithOwnList = true }
 
                 if linkKeys.contains(linkKey(from: target, to: source)) {
@@ -129,6 +134,7 @@ struct NeighborListGraph {
         TopologyGraph(neighbors: neighbors).statistics.componentSizes.count == 1
     }
 
+    /// True if every node can reach every other, following each link only in its direction.
     private var isStronglyConnected: Bool {
         TopologyGraph(neighbors: neighbors).statistics.isConnected
     }
@@ -160,6 +166,7 @@ struct NeighborListGraph {
         let nodeCount = nodeNames.count
         guard let counts = row.declaredCounts, counts[0] == nodeCount else { return false }
 
+        // A link that is listed at both ends counts once here.
         let undirectedLinkCount = linkCount - reciprocalLinkCount / 2
         return counts.count == 1 || [linkCount, undirectedLinkCount, nodeCount].contains(counts[1])
     }
@@ -179,6 +186,7 @@ struct NeighborListGraph {
             case .bothWaysIfTriangular: isTriangular
             }
 
+        // The nodes with lists are added first, so that they keep the order of their rows.
         var sources: [Int] = []
         for list in lists {
             builder.line = list.line

@@ -10,6 +10,9 @@
 /// several neighbours. We try the possibilities, and keep the reading with the best `evidence` that
 /// the rows are lists rather than one link each (an edge list). It ranges from `.none` to
 /// `.conclusive`, which ends the search.
+///
+/// Here, `My graph` is a *title*, and `node,neighbors` is the *header*, which has a *heading* for
+/// each column. `row[i]` is the cell in column i, or "" beyond the end of the row.
 extension NeighborListInterpretation {
     /// A way to split a cell into names, in the order in which they are tried.
     private enum CellSplitting: CaseIterable {
@@ -19,6 +22,7 @@ extension NeighborListInterpretation {
         /// `b c`.
         case atPunctuationAndSpaces
 
+        /// The characters at which a cell is split.
         var marks: String {
             switch self {
             case .never: ""
@@ -61,12 +65,14 @@ extension NeighborListInterpretation {
         let header = titles.last.flatMap { isHeader($0) ? $0 : nil }
         guard !rows.isEmpty, var best = bestSplitting(of: rows, below: header) else { return nil }
 
-        // A header such as `node,neighbors` settles it, if some node has several neighbours.
+        // A header such as `node,neighbors` proves that the rows are lists, even where their
+        // names give no evidence, provided that some node has several neighbours.
         if header != nil && best.graph.maximumDegree > 1 && best.rowsBeginWithNodes {
             best.evidence = .conclusive
         }
         best.titleRows = titles.dropLast(header == nil ? 0 : 1)
 
+        // A title such as `5 4` declares five nodes and four links, which the lists must have.
         let rowWithCounts = titles.first { $0.declaredCounts != nil }
         if let rowWithCounts, !best.graph.matchesCounts(rowWithCounts) { return nil }
         return best
@@ -88,11 +94,11 @@ extension NeighborListInterpretation {
             let lists = zip(splitCells, rows).map { names, row in
                 NeighborList(names, line: row.line)
             }
-            // This tries the layouts of a row, such as with or without weights.
+            // A row may have weights or a count among its neighbours, or lack its node.
             var reading = bestLayout(of: lists)
 
-            // A header marks the rows as lists. So does a split in the first two columns, as in
-            // `a,"b c"`, because an edge list has single nodes there.
+            // Any evidence becomes conclusive below a header. It also does if one of the first two
+            // cells was split, as in `a,"b c"`, because an edge list has single nodes there.
             let isMarkedAsLists =
                 header != nil
                 || (splitting != .never && differInFirstTwoColumns(splitCells, wholeCells))
@@ -117,6 +123,7 @@ extension NeighborListInterpretation {
     /// Returns the node and the cells with neighbours, without other columns of a sheet: `a` and
     /// `b c` for `a,red,b c` below `node,colour,neighbors`.
     private static func cells(of row: TableRow, below header: TableRow?) -> [String] {
+        // Without a separator such as a comma, each neighbour is a field, and there are no columns.
         let isSplitAtWhiteSpace = row.separator == nil
         guard let header, !isSplitAtWhiteSpace else { return row.fields }
 
@@ -135,7 +142,9 @@ extension NeighborListInterpretation {
     ///     neighbors,node     1
     ///     ,node,neighbors    1, because pandas numbers its rows in a column without a heading
     private static func nodeColumn(in header: TableRow) -> Int {
-        if header[0].isEmpty && isListHeading(header[1]) { return 0 }
+        let lacksNodeHeading = header[0].isEmpty && isListHeading(header[1])
+        if lacksNodeHeading { return 0 }
+
         return header.nonEmptyIndices.prefix(2).first { !isListHeading(header[$0]) } ?? 0
     }
 
@@ -153,9 +162,11 @@ extension NeighborListInterpretation {
 
     /// Returns the number of first rows that may be titles, a header, or counts such as `5 4`.
     private static func possibleTitleCount(in rows: [TableRow]) -> Int {
+        // The last row is never a title, so that at least one list remains.
         let top = rows.dropLast().prefix(RowFileParser.maximumTitleRowCount)
 
-        // 1. Titles that fill one cell each, and then a header: `My graph`, `node,neighbors`.
+        // 1. Titles that fill one cell each, and then a header: `My graph` above `node,neighbors`.
+        // A row that begins with a number is not taken for the header.
         if let headerIndex = top.dropFirst().firstIndex(where: isHeader),
             !top[headerIndex][0].looksLikeNumber,
             top[..<headerIndex].allSatisfy({ $0.nonEmptyIndices.count == 1 })
@@ -163,11 +174,12 @@ extension NeighborListInterpretation {
             return headerIndex + 1
         }
 
-        // 2. Otherwise, the rows before the first that is no title. Counts such as `5 4` end the
-        // titles too, and only a header may follow them.
+        // 2. Otherwise, count rows for as long as they look like titles. A row of counts such as
+        // `5 4` is the last title, except that a header may follow it.
         for index in top.indices {
             let below = rows[(index + 1)...]
-            if rows[index].declaredCounts != nil {
+            let isRowOfCounts = rows[index].declaredCounts != nil
+            if isRowOfCounts {
                 let isAboveHeader = below.count > 1 && isHeader(rows[index + 1])
                 return isAboveHeader ? index + 2 : index + 1
             }
@@ -177,7 +189,7 @@ extension NeighborListInterpretation {
     }
 
     /// Returns true for a header, for a row such as `Adjacency list:`, or for words above numbered
-    /// nodes. A row is no title if its first field occurs again below it.
+    /// nodes. If the first field occurs again below, it is a node, and the row is no title.
     private static func isTitle(_ row: TableRow, above below: ArraySlice<TableRow>) -> Bool {
         let isMentioned = below.contains { $0.fields.contains(row[0]) }
         guard !isMentioned else { return false }
@@ -192,16 +204,18 @@ extension NeighborListInterpretation {
 
     /// Returns true for a row such as `node,neighbours` or `id,neighbor1,neighbor2`.
     private static func isHeader(_ row: TableRow) -> Bool {
-        // The first word of a title such as `Adjacency list` is no heading.
+        // Split at spaces, the title `Adjacency list` would pass for a header by its first word.
         let isSplitAtWhiteSpace = row.separator == nil
         let headings = row.fields.dropFirst(isSplitAtWhiteSpace ? 1 : 0)
         guard row.fields.count > 1, headings.contains(where: isListHeading) else { return false }
 
-        // 'source,target,neighbors' is the header of an edge list.
+        // Headings for both ends of a link show an edge list, as in `source,target,neighbors`,
+        // unless the target's heading itself stands for a list.
         guard let linkColumns = row.linkColumns else { return true }
         return isListHeading(row[linkColumns.target])
     }
 
+    /// Returns true for the heading of a column with neighbours, such as `Neighbors` or `peers`.
     private static func isListHeading(_ text: String) -> Bool {
         let start = String(decoding: text.utf8.prefix(20), as: UTF8.self).lowercased()
         return listHeadingStems.contains(where: start.hasPrefix)

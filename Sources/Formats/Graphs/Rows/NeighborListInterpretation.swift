@@ -9,8 +9,10 @@
 ///     1 2          only the neighbours: the row stands for the node with its number
 ///
 /// The initializers try these layouts and keep the best. `RowFileParser` then uses `evidence` to
-/// choose between the lists and an edge list.
+/// choose between the lists and an *edge list*, which has one link in each row: `0 1`, or `0 1 7`
+/// with a weight.
 struct NeighborListInterpretation {
+    /// The strength of the evidence that the rows are lists, and not an edge list; weakest first.
     enum Evidence: Comparable {
         /// The rows are valid lists, and nothing more.
         case none
@@ -18,6 +20,7 @@ struct NeighborListInterpretation {
         case possible
         /// An edge list would be a strange one.
         case likely
+        /// The rows are lists beyond doubt.
         case conclusive
     }
 
@@ -25,10 +28,11 @@ struct NeighborListInterpretation {
     var evidence: Evidence
     /// The rows above the first list, except for a header such as `node,neighbors`.
     var titleRows: [TableRow] = []
-    /// True if a sign, such as a colon, follows each node.
+    /// True if a symbol follows each node, as the colon does in `a: b c`.
     var hasSeparatorAfterNodes = false
+    /// The rule that decides if a link that only one end lists goes one way or both ways.
     var direction = NeighborListGraph.Direction.inferredFromConnectivity
-    /// The number of the first node if the rows do not begin with their nodes.
+    /// The number of the first row's node, 0 or 1, if the rows have only neighbours; otherwise nil.
     let firstImplicitNodeNumber: Int?
 
     private init(_ graph: NeighborListGraph, _ evidence: Evidence, firstNumber: Int? = nil) {
@@ -39,23 +43,26 @@ struct NeighborListInterpretation {
 
     /// Creates the best reading of lists that begin with their nodes.
     ///
-    /// The best layout is *symmetric*: it lists each link at both ends. The next best has plausible
-    /// nodes: each has a list, or their names are consecutive. Neither may have *repetitions*: a
-    /// node with two lists, or twice in one list. The *plain* layout takes the lists as they are.
+    /// The *plain* layout takes the lists as they are; the others see degrees or weights in them.
+    /// A layout is ruled out by *repetitions*: a node with two lists, or twice in one list.
     init(keyed lists: [NeighborList]) {
         let plain = NeighborListGraph(lists)
-        // Lists with weights are known as such, so they have no other layout.
+        // If the neighbours have their weights already, as from `1:7`, no other layout is tried.
         let hasWeights = lists.contains { list in
             list.neighbors.contains { !$0.attributes.isEmpty }
         }
         let others = hasWeights ? [] : Self.graphsOfOtherLayouts(lists)
 
+        // 1. Best is a symmetric layout, which lists each link at both ends.
         let symmetric = ([plain] + others).first { $0.isSymmetric && !$0.hasRepetitions }
         if let symmetric {
             self.init(symmetric, .conclusive)
             return
         }
 
+        // 2. Next is a layout with plausible nodes: each has a list, or their names are
+        // consecutive.
+        //
         // In '0 2 1 2' and '1 1 2', the second number counts the rest of its row. If the rows
         // differ in length, that is hardly chance, so the plain layout is tried last.
         let hasDegrees =
@@ -66,9 +73,11 @@ struct NeighborListInterpretation {
         }
         if let plausible {
             self.init(plausible, Self.evidence(for: plausible))
-        } else {
-            self.init(plain, .none)
+            return
         }
+
+        // 3. Nothing suggests lists.
+        self.init(plain, Evidence.none)
     }
 
     /// Returns the graphs that result if the lists have degrees, or alternating weights.
@@ -105,13 +114,14 @@ struct NeighborListInterpretation {
 
     // MARK: Evidence
 
-    /// Returns the evidence that the rows behind `graph` have only neighbours.
+    /// Returns the evidence that the rows have only neighbours. `graph` results from reading them
+    /// in that way, and `areAllPairs` is true if each row has two fields.
     private static func evidence(forRowsWithoutNodes graph: NeighborListGraph, areAllPairs: Bool)
         -> Evidence
     {
         let fits = graph.hasListForEveryNode && !graph.hasRepetitions && !graph.hasSelfLoops
         guard fits else { return .none }
-        guard areAllPairs else { return graph.isSymmetric ? .conclusive : .possible }
+        if !areAllPairs { return graph.isSymmetric ? .conclusive : .possible }
 
         // Pairs look like an edge list, so they must be symmetric lists of at least four nodes:
         // '1 3', '0 2', '1 3', '0 2' is a ring.
@@ -132,11 +142,12 @@ struct NeighborListInterpretation {
             return graph.hasNeighborWithOwnList ? .likely : .possible
         }
 
-        // No edge list has a single node below its first link: '0 1', '1 2', '2'.
+        // No edge list has a row with a single node below its first link: '2' below '0 1', '1 2'.
         let fromFirstLink = lists.drop(while: \.neighbors.isEmpty)
         let hasSingleNode = fromFirstLink.contains(where: \.neighbors.isEmpty)
         if graph.hasListForEveryNode && hasSingleNode { return .conclusive }
 
+        // If each row is at most a pair, or a node lists itself, nothing suggests lists.
         guard graph.maximumDegree > 1, !graph.hasSelfLoops else { return .none }
 
         // A row such as '0 1 2 3' is longer than a link with its weight.

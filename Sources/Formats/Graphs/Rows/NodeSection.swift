@@ -9,6 +9,8 @@
 ///
 /// Here, the first row declares three nodes and two links. Without such counts, the nodes must be
 /// single names, be numbered consecutively, or stand between the headings `Nodes` and `Edges`.
+///
+/// `row[i]` is the field in column i, or "" beyond the end of the row.
 struct NodeSection {
     /// The strength of the evidence that the rows are nodes, and not links.
     enum Evidence {
@@ -16,7 +18,7 @@ struct NodeSection {
         case possible
         /// The number of nodes is given, or the rows are like `0 Paris`.
         case likely
-        /// The numbers of nodes and links are given, or the rows are single names.
+        /// The declared number of links is right, or the rows are single names.
         case conclusive
     }
 
@@ -39,8 +41,10 @@ struct NodeSection {
 
     /// Returns the section in rows such as `Nodes`, `a`, `b`, `c`, `Edges`, `a b`.
     private static func betweenHeadings(in rows: [TableRow]) -> NodeSection? {
-        guard let first = rows.first, isHeading(first, ["nodes", "vertices"]),
-            let linkHeading = rows.firstIndex(where: { isHeading($0, ["edges", "links"]) })
+        guard let first = rows.first, first.isSectionHeading(among: ["nodes", "vertices"]),
+            let linkHeading = rows.firstIndex(where: {
+                $0.isSectionHeading(among: ["edges", "links"])
+            })
         else { return nil }
 
         let nodes = rows[1..<linkHeading]
@@ -52,6 +56,7 @@ struct NodeSection {
     /// two rows `3` and `2`, or no row. A row of numbers may be a node instead, so the longest
     /// possible header is tried first, and then the shorter ones.
     private static func belowAnyCounts(in rows: [TableRow]) -> NodeSection? {
+        // `declaredCounts` are the numbers of a row with one to three whole numbers; otherwise nil.
         let countRows = rows.prefix(2).prefix { $0.declaredCounts != nil }
         for headerLength in (0...countRows.count).reversed() {
             let counts = countRows.prefix(headerLength).flatMap { $0.declaredCounts ?? [] }
@@ -79,15 +84,20 @@ struct NodeSection {
         let nodeCount = declaredNodeCount ?? Self.apparentNodeCount(in: rows)
         guard nodeCount >= Self.minimumNodeCount else { return nil }
 
-        // 2. Split the rows. Each node has a row, or all names share the first row: `a b c`.
-        let isOneRow =
+        // 2. Split the rows.
+        let nodes: [TableRow]
+        var links: ArraySlice<TableRow>
+        let areAllNamesInFirstRow =
             isNodeCountDeclared && first.fields.count == nodeCount
             && !first.fields.contains(where: \.looksLikeNumber)
-        let nodes =
-            isOneRow
-            ? first.fields.map { TableRow(fields: [$0], line: first.line) }
-            : Array(rows.prefix(nodeCount))
-        var links = rows.dropFirst(isOneRow ? 1 : nodeCount)
+        if areAllNamesInFirstRow {
+            // `a b c`, below the count 3.
+            nodes = first.fields.map { TableRow(fields: [$0], line: first.line) }
+            links = rows.dropFirst()
+        } else {
+            nodes = Array(rows.prefix(nodeCount))
+            links = rows.dropFirst(nodeCount)
+        }
 
         // The number of links may also stand between the nodes and the links: `2`, `a b`, `b c`.
         let hasCountAboveLinks = links.first?.fields == ["\(links.count - 1)"]
@@ -118,15 +128,18 @@ struct NodeSection {
         for rows: [TableRow], isNodeCountDeclared: Bool, isLinkCountRight: Bool,
         isNode: (String) -> Bool
     ) -> Evidence? {
-        // The counts add up, or the rows are single names: `a`.
+        // As many links remain as the file declares, or the rows are single names: `a`.
         if isLinkCountRight || rows.allSatisfy({ $0.fields.count == 1 }) { return .conclusive }
 
         // A row whose second field is a node too is a link: `0 1`.
-        if rows.contains(where: { isNode($0[1]) }) { return nil }
+        let hasLink = rows.contains { isNode($0[1]) }
+        if hasLink { return nil }
 
+        // The file says how many nodes there are, or the rows are like `0 Paris`.
         if isNodeCountDeclared || rows.allSatisfy(isAnnotatedNumber) { return .likely }
 
-        // `0 310 720` is a node with its position, or a link with a weight.
+        // `0 310 720` is a node with its position, or a link with a weight. Shorter rows, such as
+        // `0 310`, are links.
         return rows.allSatisfy { $0.fields.count > 2 } ? .possible : nil
     }
 
@@ -149,31 +162,6 @@ struct NodeSection {
     /// Returns true if `text` is short enough for a name. A longer text could be slow to hash.
     private static func fitsName(_ text: String) -> Bool {
         text.utf8.count <= GraphBuilder.maximumNameLength
-    }
-
-    // MARK: Headings
-
-    /// Returns true if `row` is one of `words`, in any letter case and with any signs: `*Nodes:`.
-    static func isHeading(_ row: TableRow, _ words: Set<String>) -> Bool {
-        row.fields.count == 1 && words.contains(firstLetters(of: row[0]))
-    }
-
-    /// Returns true if `row` begins a second table in a file: it is a title such as `Links: ( 2 )`,
-    /// and `previous` is a row of the first table, such as `2 905 260`.
-    static func beginsTable(_ row: TableRow, after previous: TableRow) -> Bool {
-        guard !row[0].looksLikeNumber, previous.fields.count > 1, previous[0].looksLikeNumber else {
-            return false
-        }
-
-        // Among rows with tabs or commas, the whole title is one field.
-        let words = row.fields.flatMap { $0.split(separator: " ") }
-        guard words.count > 1, words.joined().contains(where: ":(=".contains) else { return false }
-        return ["links", "edges", "arcs", "nodes", "vertices"].contains(firstLetters(of: words[0]))
-    }
-
-    /// Returns the letters at the start of `text`, in lower case: `links` for `Links:`.
-    private static func firstLetters(of text: some StringProtocol) -> String {
-        text.prefix(20).lowercased().filter(\.isLetter)
     }
 
     // MARK: Result

@@ -1,23 +1,27 @@
 import JSON
 
-/// The rules that tell *keyed lists*, which have a sign after each node, from similar text.
+/// The rules that tell neighbour lists with a symbol after each node from similar text.
 ///
-/// `a: b, c` lists the neighbours of `a`. But the same notation also fits the setting `port: 80`,
-/// the single link `a -> b`, and JSON.
+/// `a: b, c` lists the neighbours of `a`, which is the *key* of its line. `KeyedLists` reads such
+/// lines. But the notation also fits the setting `port: 80`, the single link `a -> b`, and JSON.
 extension RowFileParser {
     /// Returns true if `bytes`, which begin like JSON, are lists in the notation of a programming
     /// language, such as `{0: [1], 1: [0]}` or `[(0, 1), (1, 2)]`. Returns false for JSON, with or
     /// without a mistake.
     static func isNonJSONLiteral(_ bytes: [UInt8]) -> Bool {
+        // Valid JSON, with nothing after it: {"0": [1], "1": [0]}
         if let json = try? JSONValue.first(in: bytes[...]), json.rest.isEmpty { return false }
 
-        // [(0, 1), (1, 2)]
-        guard bytes.first?.ascii == "{" else { return BracketedRows.rows(in: bytes) != nil }
+        // Text that is no dictionary must be rows in brackets: [(0, 1), (1, 2)]
+        let isDictionary = bytes.first?.ascii == "{"
+        if !isDictionary { return BracketedRows.rows(in: bytes) != nil }
 
-        // If the text cannot be read as lists either, a first key in double quotes suggests JSON.
+        // JSON has its keys in double quotes, whereas Python prints {'a': …} or {0: …}.
         let firstAfterBrace = bytes.dropFirst().first { $0 > UInt8(ascii: " ") }
-        let hasJSONKey = firstAfterBrace?.ascii == "\""
-        guard let keyed = try? KeyedLists(bytes) else { return !hasJSONKey }
+        let hasNonJSONKey = firstAfterBrace?.ascii != "\""
+
+        // If the text cannot be read as lists either, the first key alone decides.
+        guard let keyed = try? KeyedLists(bytes) else { return hasNonJSONKey }
 
         // {0: [1], 1: [0]} has a list for every node, which decides whatever the keys look like.
         let graph = NeighborListGraph(keyed.lists)
@@ -25,42 +29,49 @@ extension RowFileParser {
 
         // A key such as `nodes` shows JSON that merely lacks its quotes.
         let sectionsOfJSON = ["nodes", "links", "edges", "body"]
-        return !hasJSONKey && !keyed.lists.contains { sectionsOfJSON.contains($0.node) }
+        return hasNonJSONKey && !keyed.lists.contains { sectionsOfJSON.contains($0.node) }
     }
 
-    /// Returns true if `keyed`, whose best reading is `graph`, are neighbour lists, and false if
-    /// the file should be read as a table instead. Throws if it is neither.
+    /// Returns true if the `keyed` lines are neighbour lists, and false if the file should be read
+    /// as a table, such as one link per row. Throws if it is neither. `graph` is the graph that the
+    /// lines give as lists.
     ///
     /// The first rule that applies decides. In the examples, a slash stands for a line break.
     static func areNeighborLists(
         _ keyed: KeyedLists, graph: NeighborListGraph
     ) throws(GraphFileError) -> Bool {
         // 1. Lists, if each link is at both ends and a node has several: `a: b c / b: a / c: a`.
+        // A *repetition* is a node with two lists, or twice in one list.
         if graph.isSymmetric && graph.maximumDegree > 1 && !graph.hasRepetitions { return true }
 
-        // 2. A table, if the lines may be single links (`a -> b`) or paths (`a -> b -> c`), or if a
-        // key is `edges` or `links`.
-        let mayBeSingleLinks = !keyed.hasListNotation
-        let mayBePaths = keyed.hasChainedArrows && !keyed.hasColonAfterNodes
-        if mayBeSingleLinks || mayBePaths || hasLinkSection(graph.lists) { return false }
+        // 2. A table, if arrows follow the nodes, and the lines may be single links (`a -> b`) or
+        // paths (`a -> b -> c`). Only `a -> b, c` or `a -> [b c]` would be the notation of a list.
+        guard keyed.hasListNotation else { return false }
 
-        // An arrow states the direction of the links. With any other sign, it has to be inferred.
+        // 3. A table, if a line without a colon after its key may be a path: `a = b -> c`.
+        if keyed.hasChainedArrows && !keyed.hasColonAfterNodes { return false }
+
+        // 4. A table, if a key is `edges` or `links`.
+        if hasLinkSection(graph.lists) { return false }
+
+        // Only an arrow states a direction. After a colon or `=`, the direction is inferred.
         let hasArrowAfterNodes = keyed.direction != .inferredFromConnectivity
 
-        // 3. Lists, if all names are evidently nodes: `a: b / b: c / c: a`, or `n0: n1, n2`. But
-        // lines with arrows that repeat a node are a table: `a -> b, c / a -> d`.
+        // 5. Lists, if all names are evidently nodes, because each has a list (`a: b / b: a`) or
+        // they are consecutive (`n0: n1, n2`). A line such as `a: b -> c` leaves it to rule 7.
         let areAllNodes =
             (graph.hasListForEveryNode && graph.linkCount > 0) || graph.hasConsecutiveNames
         if areAllNodes && !keyed.hasChainedArrows {
-            let isTableWithArrows = hasArrowAfterNodes && graph.hasRepetitions
-            return !isTableWithArrows
+            // The exception is a table with arrows, where nodes repeat: `a -> b, c / a -> d`.
+            if hasArrowAfterNodes && graph.hasRepetitions { return false }
+            return true
         }
 
-        // 4. Lists, if the names may well be nodes: `ams: fra, lon`.
+        // 6. Lists, if the names may well be nodes: `ams: fra, lon`.
         let hasColonOrArrow = keyed.hasColonAfterNodes || hasArrowAfterNodes
         if hasColonOrArrow && isPlausibleGraph(keyed, graph: graph) { return true }
 
-        // 5. Otherwise a table. But no edge list has colons after its nodes: `port: 80` is refused.
+        // 7. Otherwise a table. But no table has colons after its nodes, so `port: 80` is refused.
         if keyed.hasColonAfterNodes { throw refusal(of: graph.lists) }
         return false
     }
@@ -75,6 +86,7 @@ extension RowFileParser {
         let areNamesAlike = graph.lists.allSatisfy { list in
             list.neighbors.allSatisfy { $0.name.looksLikeNumber == list.node.looksLikeNumber }
         }
+        // `a: {b: 3}` has a nested key, and `a: b -> c` has a chained arrow.
         let isPlain = !keyed.hasNestedKeys && !keyed.hasChainedArrows && !graph.hasRepetitions
         return areNamesAlike && isPlain && graph.isWeaklyConnected
     }

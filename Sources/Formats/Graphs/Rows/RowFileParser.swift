@@ -14,6 +14,8 @@
 /// Without evidence for another format, the rows are an edge list. Almost any table is a valid edge
 /// list, whereas lists that agree at both ends of every link hardly arise by chance.
 ///
+/// The evidence for a reading is `.none`, `.possible`, `.likely` or `.conclusive`.
+///
 /// If two formats remain possible, a warning names both, and `--topology-format` silences it. That
 /// is not an error, because small edge lists with small weights often fit two formats, and must
 /// stay readable.
@@ -21,10 +23,11 @@ struct RowFileParser {
     /// The most rows that may stand above lists or a matrix.
     static let maximumTitleRowCount = 3
 
-    private let bytes: [UInt8]
+    let bytes: [UInt8]
     /// The format that the user has named; nil to recognize it.
-    private let givenFormat: GraphFormat?
-    private var builder = GraphBuilder()
+    let givenFormat: GraphFormat?
+    /// The graph that has been read so far, with its warnings.
+    var builder = GraphBuilder()
     /// The rows of an edge list; empty for any other file.
     private var linkRows: [TableRow] = []
 
@@ -36,6 +39,7 @@ struct RowFileParser {
         let detector = StrayTextDetector(parser.bytes)
         do {
             let format = try parser.read()
+            // Almost any text splits into rows, so check that it was no log or other output.
             if givenFormat == nil {
                 let warnings = try detector.checkNodeNames(
                     parser.builder.nodeNames, linkRows: parser.linkRows)
@@ -52,20 +56,19 @@ struct RowFileParser {
         self.givenFormat = givenFormat
     }
 
-    private var isGuessing: Bool { givenFormat == nil }
+    var isGuessing: Bool { givenFormat == nil }
 
-    private func allows(_ format: GraphFormat) -> Bool { isGuessing || givenFormat == format }
+    func allows(_ format: GraphFormat) -> Bool { isGuessing || givenFormat == format }
 
     // MARK: Choosing the format
 
     /// Fills `builder`, and returns the format. The forms of a file are tried in this order:
     ///
-    /// 1. *Keyed* lines, which have a sign after each node: `a: b, c` or `a -> b, 5`.
+    /// 1. *Keyed* lines, which have a symbol after each node: `a: b, c` or `a -> b, 5`.
     /// 2. A table that is evidently a matrix.
     /// 3. A table of links or of neighbour lists, perhaps with a table of nodes.
     private mutating func read() throws(GraphFileError) -> GraphFormat {
-        // 1. Keyed lines. They may be the rows of a matrix too. 'a -> b c' may be a list or a
-        // single link, so that waits for step 3.
+        // 1. Keyed lines. They may also be the rows of a matrix, with labels: 'a: 0 1 1'.
         var undecidedLists: NeighborListInterpretation?
         if givenFormat != .edgeList, let keyed = try KeyedLists(bytes) {
             if let matrix = evidentMatrix(in: keyed.titleRows + keyed.lists.map(\.row)) {
@@ -74,6 +77,8 @@ struct RowFileParser {
             let lists = Self.listReading(of: keyed)
             if let format = try addKeyedLinesIfEvident(keyed, lists: lists) { return format }
 
+            // 'a -> b c' has one arrow, and no comma or bracket that shows a list. So 'c' may be a
+            // second neighbour, or belong to a single link. Step 3 decides.
             let mayBeSingleLinks = !keyed.hasChainedArrows && !keyed.hasListNotation
             if mayBeSingleLinks && lists.graph.maximumDegree > 1 { undecidedLists = lists }
         }
@@ -82,7 +87,7 @@ struct RowFileParser {
         guard !rows.isEmpty else { return givenFormat ?? .edgeList }
         builder.hasSemicolons = rows[0].separator == ";"
 
-        // 2. A matrix.
+        // 2. A matrix: in the rows as they are, split at spaces instead, or without the last rows.
         if let matrix = evidentMatrix(in: rows) { return try add(matrix) }
         if let matrix = evidentMatrix(withSpaces: rows) { return try add(matrix) }
         if let matrix = evidentMatrix(aboveNotes: rows) { return try add(matrix) }
@@ -95,6 +100,7 @@ struct RowFileParser {
 
     /// Returns the file as a table, without a last row such as `END`.
     private func tableRows() throws(GraphFileError) -> [TableRow] {
+        // Rows in brackets, such as '[[0, 1], [1, 2]]', or else one row per line.
         var rows = BracketedRows.rows(in: bytes) ?? []
         if rows.isEmpty { rows = try TableReader(edgeList: bytes).graphRows() }
 
@@ -132,7 +138,7 @@ struct RowFileParser {
     /// Throws if a title such as `Links: ( 2 )` interrupts the rows.
     private static func checkIsOneTable(_ rows: [TableRow]) throws(GraphFileError) {
         for index in rows.indices.dropFirst(2)
-        where NodeSection.beginsTable(rows[index], after: rows[index - 1]) {
+        where rows[index].beginsSecondTable(after: rows[index - 1]) {
             throw GraphFileError(
                 "a second table begins here: keep only the links, with two nodes at the start of "
                     + "each line, or below a header such as 'id source target'",
@@ -141,7 +147,8 @@ struct RowFileParser {
     }
 
     /// Reads the rows as an edge list, unless the evidence is for `lists` or for a matrix. If that
-    /// evidence is not conclusive, a warning names both formats.
+    /// evidence is not conclusive, a warning names both formats. `lists` are the same rows read as
+    /// neighbour lists; nil if that is ruled out.
     private mutating func readLinks(
         _ rows: [TableRow], or lists: NeighborListInterpretation?
     ) throws(GraphFileError) -> GraphFormat {
@@ -154,12 +161,15 @@ struct RowFileParser {
             return try add(lists)
         }
 
-        // 2. A matrix that was not evident, but whose rows would make a strange edge list.
+        // 2. A square table that was not evidently a matrix, but whose first two columns would make
+        // strange links, such as self-loops. Three rows may be square by chance.
         let matrix = isGuessing ? AdjacencyMatrix(in: rows) : nil
         if let matrix, !matrix.couldBeEdgeList, matrix.nodeCount > 3 {
             warn(readAs: .matrix, not: .edgeList)
             return try add(matrix)
         }
+
+        // A matrix with a mistake, such as a missing entry, must not pass for an edge list.
         if isGuessing && matrix == nil && AdjacencyMatrix.looksLikeMatrix(rows) {
             throw AdjacencyMatrix.formatError(in: rows)
         }
@@ -171,7 +181,8 @@ struct RowFileParser {
         } catch {
             // The rows are no edge list, so weak evidence is enough for lists that begin with their
             // nodes.
-            guard let lists, mayBeLists, lists.firstImplicitNodeNumber == nil else { throw error }
+            let rowsBeginWithNodes = lists?.firstImplicitNodeNumber == nil
+            guard let lists, mayBeLists, rowsBeginWithNodes else { throw error }
             warn(readAs: .neighborList, not: .edgeList)
             return try add(lists)
         }
@@ -183,56 +194,6 @@ struct RowFileParser {
             warn(readAs: .edgeList, not: .matrix)
         }
         return .edgeList
-    }
-
-    // MARK: Matrices
-
-    private func evidentMatrix(in rows: [TableRow]) -> AdjacencyMatrix? {
-        guard allows(.matrix), let matrix = AdjacencyMatrix(in: rows) else { return nil }
-        return matrix.isUnambiguous || givenFormat == .matrix ? matrix : nil
-    }
-
-    /// Returns the matrix in rows whose commas or bars do not separate the entries, as in
-    /// `0,5 0,5`, `[1,] 0 1` or `a | 0 1`.
-    private func evidentMatrix(withSpaces rows: [TableRow]) -> AdjacencyMatrix? {
-        guard rows[0].separator != nil, rows.count <= AdjacencyMatrix.rowLimit else { return nil }
-
-        let withoutBars = bytes.map { $0.ascii == "|" ? UInt8(ascii: " ") : $0 }
-        var reader = TableReader(edgeList: withoutBars)
-        reader.separateAtWhiteSpace()
-        guard let spacedRows = try? reader.graphRows() else { return nil }
-        return evidentMatrix(in: spacedRows)
-    }
-
-    /// Returns the matrix above a few short rows, such as the origin of an exercise, and warns that
-    /// they are ignored.
-    private mutating func evidentMatrix(aboveNotes rows: [TableRow]) -> AdjacencyMatrix? {
-        let lastRows = rows.suffix(Self.maximumTitleRowCount)
-        let notesFromEnd = lastRows.reversed().prefix { $0.fields.count <= 2 }
-        guard let firstNote = notesFromEnd.last,
-            let matrix = evidentMatrix(in: rows.dropLast(notesFromEnd.count)),
-            Self.isMoreThanSmallEdgeList(matrix)
-        else { return nil }
-
-        builder.warnings.append(
-            GraphFileError("the text below the matrix is ignored", line: firstNote.line))
-        return matrix
-    }
-
-    /// Returns false if the square shape may be chance: two links, or three links with weights,
-    /// are square too.
-    private static func isMoreThanSmallEdgeList(_ matrix: AdjacencyMatrix) -> Bool {
-        matrix.nodeCount > 3 || (matrix.nodeCount == 3 && !matrix.couldBeEdgeList)
-    }
-
-    private mutating func add(_ matrix: AdjacencyMatrix) throws(GraphFileError) -> GraphFormat {
-        let (graph, entryWarning) = matrix.graph(isFormatGiven: !isGuessing)
-        warn(about: matrix.titleRows, above: graph)
-
-        let directionWarning = try graph.add(to: &builder, direction: .bothWaysIfTriangular)
-        if let entryWarning { builder.warnings.append(entryWarning) }
-        if let directionWarning, isGuessing { builder.warnings.append(directionWarning) }
-        return .matrix
     }
 
     // MARK: Neighbour lists
@@ -252,8 +213,9 @@ struct RowFileParser {
             var reading = NeighborListInterpretation(rows)
         else { return nil }
 
-        // A header suggests an edge list. Only conclusive lists outweigh it, and not if they skip
-        // a header such as 'source,target' as a title.
+        // A header such as 'left,right,km' suggests an edge list, and cancels all but conclusive
+        // evidence. A header that names the ends of a link, such as 'source,target', cancels even
+        // that evidence if the lists have skipped the header as a title.
         if let header = EdgeListColumns(of: rows).header {
             let ignoresLinkHeader = header.linkColumns != nil && reading.titleRows.contains(header)
             if reading.evidence < .conclusive || ignoresLinkHeader { reading.evidence = .none }
@@ -265,9 +227,9 @@ struct RowFileParser {
     ///
     /// Both kinds of lists must be ruled out:
     ///
-    /// - Lists that begin with their nodes, by a name that opens two rows.
-    /// - Lists in which row i has only the neighbours of node i, by numbers that all stay far below
-    ///   the number of rows.
+    /// - Lists that begin with their nodes have one row per node. So no name would begin two rows.
+    /// - Lists in which row i has only the neighbours of node i have as many nodes as rows. So some
+    ///   number would exceed half the number of rows.
     private static func isClearlyEdgeList(_ rows: [TableRow]) -> Bool {
         let body = rows.dropFirst(maximumTitleRowCount)
         let firstNames = body.prefix(1_000).map { $0[0].prefix(100) }
@@ -288,7 +250,7 @@ struct RowFileParser {
 
         if try addWeightedLinks(keyed, evidenceForLists: lists.evidence) { return .edgeList }
 
-        // The rules for this are in `RowFileParser+KeyedLists.swift`.
+        // This tells lists from single links ('a -> b'), and throws for settings ('port: 80').
         if try Self.areNeighborLists(keyed, graph: lists.graph) { return try add(lists) }
         return nil
     }
@@ -298,13 +260,15 @@ struct RowFileParser {
     private mutating func addWeightedLinks(
         _ keyed: KeyedLists, evidenceForLists: NeighborListInterpretation.Evidence
     ) throws(GraphFileError) -> Bool {
-        // Only an arrow states a direction.
+        // Each line must be a node, an arrow, and a list of one name and one number. Only an arrow
+        // states a direction, so any other symbol leaves it to be inferred.
         let hasArrowAfterNodes = keyed.direction != .inferredFromConnectivity
         guard hasArrowAfterNodes, keyed.hasListNotation,
             keyed.lists.allSatisfy({ $0.neighbors.count == 2 }),
             let weightedLists = keyed.lists.withAlternatingWeights
         else { return false }
 
+        // Try the numbers as neighbours. That fails if a node has two lists, or is twice in one.
         let unweighted = NeighborListGraph(keyed.lists)
         if !unweighted.hasRepetitions {
             // Each number has a list of its own, so it is a node.
@@ -319,6 +283,7 @@ struct RowFileParser {
 
         let weighted = NeighborListGraph(weightedLists)
         warn(about: keyed.titleRows, above: weighted)
+        // The arrow states the direction, so there is no warning about it.
         _ = try weighted.add(to: &builder, direction: keyed.direction)
         return true
     }
@@ -328,6 +293,8 @@ struct RowFileParser {
     ) throws(GraphFileError) -> GraphFormat {
         let graph = lists.graph
         warn(about: lists.titleRows, above: graph)
+
+        // Rows that have only neighbours are a guess, unless each link is listed at both ends.
         if let first = lists.firstImplicitNodeNumber, !graph.isSymmetric {
             warn(
                 "the rows are taken for the neighbours of the nodes \(first), \(first + 1) and so "
@@ -335,7 +302,9 @@ struct RowFileParser {
         }
 
         let directionWarning = try graph.add(to: &builder, direction: lists.direction)
-        // networkx lists each link once, at the node that comes first.
+
+        // networkx lists each link once, at the node that comes first, and writes no colons. Its
+        // files need no warning that the links are taken to go both ways.
         let isNetworkX =
             !lists.hasSeparatorAfterNodes && graph.hasListForEveryNode && graph.isTriangular
         if let directionWarning, isGuessing, !isNetworkX {
@@ -380,7 +349,7 @@ struct RowFileParser {
 
     /// Warns that the titles are ignored, except for the right counts of nodes and links, and for
     /// a caption such as `Adjacency list:`.
-    private mutating func warn(about titles: [TableRow], above graph: NeighborListGraph) {
+    mutating func warn(about titles: [TableRow], above graph: NeighborListGraph) {
         for row in titles where !graph.matchesCounts(row) {
             let isCaption = row.fields.last?.hasSuffix(":") ?? false
             if !isCaption { builder.warnings.append(.ignoredTitle(row)) }

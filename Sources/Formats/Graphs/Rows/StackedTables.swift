@@ -9,6 +9,8 @@
 ///
 /// We find the links first. The names at their ends (the *linked names*) then show what the other
 /// rows are: nodes, further links, or titles.
+///
+/// `row[i]` is the field in column i, or "" beyond the end of the row.
 struct StackedTables {
     /// The number of columns of a table of nodes in which we look for the linked names.
     private static var searchedColumnCount: Int { 20 }
@@ -17,6 +19,7 @@ struct StackedTables {
     private(set) var linkRows: [TableRow]
     /// The rows with a node each.
     private var nodeRows: [TableRow] = []
+    /// The header above `nodeRows`, such as `id,lat,lon`; nil if they have none.
     private var nodeHeader: TableRow?
     /// The column of `nodeRows` with the names that the links use.
     private var nameColumn = 0
@@ -38,7 +41,8 @@ struct StackedTables {
         let columns = EdgeListColumns(of: linkRows)
         let linkedNames = Self.linkedNames(in: linkRows, columns: columns)
 
-        // The other rows are a table of nodes with a header. Failing that, we must guess.
+        // The other rows may be a table of nodes with a header. If not, skip their titles, and
+        // guess what the rest is.
         let hasReadNodeTable = readNodeTable(in: otherRows, linkedNames: linkedNames)
         if !hasReadNodeTable {
             // A title fills one cell, and is no node.
@@ -46,6 +50,7 @@ struct StackedTables {
                 $0.nonEmptyIndices.count == 1 && !Self.isName($0[0], in: linkedNames)
             }
             let body = Array(otherRows.dropFirst(titles.count))
+            // With nothing but titles beside the links, the file is one table.
             guard !body.isEmpty else { return nil }
 
             warnings = titles.map(GraphFileError.ignoredTitle)
@@ -58,6 +63,7 @@ struct StackedTables {
     func addNodes(to builder: inout GraphBuilder) throws(GraphFileError) {
         builder.warnings += warnings
         guard let nodeHeader else {
+            // Without headings, two numbers after a name are its position, and words its label.
             try NodeSection.add(nodeRows, to: &builder)
             return
         }
@@ -66,6 +72,7 @@ struct StackedTables {
             builder.line = row.line
             let node = try builder.findOrAddNode(row[nameColumn])
 
+            // `NodeAttributes` picks out the headings that it knows, such as `lat` or `label`.
             var attributes = NodeAttributes()
             for (heading, text) in zip(nodeHeader.fields, row.fields) {
                 attributes.set(heading, to: text)
@@ -83,7 +90,8 @@ struct StackedTables {
         let top = rows.prefix(RowFileParser.maximumTitleRowCount + 1)
         let nodeHeaderAtTop = top.firstIndex(where: isNodeHeader)
 
-        // Below a table of nodes, a header of links is expected, however far down it is.
+        // Look for a header such as `source,target`. Below a table of nodes, it `isExpected`, and
+        // so counts however far down it is.
         var start = EdgeListColumns.headerIndex(in: rows, isExpected: nodeHeaderAtTop != nil)
         if start == nil, let nodeHeaderAtTop { start = endOfNodes(in: rows[nodeHeaderAtTop...]) }
         guard let start else { return nil }
@@ -102,6 +110,7 @@ struct StackedTables {
     ///     b,0,9
     ///     a,b       the first link, because `a` has begun a row before
     private static func endOfNodes(in table: ArraySlice<TableRow>) -> Int? {
+        // The header must be like `id,x,y`. With a coordinate first, the rows begin with no names.
         guard let header = table.first, describesNodes(header),
             !NodeAttributes.isCoordinate(header[0])
         else { return nil }
@@ -125,6 +134,7 @@ struct StackedTables {
         return hasHeader ? rowAbove : firstLink
     }
 
+    /// Returns the names in the source and target columns, below any header.
     private static func linkedNames(in rows: [TableRow], columns: EdgeListColumns) -> Set<String> {
         let ends = rows.dropFirst(columns.firstLinkRowIndex).flatMap {
             [$0[columns.source], $0[columns.target]]
@@ -141,6 +151,7 @@ struct StackedTables {
         let header = rows[headerIndex]
         let body = rows[(headerIndex + 1)...]
 
+        // Count the linked names in each column. A coordinate may equal a node's number by chance.
         let matchCounts = header.fields.indices.prefix(Self.searchedColumnCount).map { column in
             if NodeAttributes.isCoordinate(header[column]) { return 0 }
             let cells = body.map { $0[column] }
@@ -153,6 +164,7 @@ struct StackedTables {
         nodeRows = Array(body)
         nameColumn = column
 
+        // Rows above the header are ignored: silently if they fill one cell, as `My graph` does.
         let longTitles = rows[..<headerIndex].filter { $0.nonEmptyIndices.count > 1 }
         warnings = longTitles.map(GraphFileError.ignoredTitle)
         return true
@@ -167,7 +179,8 @@ struct StackedTables {
         let firstNames = Set(rows.map { $0[0] }.filter(Self.canBeName))
         let canBeNodes = firstNames.count == rows.count && !firstNames.isDisjoint(with: linkedNames)
 
-        // As links, the rows must fit under the header, have both ends, and touch the other links.
+        // As links, the rows must be no wider than the header, have both ends, and share a node
+        // with the links below the header, if there are any.
         let pairs = rows.map { [$0[columns.source], $0[columns.target]] }
         let ends = pairs.joined()
         let canBeLinks =
@@ -175,8 +188,8 @@ struct StackedTables {
             && !ends.contains("")
             && (linkedNames.isEmpty || ends.contains { Self.isName($0, in: linkedNames) })
 
-        // If both fit, the rows are nodes if each linked name begins one of them. But that is also
-        // true of the links 'a,b', 'b,c' and 'c,a', so the second ends must not all be nodes too.
+        // If both fit, the rows are nodes if each linked name begins one of them. The exception is
+        // rows such as 'a,b', 'b,c' and 'c,a', which lead from each of these names to another.
         let listsAllNodes =
             firstNames.isSuperset(of: linkedNames) && !Self.areLinks(pairs, among: firstNames)
 
@@ -204,6 +217,7 @@ struct StackedTables {
         pairs.allSatisfy { pair in pair[0] != pair[1] && isName(pair[1], in: names) }
     }
 
+    /// Warns if there is a table of nodes, but a link names a node that is not in it.
     private mutating func warnAboutUnlistedNodes(among linkedNames: Set<String>) {
         guard !nodeRows.isEmpty else { return }
         let listedNames = nodeRows.map { $0[nameColumn] }.filter(Self.canBeName)
@@ -217,6 +231,8 @@ struct StackedTables {
     private static func isNodeHeader(_ row: TableRow) -> Bool {
         let hasNodeHeading = row.fields.prefix(2).contains(where: EdgeListColumns.isNodeHeading)
         guard hasNodeHeading || describesNodes(row) else { return false }
+
+        // A row with a number is no header, and `id,source,target` is the header of links.
         return !row.fields.contains(where: \.looksLikeNumber) && row.linkColumns == nil
     }
 
@@ -230,7 +246,7 @@ struct StackedTables {
     }
 
     private static func isSectionHeading(_ row: TableRow) -> Bool {
-        NodeSection.isHeading(row, ["nodes", "vertices", "edges", "links"])
+        row.isSectionHeading(among: ["nodes", "vertices", "edges", "links"])
     }
 
     /// Returns true if `text` has the length of a name. A longer text could be slow to hash.

@@ -5,6 +5,10 @@ import Text
 ///
 /// In a longer list, names recur and confirm the reading. Here nothing does, so every part of the
 /// line must be understood.
+///
+/// The examples show a line as its fields: `a b; b c` is split into ["a b", "b c"]. The *words* of
+/// a field are its runs of letters and digits: `dc` and `1` for `dc-1`. A field has *nested
+/// brackets* if two open before the first closes: `node[a[1]]`.
 extension StrayTextDetector {
     /// Returns a warning unless each of `rows` is plainly one link, such as `a b 5 ms`. Throws if
     /// the two names are pieces of a list.
@@ -45,25 +49,29 @@ extension StrayTextDetector {
     private static func arePiecesOfList(_ fields: [String]) -> Bool {
         let names = fields.prefix(2)
 
-        // a->b c->d
+        // Two links: ["a->b", "c->d"].
         if names.allSatisfy({ $0.contains("->") }) { return true }
 
-        // A word beside a nested list, as in the fields `graph` and `[[0,1],[1,2]]`.
+        // A word beside a nested list: ["graph", "[[0,1],[1,2]]"]. If both names are nested lists,
+        // this rule does not apply, and the caller only warns.
         let nestedListCount = names.count { name in
             let beginsWithBracket = openBracketCount(in: String(name.prefix(1))) > 0
             return beginsWithBracket && hasNestedBrackets(name)
         }
         if nestedListCount == 1 { return true }
 
-        // a b; b c; c a
-        // Two such pairs may be nodes that are named by their coordinates. A third pair with the
-        // same punctuation is too much like them to be an attribute of their link.
+        // Three or more pairs of names, all with the same punctuation: ["a b", "b c", "c a"]. Two
+        // fields are not enough, because ["0 0", "0 1"] may link nodes named by their coordinates.
         let punctuations = fields.map { field in field.filter { !$0.isLetter && !$0.isNumber } }
         let haveSameForm = Set(punctuations).count == 1
         return fields.count > 2 && haveSameForm && fields.allSatisfy(isPairOfNames)
     }
 
-    /// Returns true if the two names look like links themselves, as in `a-b b-c` or `0-1 0-2`.
+    /// Returns true if the two names look like links themselves:
+    ///
+    ///     ["eu-west", "west-us"]    true: the second begins where the first ends
+    ///     ["0-1", "0-2"]            true: pairs of names, with a hyphen
+    ///     ["us-east", "eu-west"]    false
     private static func mayBeLinks(_ first: String, _ second: String) -> Bool {
         let firstEnds = words(in: first)
         let secondEnds = words(in: second)
@@ -76,7 +84,8 @@ extension StrayTextDetector {
         return formPath || (areAlike && first.contains("-"))
     }
 
-    /// Returns true for two names of one kind, such as `a-b` or `n0-n1`. `us-east` is one name.
+    /// Returns true if `text` is two single letters (`a-b`), or two words that differ only in their
+    /// digits (`n0-n1`, `0 1`). Returns false for `us-east`, and for `1.5` or `12:30`.
     private static func isPairOfNames(_ text: String) -> Bool {
         let pair = words(in: text)
         guard pair.count == 2, !text.contains("."), !text.contains(":") else { return false }
@@ -90,18 +99,24 @@ extension StrayTextDetector {
     /// one link.
     private static func hasMoreThanAttributes(_ row: TableRow, in fields: [String]) -> Bool {
         let rest = fields.dropFirst(2)
+        // The attributes are plain columns, and then perhaps a dictionary.
         let columns = rest.prefix { !$0.hasPrefix("{") }
 
         // A dictionary with one plain list opens two brackets. With more, it may hold a graph:
         // a b {'path': [[1, 2], [3, 4]]}
+        // A dictionary that the reader has recognized is not in `fields`, but in
+        // `pythonDictionary`.
         let dictionary = rest.dropFirst(columns.count).joined() + row.pythonDictionary
         if dictionary.utf8.count(where: openingBrackets.contains) > 2 { return true }
 
-        // So may a column that is neither a number nor a unit, if it has nested brackets.
+        // Numbers and units, as in `a b 5 ms`, are attributes. Only the other columns are in doubt.
         let texts = columns.filter { Double($0) == nil && !LinkLatencyReader.isUnit($0) }
+
+        // A column with nested brackets may hold a graph too.
         if texts.contains(where: hasNestedBrackets) { return true }
 
-        // Further links: dc-1,dc-2,link-1
+        // ["dc-1", "dc-2", "link-1"] may be one link with a label. But it may also be three links,
+        // from `dc` to `1`, from `dc` to `2`, and from `link` to `1`.
         let nodeWords = fields.prefix(2).flatMap(words)
         if texts.contains(where: { mayBeFurtherLink($0, nodeWords: nodeWords) }) { return true }
 
@@ -110,8 +125,11 @@ extension StrayTextDetector {
         return isSplitAtSpaces && texts.count { !$0.looksLikeNumber } > 1
     }
 
-    /// Returns true if `text` has an unmatched bracket, or is a pair that shares a word with the
-    /// nodes, as `link-1` does with `dc-1` and `dc-2`. `nodeWords` are the words of both nodes.
+    /// Returns true if `text` has an unmatched bracket, or is two words of which one also occurs in
+    /// a node, and some node has several words. `nodeWords` are the words of both nodes.
+    ///
+    /// After the nodes `dc-1` and `dc-2`, this is true for `link-1`, but not for `link-3` or
+    /// `v1.2`.
     private static func mayBeFurtherLink(_ text: String, nodeWords: [Substring]) -> Bool {
         if openBracketCount(in: text) != 0 { return true }
 

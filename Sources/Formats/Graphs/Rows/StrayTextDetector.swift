@@ -7,7 +7,7 @@ import Text
 /// They do not apply if the user names the format.
 ///
 /// A check *throws* a `GraphFileError` if the text cannot be the graph that was read. If it could
-/// also be a valid graph, the check *returns* one, which is only a warning.
+/// also be a valid graph, the check *returns* the error instead, as a warning.
 struct StrayTextDetector {
     static let openingBrackets = Array("([{".utf8)
     private static let closingBrackets = Array(")]}".utf8)
@@ -73,6 +73,7 @@ struct StrayTextDetector {
         }
         guard let last = rowsWithBraces.last else { return }
 
+        // The fields may have cut the dictionary apart, so search the lines as they were written.
         let firstLines = bytes.split(
             separator: UInt8(ascii: "\n"), maxSplits: last.line, omittingEmptySubsequences: false)
         // {"n0": ["n1"]}
@@ -85,8 +86,8 @@ struct StrayTextDetector {
         }
     }
 
-    /// Returns true if every word in the lists of `dictionary` is also one of its keys. That holds
-    /// for neighbour lists in any notation, such as `{:n0 [:n1], :n1 [:n0]}`.
+    /// Returns true if the lists of `dictionary` have several words, each of which is also a key.
+    /// That holds for neighbour lists in any notation, such as `{:n0 [:n1], :n1 [:n0]}`.
     private static func isGraph(_ dictionary: Substring) -> Bool {
         // ["n0", "n2"]
         let list = /\[[^\[\]]*\]/
@@ -117,25 +118,29 @@ struct StrayTextDetector {
         let numbers = body.compactMap { Int($0[0]) }
         guard Set(numbers).count == body.count else { return nil }
 
-        // Below a single word, the rows have two fields. A link needs both, so the word may be a
-        // title.
-        let mayBeTitle = header.fields.count == 1
-        let countsFromZero = numbers.elementsEqual(0..<numbers.count)
-        let countsFromOne = numbers.elementsEqual(1...numbers.count)
-
+        // The next rules need the indentation and the quotes, which the fields have lost.
         let firstLines = lines.dropFirst(header.line - 1).prefix(2)
         let headerLine = firstLines.first ?? ""
         let rowLine = firstLines.last ?? ""
-        let hasGapAboveNumbers =
-            header.separator == nil && headerLine.hasPrefix(" ") && !rowLine.hasPrefix(" ")
+        let cause = "the first column only numbers the rows"
 
-        let isFromPandas = hasGapAboveNumbers && countsFromZero
-        let isFromR = !mayBeTitle && Self.isQuotedLikeR(header: headerLine, row: rowLine)
-        if isFromPandas || isFromR {
-            throw Self.refusal("the first column only numbers the rows", line: rows[1].line)
+        // pandas counts from 0, separates with spaces, and leaves a gap above the numbers.
+        let countsFromZero = numbers.elementsEqual(0..<numbers.count)
+        let isSplitAtWhiteSpace = header.separator == nil
+        let hasGapAboveNumbers = headerLine.hasPrefix(" ") && !rowLine.hasPrefix(" ")
+        if countsFromZero && isSplitAtWhiteSpace && hasGapAboveNumbers {
+            throw Self.refusal(cause, line: rows[1].line)
         }
 
-        guard countsFromZero || countsFromOne, !mayBeTitle else { return nil }
+        // A single word above rows of two fields may be a title: `Ring` above `1 2` and `2 3`.
+        if header.fields.count == 1 { return nil }
+
+        if Self.isQuotedLikeR(header: headerLine, row: rowLine) {
+            throw Self.refusal(cause, line: rows[1].line)
+        }
+
+        let countsFromOne = numbers.elementsEqual(1...numbers.count)
+        guard countsFromZero || countsFromOne else { return nil }
         return GraphFileError(
             "the first column is read as nodes: delete it if it only numbers the rows",
             line: rows[1].line)
@@ -195,7 +200,8 @@ struct StrayTextDetector {
             line: line.number)
     }
 
-    /// Returns the first line with `name`; nil if the name is in quotes there, and thus intended.
+    /// Returns the first line with `name`; nil if there is none, or if the name is in quotes there,
+    /// which shows that it is meant as a name.
     private func unquotedLine(with name: String) -> (text: String, number: Int)? {
         let name = name.withSingleSpaces
         let lines = lines.lazy.map(\.withSingleSpaces)

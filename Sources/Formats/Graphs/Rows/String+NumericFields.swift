@@ -6,12 +6,13 @@ extension String {
         return firstAfterSigns?.isASCIIDigit ?? false
     }
 
-    /// The text of a whole number without its point; nil for other text. numpy and pandas write
-    /// whole numbers as `1.0` or `1.000e+00`.
+    /// The plain form of a whole number: `1` for `1`, and for `1.0` or `1.000e+00`, as numpy and
+    /// pandas write it. Nil for other text, such as `1.5` or `n1`.
     var wholeNumberText: String? {
         if utf8.allSatisfy(\.isASCIIDigit) { return self }
 
-        // A plus sign after the first character belongs to an exponent, as in `1e+03`.
+        // Only text with a point or an exponent such as `e+03` is converted; `1e3` and `+1` are
+        // not. A plus sign after the first character belongs to an exponent.
         let hasPointOrExponent =
             utf8.contains(UInt8(ascii: ".")) || utf8.dropFirst().contains(UInt8(ascii: "+"))
         guard hasPointOrExponent, let number = Double(self), let whole = Int(exactly: number)

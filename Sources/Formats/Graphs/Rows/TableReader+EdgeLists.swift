@@ -1,6 +1,10 @@
 /// The splitting of a graph file into rows, with the separator that it seems to use: `a,b,5`,
 /// `a;b;5`, `a|b|5`, tabs, or white space as in `a b 5`.
+///
+/// A *mark* is a character that may be the separator. A `separator` of nil stands for white space.
+/// `row[i]` is the field in column i, or "" beyond the end of the row.
 extension TableReader {
+    /// CSV with comments, and with fields as Python prints them: `a b {'weight': 5}  # note`.
     private static let edgeList = TableDialect(
         separators: ["\t", ";", "|", ","], comments: .betweenFields, expectsStrayQuotes: true,
         hasPythonLiterals: true)
@@ -12,13 +16,14 @@ extension TableReader {
     init(edgeList bytes: [UInt8]) {
         self.init(bytes.withPlainTypography, dialect: Self.edgeList)
 
-        // 1. Look for a mark that splits the rows. Without one, `separator` is nil: white space.
+        // 1. Choose the mark with which most rows pass this test. If none does, white space stays.
         detectSeparator { row in row.nonEmptyIndices.count > 1 && !row[0].isPartOfSpacedLine }
 
         // 2. The mark may belong to the names, as in `Paris,+France12 Lyon,+France7 4`.
         if let separator, separator != "\t", isPartOfNames(separator) { separateAtWhiteSpace() }
 
-        // 3. A list of nodes above the links has no marks, and may have hidden theirs.
+        // 3. If the file begins with a list of nodes, one per line, step 1 has seen too few rows
+        // with a mark. Choose the mark of the header below that list.
         if separator == nil, let mark = separatorBelowNames {
             detectSeparator { row in row.separator == mark }
         }
@@ -43,7 +48,8 @@ extension TableReader {
     /// Returns true if `separator` is part of the names, as the comma is in rows such as
     /// `Paris,+France12 Lyon,+France7 4`.
     private func isPartOfNames(_ separator: Unicode.Scalar) -> Bool {
-        // Between the first two words, as in 'a, b' or 'a ,b', the mark does separate.
+        // White space must split each row. And a mark between the first two words, as in `a, b` or
+        // `a ,b`, is the separator after all.
         let mark = UInt8(ascii: separator)
         let spacedRows = rows(separatedBy: nil, atMost: Self.sampleRowCount)
         let canSplitAtSpaces = spacedRows.allSatisfy { row in
@@ -51,12 +57,13 @@ extension TableReader {
         }
         guard canSplitAtSpaces else { return false }
 
-        // Only if a line is split at the right place do the same names occur at both ends of links.
+        // The right split gives more names that occur both as a source and as a target.
         let markedRows = rows(separatedBy: separator, atMost: Self.sampleRowCount)
         let sharedWithMark = Self.countNamesAtBothEnds(in: markedRows)
         if Self.countNamesAtBothEnds(in: spacedRows) > sharedWithMark { return true }
 
-        // If no name recurs, each row must be two names with the mark, and a weight.
+        // If neither split gives such a name, each row must be like the example above: two names
+        // that contain the mark, and a weight.
         guard sharedWithMark == 0 else { return false }
         return spacedRows.allSatisfy { row in
             row.fields.count == 3 && Double(row[2]) != nil
@@ -89,20 +96,16 @@ extension TableReader {
     }
 }
 
-extension TableRow {
-    /// The one to three whole numbers of a first row such as `5 4`, whatever separates the fields
-    /// below it; nil if the row has anything else.
-    var declaredCounts: [Int]? {
-        guard fields.count <= 3 else { return nil }
-        let words = fields.flatMap { $0.utf8.split(separator: UInt8(ascii: " "), maxSplits: 3) }
-        let numbers = words.compactMap { Int(Substring($0)) }
-        return numbers.count == words.count && (1...3).contains(words.count) ? numbers : nil
-    }
-}
-
 extension String {
-    /// True for text such as `0 1 10`, `a b {'x': 1` or `a: b`, which a comma or a tab has cut off
-    /// from a line with spaces between its fields.
+    /// True if this first field shows that its line was split at the wrong character, because
+    /// spaces are the real separator:
+    ///
+    ///     line                    first field at a comma
+    ///     0 1 10,5                0 1 10          true: only numbers
+    ///     a: b, c                 a: b            true: a node with a colon
+    ///     a b {'x': 1, 'y': 2}    a b {'x': 1     true: a dictionary
+    ///     a -> b, 5               a -> b          true: an arrow
+    ///     New York,Boston         New York        false
     fileprivate var isPartOfSpacedLine: Bool {
         let space = UInt8(ascii: " ")
         guard utf8.contains(space) else { return false }
