@@ -2,8 +2,9 @@ import ArgumentParser
 import Synchronization
 import Text
 
-/// A limit on the work for a lesson, in the events of `MeteredRun`. It reads no clock, so a lesson
-/// passes or fails alike on every machine.
+/// A limit on the work of checking a lesson, whose chapters run simulations. The unit is one
+/// simulated event, such as the delivery of a message; other costs are converted into events. The
+/// budget reads no clock, so a lesson passes or fails alike on every machine.
 ///
 /// There are two levels. A whole lesson has a budget, and `withChapterBudget` gives each chapter a
 /// smaller one, whose work is then added to the lesson's. `spend` counts work, and throws once the
@@ -12,8 +13,8 @@ import Text
 /// Parallel runs share a budget. The outcome does not depend on their order, because only the sum
 /// of their work counts.
 package final class WorkBudget: Sendable {
-    /// The limit for a chapter, or for an attempt at a puzzle. An optimized build does this much
-    /// work in seconds.
+    /// The most events for a chapter, or for an attempt at a puzzle. An optimized build needs only
+    /// seconds for that many.
     package static let chapterLimit = 5_000_000
     /// Reading a whole lesson may take as much work as running this many chapters.
     private static let chaptersPerLesson = 3
@@ -27,9 +28,9 @@ package final class WorkBudget: Sendable {
     private let spentWork = Atomic(0)
     private let isCancelled = Atomic(false)
 
-    /// Creates the budget of a lesson. `allowance` is the `otherWorkFactor`.
-    package init(chapterLimit: Int = WorkBudget.chapterLimit, otherWorkFactor allowance: Int = 20) {
-        self.otherWorkFactor = allowance
+    /// Creates the budget of a lesson.
+    package init(chapterLimit: Int = WorkBudget.chapterLimit, otherWorkFactor: Int = 20) {
+        self.otherWorkFactor = otherWorkFactor
         limit = chapterLimit * Self.chaptersPerLesson
         lesson = nil
     }
@@ -40,7 +41,8 @@ package final class WorkBudget: Sendable {
         self.lesson = lesson
     }
 
-    /// Returns the work of parsing options or commands. Some parsers take quadratic time.
+    /// Estimates the work of parsing options or commands, in events. The second term is for the
+    /// parsers that take quadratic time.
     static func work(ofReading text: String) -> Int {
         let length = text.utf8.count
         return 10 * length + length * length / 2_000
@@ -56,7 +58,8 @@ package final class WorkBudget: Sendable {
 
     package var wasCancelled: Bool { (lesson ?? self).isCancelled.load(ordering: .relaxed) }
 
-    /// Counts `work`, and throws a `ValidationError` if the limit is exceeded.
+    /// Counts `work`, and throws a `ValidationError` if the limit is exceeded, or a
+    /// `CancellationError` after `cancel()`.
     func spend(_ work: Int) throws {
         spentWork.add(work, ordering: .relaxed)
         if wasCancelled { throw CancellationError() }
