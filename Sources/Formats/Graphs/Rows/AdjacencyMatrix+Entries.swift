@@ -7,9 +7,12 @@ extension AdjacencyMatrix {
     /// Returns an entry such as `1`, `0,5`, `1/3`, `8ms` or `yes` as a number, with 0 for no link;
     /// nil if it is no entry.
     static func entryValue(_ text: String) -> Double? {
+        // The most common entries need no parsing.
         if text == "0" { return 0 }
         if text == "1" { return 1 }
         guard text.utf8.count <= maximumEntryLength else { return nil }
+
+        // `Double` also reads `inf` and `nan`, which mean no link.
         if let number = Double(text) { return number.isFinite ? number : 0 }
 
         switch text.lowercased() {
@@ -19,8 +22,8 @@ extension AdjacencyMatrix {
         }
     }
 
-    /// Returns the value of a fraction such as `1/3`, or of one number such as `0,5`; nil for other
-    /// text, or if the value is not finite.
+    /// Returns the value of a fraction such as `1/3`, or of one number such as `0,5` (with a
+    /// decimal comma); nil for other text, or if the value is not finite.
     private static func quotient(in text: Substring) -> Double? {
         let parts = text.split(separator: "/")
         let numbers = parts.compactMap(CellNumber.value)

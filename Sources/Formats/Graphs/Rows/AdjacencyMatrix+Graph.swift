@@ -2,43 +2,50 @@ import Text
 
 /// The links that the entries of a matrix stand for.
 ///
-/// An entry of 0 is no link, a *gap*. Routing exercises also write a gap as -1, or as a large cost
-/// that stands for infinity. In `0 5 999 1`, the first node has links to the second and the fourth.
+/// An entry of 0 is a missing link. Routing exercises also write a missing link as -1, or as a
+/// large cost that stands for infinity. With the row `0 5 999 1`, the first node has links to the
+/// second and the fourth node.
+///
+/// `values[i][j]` is the entry for the link from node i to node j as a number, and `rows[i][j]` is
+/// the same entry as the file spells it.
 extension AdjacencyMatrix {
     /// The size from which an entry that stands out is never taken for a weight.
     private static var certainInfinity: Double { 1e9 }
 
     /// Returns the links, with a warning if the meaning of an entry is a guess, such as
     /// `the entry -1 is taken for a missing link, as 0 is`.
+    ///
+    /// `isFormatGiven` is true if the user has passed `--topology-format matrix`.
     func graph(isFormatGiven: Bool) -> (graph: NeighborListGraph, doubt: GraphFileError?) {
         let entries = entriesOffDiagonal
         if let large = Self.possibleInfinity(among: entries) {
             return interpret(largeEntry: large, isFormatGiven: isFormatGiven)
         }
 
-        let hasTwoKindsOfGap = entries.contains(-1) && entries.contains(0) && !isLaplacian
+        // If the matrix already writes 0 for a missing link, -1 may have been meant as a weight.
+        let isMinusOneInDoubt = entries.contains(-1) && entries.contains(0) && !isLaplacian
         let doubt = GraphFileError("the entry -1 is taken for a missing link, as 0 is")
-        return (links(omitting: nil), hasTwoKindsOfGap ? doubt : nil)
+        return (links(omitting: nil), isMinusOneInDoubt ? doubt : nil)
     }
 
     /// Returns the links of a matrix whose entry `large` may stand for infinity. The first rule
     /// that applies decides:
     ///
     /// 1. From 10⁹ on, the entry is a missing link.
-    /// 2. If the format is given, it is a weight.
-    /// 3. If it begins with a 9, like 999, or the graph is connected without it, it is a missing
-    ///    link.
+    /// 2. If the format is given, it is a weight. An entry like 999 still gets a warning.
+    /// 3. If it begins with a 9, like the customary 99 or 999, or if the graph is connected without
+    ///    it, it is a missing link.
     /// 4. Otherwise, it is a weight, like a 1000 on the only link between two halves of the graph.
     private func interpret(
         largeEntry large: Double, isFormatGiven: Bool
     ) -> (graph: NeighborListGraph, doubt: GraphFileError?) {
         let text = large.compactText
         let beginsWithNine = text.hasPrefix("9")
-        let takenForGap = "the entry \(text) is taken for a missing link, as 0 is"
+        let takenForMissing = "the entry \(text) is taken for a missing link, as 0 is"
         let takenForWeight = "the entry \(text) is taken for a weight: write 0 for a missing link"
 
         if large >= Self.certainInfinity {
-            return (links(omitting: large), GraphFileError(takenForGap))
+            return (links(omitting: large), GraphFileError(takenForMissing))
         }
         if isFormatGiven {
             return (links(omitting: nil), beginsWithNine ? GraphFileError(takenForWeight) : nil)
@@ -47,21 +54,22 @@ extension AdjacencyMatrix {
         let withoutLarge = links(omitting: large)
         if beginsWithNine || withoutLarge.isWeaklyConnected {
             let advice = "if it is a weight, give '--topology-format matrix'"
-            return (withoutLarge, GraphFileError("\(takenForGap): \(advice)"))
+            return (withoutLarge, GraphFileError("\(takenForMissing): \(advice)"))
         }
         let advice = "or confirm it with '--topology-format matrix'"
         return (links(omitting: nil), GraphFileError("\(takenForWeight), \(advice)"))
     }
 
-    /// Returns the links, leaving out those whose entry is `infinity`.
+    /// Returns the links, leaving out those whose entry is `infinity` if that is not nil.
     private func links(omitting infinity: Double?) -> NeighborListGraph {
         let isMinusOneLink = isLaplacian
         func isLink(_ value: Double) -> Bool {
             value != 0 && value != infinity && (value != -1 || isMinusOneLink)
         }
         let isWeighted = entriesOffDiagonal.contains { isLink($0) && abs($0) != 1 }
-        // Only in a matrix of 0 and 1 does the diagonal have links. In a matrix of weights, such as
-        // a mixing matrix, it is the share that a node does not send.
+
+        // In a matrix of 0 and 1, a 1 on the diagonal is a self-loop. In a matrix of weights, the
+        // diagonal is ignored: in gossip averaging, it is the share that a node does not send.
         let keepsDiagonal = isBinary
 
         let lists = values.indices.map { row in
@@ -69,7 +77,6 @@ extension AdjacencyMatrix {
                 isLink(values[row][column]) && (column != row || keepsDiagonal)
             }
             let neighbors = columns.map { column in
-                // `rows` has the same entries as `values`, but as the file spells them.
                 let weightText = isWeighted ? rows[row][column] : nil
                 return NeighborList.Neighbor(names[column], weight: weightText)
             }
@@ -87,23 +94,24 @@ extension AdjacencyMatrix {
     }
 
     /// True if there are positive entries, but only on the diagonal, as in the rows `1 -1 0`,
-    /// `-1 2 -1` and `0 -1 1`. In such a matrix, -1 is a link.
+    /// `-1 2 -1` and `0 -1 1`. Such a matrix is a graph's Laplacian, in which -1 is a link.
     private var isLaplacian: Bool {
         values.indices.contains { values[$0][$0] > 0 } && entriesOffDiagonal.allSatisfy { $0 <= 0 }
     }
 
-    /// Returns the largest entry if it may stand for infinity, as 999 does among small costs.
-    ///
-    /// The entry must be at least 99 and more than four times any other entry, and none of the
-    /// `entries`, which exclude the diagonal, may be zero. Below 10⁹, it must also be repeated, and
-    /// consist of nines or of one digit followed by zeros.
+    /// Returns the largest of the `entries` off the diagonal if it may stand for infinity, as 999
+    /// does among small costs.
     private static func possibleInfinity(among entries: [Double]) -> Double? {
+        // A matrix with a 0 among these entries already has a way to write a missing link.
         guard let largest = entries.max(), largest >= 99, !entries.contains(0) else { return nil }
+
+        // The entry must be far above all others: 99 beside 20, but not beside 30.
         guard let secondLargest = entries.filter({ $0 < largest }).max(),
             largest > 4 * secondLargest
         else { return nil }
         if largest >= certainInfinity { return largest }
 
+        // Below 10⁹, it must be repeated, and look like 999 or 5000, not like 1234.
         let digits = largest.compactText.utf8
         let isAllNines = digits.allSatisfy { $0.ascii == "9" }
         let isRound = digits.dropFirst().allSatisfy { $0.ascii == "0" }

@@ -4,6 +4,10 @@ import Text
 ///
 /// Almost any table is a valid edge list. Without these checks, a matrix with a missing entry could
 /// be read as links between the nodes `0` and `1`.
+///
+/// An *entry* is a field that `entryValue` can read as a number, such as `1`, `8ms` or `yes`. A
+/// *label* is a node's name at the start of its row. `row[i]` is field i, or empty if the row is
+/// shorter.
 extension AdjacencyMatrix {
     /// The text that NumPy prints in place of the middle of a large matrix.
     private static var ellipsis: String { "..." }
@@ -11,13 +15,7 @@ extension AdjacencyMatrix {
     // MARK: Recognition
 
     /// Returns true if the rows are meant as a matrix, although they may have a mistake. It takes
-    /// three rows or more, and one of these signs:
-    ///
-    /// 1. The header repeats the labels: `,a,b,c` above rows that begin with `a`, `b` and `c`.
-    /// 2. The entries are from 0 to 1: `0 1 0`.
-    /// 3. Many rows begin with two zeros: `0 0 5 2`.
-    /// 4. The diagonal is zero: `0 5 2 7` above `5 0 3 1`, and so on.
-    /// 5. NumPy has left out the middle: `0 5 ... 2 7`.
+    /// three rows or more, and one of the five clues below.
     static func looksLikeMatrix(_ rows: [TableRow]) -> Bool {
         guard rows.count <= rowLimit else { return false }
 
@@ -25,26 +23,28 @@ extension AdjacencyMatrix {
         let body = withOneEntryPerField(rows).drop { $0.fields.count < 3 }
         guard body.count > 2 else { return false }
 
-        // Sign 1.
+        // 1. The header repeats the labels: `,a,b,c` above rows that begin with `a`, `b` and `c`.
         if hasMatchingLabels(rows) { return true }
 
-        // Sign 2. From five rows on, one row may be spoiled by the mistake.
+        // 2. The entries are from 0 to 1: `0 1 0`. From five rows on, one row is excused, since it
+        // may hold the mistake.
         let requiredCount = body.count > 4 ? body.count - 1 : body.count
         if body.count(where: hasEntriesFromZeroToOne) >= requiredCount { return true }
 
-        // Sign 3. In an edge list, each of these rows would be the same self-loop.
+        // 3. Many rows begin with two zeros: `0 0 5 2`. In an edge list, each of these rows would
+        // be the same self-loop.
         let zeroPairCount = body.count { row in
             row.fields.count > 3 && entryValue(row[0]) == 0 && entryValue(row[1]) == 0
         }
         if zeroPairCount > max(1, body.count / 4) { return true }
 
-        // Sign 4.
+        // 4. Four or more rows have a zero diagonal: `0 5 2 7` above `5 0 3 1`, and so on.
         let hasZeroDiagonal = body.enumerated().allSatisfy { index, row in
             row.fields.count > 3 && entryValue(row[index]) == 0
         }
         if hasZeroDiagonal && body.count > 3 { return true }
 
-        // Sign 5.
+        // 5. NumPy has left out the middle: `0 5 ... 2 7`.
         return body.contains { $0.fields.count > 4 && $0.fields.contains(ellipsis) }
     }
 
@@ -66,6 +66,8 @@ extension AdjacencyMatrix {
         guard row.fields.count > 2, row.fields.dropFirst().allSatisfy(isInRange) else {
             return false
         }
+
+        // The first field is a label before three or more entries, or else an entry itself.
         let hasLabel = !row[0].looksLikeNumber && row.fields.count > 3
         return hasLabel || isInRange(row[0])
     }
@@ -81,9 +83,11 @@ extension AdjacencyMatrix {
                     + "numpy.savetxt does", line: row.line)
         }
 
-        // Leave out the titles, the header and the labels.
-        func isText(_ field: String) -> Bool { entryValue(field) == nil }
+        // Split rows such as `0110`, unless there are too many rows for any matrix.
         let rows = rows.count > rowLimit ? rows : withOneEntryPerField(rows)
+
+        // Skip the titles and the header, which have only text after their first field.
+        func isText(_ field: String) -> Bool { entryValue(field) == nil }
         let body = rows.drop { $0.fields.dropFirst().allSatisfy(isText) }
         let hasLabels = body.allSatisfy { isText($0[0]) }
 
@@ -113,7 +117,8 @@ extension AdjacencyMatrix {
                     + "but most rows have \(medianWidth)", line: row.line)
         }
 
-        // If the entries are numbers and form a square, the mistake is in the labels.
+        // If the entries are numbers and form a square, the mistake is in the labels, as when two
+        // rows have the same label.
         if hasLabels && medianWidth == body.count {
             return GraphFileError("each row of an adjacency matrix needs a name of its own")
         }

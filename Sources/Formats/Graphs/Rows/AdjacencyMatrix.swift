@@ -9,11 +9,14 @@
 ///     c 0 1 0
 ///
 /// An *entry* is a field for which `entryValue` has a number, such as `1`, `8ms` or `yes`.
+/// A *title* is a row above the matrix, such as `network 1`. `row[i]` is field i of a row, or empty
+/// if the row is shorter.
 ///
 /// Three weighted links such as `0 1 4` are a square table too. So a matrix that was found is only
 /// one possible reading of a file, unless it `isUnambiguous`.
 struct AdjacencyMatrix {
-    /// The most rows of a matrix that fits into a graph's file, with a margin for titles.
+    /// The most rows that are tried as a matrix, with a margin for titles. A larger matrix would
+    /// exceed the size limit of a graph file.
     static let rowLimit = 4_200
 
     /// The places where a table names its nodes.
@@ -30,7 +33,6 @@ struct AdjacencyMatrix {
         ]
     }
 
-    /// The rows above the matrix.
     private(set) var titleRows: [TableRow] = []
     /// The name of the node of each row; `0`, `1` and so on if the file has no names.
     private(set) var names: [String]
@@ -38,19 +40,21 @@ struct AdjacencyMatrix {
     private(set) var rows: [TableRow]
     /// The same entries as numbers, with 0 for an empty one.
     private(set) var values: [[Double]] = []
-    /// True if the rows cannot well be anything else.
+    /// True if the labels or the entries show that the table is a matrix, and not an edge list.
     private(set) var isUnambiguous = false
 
     /// True if the table has a header or labels.
-    private let hasNames: Bool
+    let hasNames: Bool
     /// True if the header repeats the labels and does not begin with a number, as `,a,b` does above
     /// `a,0,1` and `b,1,0`. That alone shows that the table is a matrix.
     private var hasConclusiveLabels = false
 
     var nodeCount: Int { names.count }
 
-    /// Finds the matrix below any titles; nil if there is none. Of several readings, the first
-    /// unambiguous one wins, or else the first.
+    /// Finds the matrix below any titles; nil if there is none.
+    ///
+    /// It tries each number of titles with each layout. Of the readings that fit, it takes the
+    /// first that is unambiguous. If none is, it takes the first.
     init?(in rows: [TableRow]) {
         guard rows.count <= Self.rowLimit else { return nil }
         let rows = Self.withOneEntryPerField(rows)
@@ -105,13 +109,20 @@ struct AdjacencyMatrix {
         // row is no header: in the links `0 1 4`, `1 2 3`, `4 5 6`, it repeats the first column
         // only by chance.
         let hasCorner = layout.hasHeader && layout.hasLabels && top.fields.count > size
-        if hasCorner && top[0].looksLikeNumber && !isPlainlyMatrix { return nil }
+        let hasNumberInCorner = hasCorner && top[0].looksLikeNumber
+        if hasNumberInCorner && !allowsNumberInCorner { return nil }
 
         isUnambiguous = hasConclusiveLabels || hasTypicalEntries
     }
 
-    /// Returns true if `row` gives the number of nodes, as `3` or `3 3` may, or if at most half of
-    /// it is entries, as in `network 1`.
+    /// True if three or more nodes are numbered in order, and the entries are 0 or 1, with at least
+    /// one link. The header of such a matrix may be `0 0 1 2`, with a number in the corner.
+    private var allowsNumberInCorner: Bool {
+        isBinary && nodeCount > 2 && Self.areIndices(names) && values.joined().contains(1)
+    }
+
+    /// Returns true if `row` gives the number of nodes, as `3` or `3 3` does above three rows, or
+    /// if at most half of its fields are entries, as in `network 1`.
     private func isPossibleTitle(_ row: TableRow) -> Bool {
         let givesSize = row.fields.count <= 2 && row.declaredCounts?.first == nodeCount
         if givesSize { return true }
@@ -121,44 +132,9 @@ struct AdjacencyMatrix {
         return 2 * entryCount <= columns.count
     }
 
-    // MARK: Fields
-
-    /// Returns the rows without empty columns on the left, and with rows such as `0110` split.
-    static func withOneEntryPerField(_ rows: [TableRow]) -> [TableRow] {
-        let margin = rows.map { $0.fields.prefix(while: \.isEmpty).count }.min() ?? 0
-
-        let arePacked = areEntriesPacked(in: rows, margin: margin)
-
-        return rows.map { row in
-            var row = row
-            row.fields.removeFirst(margin)
-            if arePacked, let bits = row.fields.last, isBitString(bits) {
-                row.fields = row.fields.dropLast() + bits.utf8.map { $0.ascii == "0" ? "0" : "1" }
-            }
-            return row
-        }
-    }
-
-    /// Returns true if the rows are bit strings of one length, each after an optional label, as in
-    /// `a 010`, `b 101`, `c 010`. `margin` is the number of empty columns on the left.
-    private static func areEntriesPacked(in rows: [TableRow], margin: Int) -> Bool {
-        // The last rows decide, because the first ones may be titles.
-        let bitCount = rows.last?.fields.last?.utf8.count
-        return rows.suffix(3).allSatisfy { row in
-            guard row.fields.count - margin <= 2, let last = row.fields.last else { return false }
-            return isBitString(last) && last.utf8.count == bitCount
-                && row.fields.count(where: isBitString) == 1
-        }
-    }
-
-    /// Returns true for three or more zeros and ones, such as `010`.
-    private static func isBitString(_ text: String) -> Bool {
-        text.utf8.count > 2 && text.utf8.allSatisfy { $0.ascii == "0" || $0.ascii == "1" }
-    }
-
     // MARK: Names
 
-    /// Returns the name in a label or a heading, without the marks of `a:` or of R's `[1,]`.
+    /// Returns the name in a label or a heading: `a` for `a:`, and `1` for `1.0` or for R's `[1,]`.
     private static func name(in text: String) -> String {
         var name = text
         if text.hasPrefix("[") && text.contains(",") {
@@ -190,7 +166,8 @@ struct AdjacencyMatrix {
     /// 1. The headings are the labels, in any order: the columns are matched by name.
     /// 2. The row is the header of an edge list, such as `source,target,weight`: nil.
     /// 3. The headings only number the columns: the labels name the nodes.
-    /// 4. Any labels only number the rows: the headings name the nodes, unless they are entries.
+    /// 4. The labels are missing or only number the rows: the headings name the nodes. But a row
+    ///    of entries, such as `5,7`, is no header.
     ///
     /// Rules 3 and 4 are for pandas, which numbers the rows or the columns that have no names.
     ///
@@ -219,7 +196,8 @@ struct AdjacencyMatrix {
         }
 
         // Rule 2.
-        guard header.linkColumns == nil else { return nil }
+        let namesEndsOfLinks = header.linkColumns != nil
+        if namesEndsOfLinks { return nil }
 
         // Rule 3.
         let areColumnsNumbered = Self.areIndices(headings)
@@ -227,8 +205,9 @@ struct AdjacencyMatrix {
 
         // Rule 4. Without labels, `names` holds the numbers of the rows.
         guard Self.areIndices(names) else { return nil }
-        let areEntries = !areColumnsNumbered && headings.allSatisfy { Self.entryValue($0) != nil }
-        if areEntries { return nil }
+        let isRowOfEntries =
+            !areColumnsNumbered && headings.allSatisfy { Self.entryValue($0) != nil }
+        if isRowOfEntries { return nil }
         names = headings
         return Array(0..<size)
     }
@@ -236,7 +215,8 @@ struct AdjacencyMatrix {
     // MARK: Entries
 
     /// Returns true if the rows are complete, or may be completed with empty entries: in a triangle
-    /// with zeros on its diagonal, or in a spreadsheet. An upper triangle is padded on the left.
+    /// with zeros on its diagonal, or in a spreadsheet. An upper triangle is padded on the left
+    /// here. Entries that are missing on the right need no padding, since they read as empty.
     private mutating func completeRows() -> Bool {
         let size = rows.count
         if rows.allSatisfy({ $0.fields.count == size }) { return true }
@@ -262,10 +242,13 @@ struct AdjacencyMatrix {
         // Rows that are separated by white space have no empty cells.
         let isSpreadsheet = rows[0].separator != nil
         guard isSpreadsheet else { return false }
+
+        // Short rows are accepted if the table is certainly a matrix, or has other empty cells.
         let mayOmitCells = hasConclusiveLabels || rows.contains { $0.fields.contains("") }
+        guard mayOmitCells else { return false }
 
         // Names, or one complete row, must confirm the size.
-        return mayOmitCells && (hasNames || rows.contains { $0.fields.count == size })
+        return hasNames || rows.contains { $0.fields.count == size }
     }
 
     /// Puts the fields of each row in the order of `columns`, and converts them to `values`.
@@ -279,77 +262,4 @@ struct AdjacencyMatrix {
         return true
     }
 
-    // MARK: Evidence
-
-    /// True if all entries are 0 or 1.
-    var isBinary: Bool {
-        values.allSatisfy { row in row.allSatisfy { $0 == 0 || $0 == 1 } }
-    }
-
-    /// True if three or more nodes are numbered in order, and the entries are 0 or 1, with at least
-    /// one link. The header of such a matrix may be `0 0 1 2`, with a number in the corner.
-    private var isPlainlyMatrix: Bool {
-        isBinary && nodeCount > 2 && Self.areIndices(names) && values.joined().contains(1)
-    }
-
-    /// True unless the first two columns rule out an edge list, whose links are pairs of whole
-    /// numbers, without a self-loop or a repetition. A table with names is not tested.
-    var couldBeEdgeList: Bool {
-        if hasNames { return true }
-
-        let links = values.map { [$0[0], $0[1]] }
-        guard Set(links).count == links.count else { return false }
-        return links.allSatisfy { ends in
-            ends[0] != ends[1] && ends.allSatisfy { $0 >= 0 && $0.rounded() == $0 }
-        }
-    }
-
-    /// True if the entries have a pattern that the columns of an edge list do not have. The smaller
-    /// the matrix is, the fewer patterns count.
-    private var hasTypicalEntries: Bool {
-        let hasFractions = values.contains { $0.contains(where: Self.isFraction) }
-        if hasFractions && isStochastic { return true }
-        guard nodeCount > 2 else { return false }
-
-        // No node is called 0.25.
-        if !hasNames && values.contains(where: { Self.isFraction($0[0]) }) { return true }
-
-        let hasZeroDiagonal = values.indices.allSatisfy { values[$0][$0] == 0 }
-        if isBinary || hasZeroDiagonal { return true }
-
-        if nodeCount > 3 { return hasMirroredGaps || isSymmetric }
-        return isSymmetric && !couldBeEdgeList
-    }
-
-    private static func isFraction(_ value: Double) -> Bool { value > 0 && value < 1 }
-
-    /// True if all rows or all columns sum to about 1, as in a mixing matrix.
-    private var isStochastic: Bool {
-        func isAboutOne(_ sum: Double) -> Bool { abs(sum - 1) < 0.05 }
-
-        if values.allSatisfy({ isAboutOne($0.reduce(0, +)) }) { return true }
-        return values.indices.allSatisfy { column in
-            isAboutOne(values.reduce(0) { sum, row in sum + row[column] })
-        }
-    }
-
-    private var isSymmetric: Bool {
-        values.indices.allSatisfy { row in
-            (0..<row).allSatisfy { column in values[row][column] == values[column][row] }
-        }
-    }
-
-    /// True if several pairs of nodes have no link, and no pair has a link in one direction only.
-    private var hasMirroredGaps: Bool {
-        var gapCount = 0
-        for row in values.indices {
-            for column in 0..<row {
-                let isGap = values[row][column] == 0
-                let isMirrorGap = values[column][row] == 0
-                if isGap != isMirrorGap { return false }
-                if isGap { gapCount += 1 }
-            }
-        }
-        return gapCount > 1
-    }
 }

@@ -1,10 +1,11 @@
 /// Finds values and attributes among the tokens that `ListScanner` has made of one line.
 ///
 /// In `graph = {0: [1]}`, the value is the *literal* between the braces. A token's `depth` is the
-/// number of brackets around it.
+/// number of brackets around it. Only `[]` and `{}` are brackets. A *relation symbol* is a colon,
+/// `=` or an arrow.
 extension ArraySlice<ListScanner.Token> {
     /// The tokens between the brackets if the line is one value, as in `[…]`, `graph = {…}` or
-    /// `array([…])`; nil otherwise.
+    /// `array([…])`; nil otherwise, as for `[0] [1]`.
     var collectionLiteralContents: Self? {
         guard let start = startOfLiteral else { return nil }
         let end = self[start...].firstIndex { $0.kind == .closingBracket && $0.depth == 0 }
@@ -14,9 +15,9 @@ extension ArraySlice<ListScanner.Token> {
         return hasSecondValue ? nil : self[(start + 1)..<end]
     }
 
-    /// The index of the first opening bracket after `=`, or else of the first one in the line if it
-    /// begins the line or follows a constructor.
+    /// The index of the bracket that opens the literal; nil if there is none.
     private var startOfLiteral: Int? {
+        // In an assignment such as `graph = {…}`, it is the first bracket after `=`.
         let equalsSign = firstIndex {
             $0.depth == 0 && $0.kind == .relationSymbol && $0.text == "="
         }
@@ -26,14 +27,16 @@ extension ArraySlice<ListScanner.Token> {
             return bracket
         }
 
+        // Otherwise it must begin the line, or follow a constructor: `[…]`, but not `a [b]`.
         guard let bracket = firstIndex(where: { $0.kind == .openingBracket }) else { return nil }
         return bracket == startIndex || beginsWithConstructor ? bracket : nil
     }
 
-    /// True for a line such as `map[…]`, `%{…}` or `np.array([…])`.
+    /// True for a line such as Go's `map[…]`, Elixir's `%{…}` or NumPy's `np.array([…])`, whose
+    /// first word is `np.array(`.
     private var beginsWithConstructor: Bool {
-        let maximumNameLength = 20
-        let name = first?.text.prefix(maximumNameLength).lowercased() ?? ""
+        let examinedLength = 20
+        let name = first?.text.prefix(examinedLength).lowercased() ?? ""
         return name == "map" || name == "%"
             || ["array(", "matrix(", "tensor(", "dict("].contains { name.contains($0) }
     }

@@ -2,6 +2,9 @@
 /// `[(0, 1), (1, 2)]`, or one `[0, 1]` per line.
 ///
 /// This reader only removes the notation. `RowFileParser` decides what the rows mean.
+///
+/// A *title* is a line without brackets above the rows. A token's `depth` is the number of brackets
+/// around it. Parentheses are no brackets: the tuple `(0, 1)` is a single word.
 enum BracketedRows {
     private typealias Token = ListScanner.Token
 
@@ -18,12 +21,15 @@ enum BracketedRows {
                 continue
             }
 
+            // Any other line must be a title.
             let hasRoomForTitle = lists.isEmpty && titles.count < RowFileParser.maximumTitleRowCount
             guard hasRoomForTitle, !line.contains(where: { $0.kind == .openingBracket }) else {
                 return nil
             }
-            // An assignment may have its value on the next line.
-            if line.last?.text != "=" { titles.append(row(of: line[...])) }
+
+            // The line `graph =` is skipped: its value follows on the next line.
+            let beginsAssignment = line.last?.text == "="
+            if !beginsAssignment { titles.append(row(of: line[...])) }
         }
 
         guard let firstList = lists.first else { return nil }
@@ -40,24 +46,28 @@ enum BracketedRows {
 
     /// Returns true for a line such as `[a] b`, in which the brackets belong to a name.
     private static func beginsWithBracketedName(_ line: [Token]) -> Bool {
-        line.count <= 4 && line[0].kind == .openingBracket && line.last?.kind == .word
+        let maximumTokenCount = 4  // `[`, `a`, `]` and `b`
+        return line.count <= maximumTokenCount && line[0].kind == .openingBracket
+            && line.last?.kind == .word
     }
 
-    /// Returns true for the contents of `{a: b}` or `[a -> b]`. A dash may be an entry of a matrix.
+    /// Returns true for the contents of `{a: b}` or `[a -> b]`. The scanner takes a dash for an
+    /// arrow too, but here it may be an entry of a matrix, as in `[- 1]`.
     private static func hasRelations(_ list: ArraySlice<Token>) -> Bool {
         list.contains { $0.kind == .relationSymbol && $0.text != "-" }
     }
 
     /// Returns the rows of a file that is one list, given the tokens between the outer brackets.
     private static func rows(inList list: ArraySlice<Token>) -> [TableRow] {
-        // [[0 1] [1 0]]
+        // `[[0 1] [1 0]]` has a row for each inner list.
         if list.contains(where: { $0.kind == .openingBracket }) {
             let innerLists = list.split { $0.kind == .closingBracket }
             return innerLists.map(row).filter { !$0.fields.isEmpty }
         }
 
-        // [(0, 1), (1, 2)]
-        if list.first?.text.tupleComponents != nil {
+        // `[(0, 1), (1, 2)]` has a row for each tuple.
+        let beginsWithTuple = list.first?.text.tupleComponents != nil
+        if beginsWithTuple {
             let tuples = list.filter { $0.kind == .word }
             return tuples.map { tuple in
                 TableRow(

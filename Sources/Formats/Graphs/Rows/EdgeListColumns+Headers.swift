@@ -3,10 +3,12 @@
 /// A *named* header, such as `weight,target,source`, has known words for the two ends of a link,
 /// whose positions are the row's `linkColumns`. An *unnamed* header, such as `left,right,km`, is
 /// recognized by being unlike the rows below it.
+///
+/// `row[i]` is field i, or empty if the row is shorter. `Table.headerSearchRowCount` is 20.
 extension EdgeListColumns {
     /// The endings of two headings that are otherwise equal, as in `node1 node2` or `u v`.
     private static let pairedEndings = ["12", "01", "ab", "uv", "ij", "xy"]
-    /// A length in bytes that no word in `TableRow.sourceWords` or `nodeWords` reaches.
+    /// All known headings are shorter than this many bytes, so longer text need not be looked up.
     private static var headingLengthLimit: Int { 10 }
     /// The most columns in which a heading is compared with the fields below it.
     private static var comparedColumnCount: Int { 100 }
@@ -15,8 +17,9 @@ extension EdgeListColumns {
 
     /// Returns the index of the header that names the two ends of a link; nil if there is none.
     ///
-    /// Below the first `headerSearchRowCount` rows, a header counts only with a plain heading, such
-    /// as `source`, or if it `isExpected` because the file begins with a table of nodes.
+    /// Each of the first 20 rows is tested. A later row is tested only if it has a plain heading,
+    /// such as `source`. But if `isExpected` is true, all rows are tested: the caller passes true
+    /// if the file begins with a table of nodes, which a table of links should follow.
     static func headerIndex(in rows: [TableRow], isExpected: Bool) -> Int? {
         var rejectedCount = 0
         for index in rows.indices {
@@ -52,11 +55,14 @@ extension EdgeListColumns {
 
         // A title such as 'Links from A to B' is much wider than the links.
         let linkWidth = rows[rows.count - 1].fields.count
-        if row.separator == nil && row.fields.count > linkWidth + 2 { return false }
+        let isSplitAtSpaces = row.separator == nil
+        if isSplitAtSpaces && row.fields.count > linkWidth + 2 { return false }
 
-        // `source target` is a link if another row is `source a`. A title such as `data source`
-        // looks like such a row, so the rows above count only if both names occur in them.
+        // The row `source target` is a link if `source` is a node, as the row `source a` shows.
         let names = [row[ends.source], row[ends.target]]
+
+        // Above the row, the title `data source` would give the same impression. So the rows above
+        // are searched only if each of the two names occurs there.
         let areBothAbove = names.allSatisfy { name in
             rows[..<index].contains { $0.fields.contains(name) }
         }
@@ -75,40 +81,49 @@ extension EdgeListColumns {
     /// Returns true if `row`, which fills two fields or more, is unlike the rows below it, and
     /// names none of their nodes.
     static func isUnnamedHeader(_ row: TableRow, above rows: ArraySlice<TableRow>) -> Bool {
-        // pandas numbers its rows, and its columns too unless they have names.
+        // pandas numbers its rows, and its columns too unless they have names: `,0,1` is the header
+        // above `0,a,b`.
         if row.fields.starts(with: ["", "0", "1"]) && rows.first?[0] == "0" { return true }
 
         let columns = row.nonEmptyIndices
         let names = [row[columns[0]], row[columns[1]]]
         if names.allSatisfy(\.looksLikeNumber) { return false }
+
         let sample = sampleOfLinks(in: rows)
 
-        // `left,right,km` above `a,b,1`
+        // A word above a column of numbers: `left,right,km` above `a,b,1`.
         let isAboveNumbers = columns.prefix(comparedColumnCount).contains { column in
             !row[column].looksLikeNumber && sample.allSatisfy { $0[column].looksLikeNumber }
         }
-        // `left right` above `n1 n2`
+
+        // Words without digits above names with digits: `left right` above `n1 n2`.
         let isAboveNumberedNodes =
             !names.contains(where: hasDigit) && sample.count > 1
             && sample.allSatisfy { hasDigit($0[0]) && hasDigit($0[1]) }
+
+        // Two words that differ only in their ending: `node1 node2` above `a b`.
         let isPair = arePairedHeadings(names, above: sample.map { $0[columns[0]] })
 
         return (isAboveNumbers || isAboveNumberedNodes || isPair) && !areNodes(names, in: rows)
     }
 
-    /// Returns rows that are most likely links: the last 20 of the first 40. The first three may
-    /// still be titles or headers, so a shorter file gives fewer rows, but at least its last.
+    /// Returns up to 20 rows that are most likely links: the last ones among the first 40.
+    ///
+    /// The first three rows may still be titles or headers, so they are left out: of 10 rows, the
+    /// sample is the last 7. Of three rows or fewer, it is the last row.
     private static func sampleOfLinks(in rows: ArraySlice<TableRow>) -> ArraySlice<TableRow> {
         let sampleSize = min(Table.headerSearchRowCount, max(1, rows.count - 3))
         return rows.prefix(2 * Table.headerSearchRowCount).suffix(sampleSize)
     }
 
-    /// Returns true for `node1 node2`, `City A, City B` or `u v`, above `nodes` of another kind.
+    /// Returns true for `node1 node2`, `City A, City B` or `u v`, unless one of the `nodes` below
+    /// looks like these names.
     private static func arePairedHeadings(_ names: [String], above nodes: [String]) -> Bool {
         let stem = names[0].dropLast()
         let endings = names.map { $0.suffix(1).lowercased() }.joined()
         guard stem == names[1].dropLast(), pairedEndings.contains(endings) else { return false }
 
+        // `node1 node2` above `node3` is a link. So is `u v` above another single letter.
         let hasSimilarNode = nodes.contains { stem.isEmpty ? $0.count == 1 : $0.hasPrefix(stem) }
         return !hasSimilarNode
     }

@@ -3,6 +3,9 @@
 /// A *named* header, such as `weight,target,source`, says where the two ends of a link are. Any
 /// other header, such as `left,right,km`, is recognized by being unlike the rows below it. The ends
 /// are then the first two columns in use. `EdgeListColumns+Headers` has the rules for both kinds.
+///
+/// `row[i]` is field i, or empty if the row is shorter. A row's `separator` is the character
+/// between its fields, such as a comma; nil if white space divides them.
 struct EdgeListColumns {
     private static let directionHeadings = ["type", "directed", "direction"]
     private static let unitHeadings = ["unit", "units", "einheit"]
@@ -11,11 +14,12 @@ struct EdgeListColumns {
         "id", "#", "no", "nr", "index", "edge", "link", "edge_id", "link_id",
     ]
 
+    /// The columns of the two ends of a link, counted from 0.
     private(set) var source = 0
     private(set) var target = 1
     /// The column that says `Directed` or `Undirected`, as Gephi's does; nil if there is none.
     private(set) var directionColumn: Int?
-    /// The column with the unit of a number; nil if there is none.
+    /// The column with the unit of a number, such as `ms`; nil if there is none.
     private var unitColumn: Int?
     private(set) var header: TableRow?
     /// The index of the first row with a link.
@@ -26,6 +30,7 @@ struct EdgeListColumns {
         if let index = candidates.first(where: { Self.isNamedHeader(at: $0, in: rows) }),
             let ends = rows[index].linkColumns
         {
+            // A named header gives all the columns.
             let headings = rows[index].fields
             source = ends.source
             target = ends.target
@@ -84,11 +89,12 @@ struct EdgeListColumns {
             return columns
         }
 
+        // Otherwise the first link decides, if there is a header or the link fills only one field.
         let columnsOfFirstLink = rows[firstLinkRowIndex].nonEmptyIndices
         guard header == nil, columnsOfFirstLink.count > 1 else { return columnsOfFirstLink }
 
-        // A gap in the first link, as in `a,,5`, is a missing node, unless the column is empty in
-        // the next rows too.
+        // Without a header, a column is in use if any of the first links fills it. So `a,,5` above
+        // `b,c,7` lacks a node, whereas `a,,b` above `b,,c` has an unused column.
         let sample = rows[firstLinkRowIndex...].prefix(Table.headerSearchRowCount)
         return Set(sample.flatMap(\.nonEmptyIndices)).sorted()
     }
@@ -96,8 +102,10 @@ struct EdgeListColumns {
     // MARK: Attributes
 
     /// Returns the fields of `row` other than its two nodes, named by their heading or else by
-    /// their column number. The members of a Python dictionary at its end follow, as networkx
-    /// writes them. `a b 8 {'loss': 1}` has the attributes `3` (with the value 8) and `loss`.
+    /// their column number, counted from 1.
+    ///
+    /// networkx ends a row with a Python dictionary, whose members are attributes too. The row
+    /// `a b 8 {'loss': 1}` has the attribute `3` with the value 8, and `loss` with the value 1.
     func attributes(in row: TableRow) -> [NeighborList.Attribute] {
         let hasMembers = row.pythonDictionary.utf8.count > "{}".utf8.count
         guard row.fields.count > 2 || hasMembers else { return [] }
@@ -113,21 +121,22 @@ struct EdgeListColumns {
         for column in 0..<dictionaryStart where column != source && column != target {
             let heading = header?[column] ?? ""
             let name = heading.isEmpty ? "\(column + 1)" : heading
-            attributes.append((name, quantity(at: column, in: row)))
+            attributes.append((name, valueWithUnit(at: column, in: row)))
         }
         attributes += ListScanner.attributes(in: dictionary)
         return attributes
     }
 
-    /// Returns a field. If it is a number whose unit or further digits are in another field,
-    /// returns both, as in `2000 km`.
-    private func quantity(at column: Int, in row: TableRow) -> String {
+    /// Returns the field in `column`. If it is a number whose unit or further digits are in another
+    /// field, returns both fields, as in `2000 km`.
+    private func valueWithUnit(at column: Int, in row: TableRow) -> String {
         let text = row[column]
         guard let lastByte = text.utf8.last, lastByte.isASCIIDigit else { return text }
         let next = row[column + 1]
 
         // `a,b,5,570` below `source,target,km`: a comma without quotes has cut off some digits.
-        // The text `5, 570` is no latency, so the user gets an error instead of 5 km.
+        // The result `5, 570` is deliberately no valid number, so that the user gets an error
+        // instead of a link of 5 km.
         let isLastHeading = column + 1 == header?.fields.count
         if row.separator == ",", isLastHeading, next.looksLikeNumber { return "\(text), \(next)" }
 
@@ -141,7 +150,7 @@ struct EdgeListColumns {
             }
         }
 
-        // `a b 2000 km`
+        // A unit without a column of its own follows its number: `a b 2000 km`.
         let isNextUnit = !hasOwnHeading(column + 1, in: row) && LinkLatencyReader.isUnit(next)
         return isNextUnit ? "\(text) \(next)" : text
     }
@@ -154,6 +163,7 @@ struct EdgeListColumns {
 
         // Between spaces, a unit is an extra field, which shifts the later fields. In
         // `a b 5 ms 0.1` below `source target delay loss`, the heading `loss` is not that of `ms`.
-        return row.separator != nil || row.fields.count <= header.fields.count
+        let isShifted = row.separator == nil && row.fields.count > header.fields.count
+        return !isShifted
     }
 }

@@ -2,7 +2,7 @@
 ///
 /// Almost any table is a valid edge list: `New York Boston` would link `New` with `York`. Clear
 /// cases are errors, and doubtful ones get a warning. `row[i]` is field i, or empty if the row is
-/// shorter.
+/// shorter. A *neighbour list* is another format, with a node and all its neighbours in one row.
 extension EdgeListParser {
     /// The number of rows on which a warning about the format is based.
     private static var sampleRowCount: Int { 1_000 }
@@ -22,7 +22,7 @@ extension EdgeListParser {
                 line: culprit.line)
         }
 
-        // `Paris, FR -> Lyon, FR`, split at its commas
+        // Split at its commas, `Paris, FR -> Lyon, FR` has the second field `FR -> Lyon`.
         if rows.allSatisfy({ $0[1].contains(" -> ") || $0[1].contains(" -- ") }) {
             throw GraphFileError("put names with commas in quotes", line: first.line)
         }
@@ -34,13 +34,13 @@ extension EdgeListParser {
                 line: first.line)
         }
 
-        // `b {}`: a neighbour with its attributes, on a line of its own
+        // networkx can write each neighbour with its attributes on a line of its own: `b {}`.
         if rows.contains(where: { $0[1] == "{}" || $0[1].hasPrefix("{'") }) {
             throw GraphFormat.unsupportedFormatError(
                 "a multiline adjacency list", networkxReader: "read_multiline_adjlist")
         }
 
-        // `Id,Label`
+        // The header `Id,Label` belongs to a table of nodes, unless a column is called `Source`.
         let headings = first.fields.lazy.map { $0.lowercased() }
         if headings.starts(with: ["id", "label"]) && !headings.contains("source") {
             throw GraphFormat.unsupportedFormatError(
@@ -48,16 +48,16 @@ extension EdgeListParser {
         }
     }
 
-    /// True if most rows or the last ten begin like lists (`a: b`, `- a`), or if all rows are
-    /// literals that were cut at a separator (`[0, 1]`).
+    /// True if the rows seem to be lists, although the parsers of lists did not accept them. Either
+    /// most rows, or the last ten, begin like `a: b` or `- a`, or all rows begin like `[0, 1]`.
     private var areBrokenLists: Bool {
         2 * rows.count(where: Self.beginsLikeList) > rows.count
             || rows.suffix(10).allSatisfy(Self.beginsLikeList)
             || rows.allSatisfy(Self.beginsWithUnclosedBracket)
     }
 
-    /// Returns true for a key, as in `a: b`, or an item of YAML, as in `- a`. An address such as
-    /// `fe80::` is no key.
+    /// Returns true if the first word ends in its only colon, as in `a: b`, or is the dash of YAML,
+    /// as in `- a`. Returns false for an address such as `fe80::`.
     private static func beginsLikeList(_ row: TableRow) -> Bool {
         if row[0] == "-" { return true }
         let word = row[0].utf8.prefix { $0.ascii != " " }
@@ -77,23 +77,23 @@ extension EdgeListParser {
     private func hasSeveralLinks(_ row: TableRow) -> Bool {
         guard row.fields.allSatisfy(\.looksLikeNumber) else { return false }
 
+        // A file of one row may have a weight after its nodes. With two rows, two further fields
+        // are accepted.
         let maxFieldCount = rows.count == 1 ? 3 : 4
         if row.fields.count > maxFieldCount { return true }
 
-        // A missing third field counts as the weight 0.
-        let weight = AdjacencyMatrix.entryValue(row[2])
-        return weight == nil
+        // `entryValue` reads `5`, `1/3` and `8ms`, and also the empty field of a row without a
+        // weight, but not `2-3`.
+        let isThirdFieldWeight = AdjacencyMatrix.entryValue(row[2]) != nil
+        return !isThirdFieldWeight
     }
 
     // MARK: Further columns
 
     /// Checks the rows that remain without titles and header, and returns the warnings about them.
-    /// `separator` is the character between the fields; nil for white space.
-    func checkLinkRows(
-        _ columns: EdgeListColumns, separator: Unicode.Scalar?
-    ) throws(GraphFileError) -> [GraphFileError] {
+    func checkLinkRows(_ columns: EdgeListColumns) throws(GraphFileError) -> [GraphFileError] {
         var warnings: [GraphFileError] = []
-        if separator == nil {
+        if isSplitAtSpaces {
             let widths = Set(rows.map { $0.fields.count })
             try refuseRaggedNumbers(widths: widths)
             try refuseNamesWithSpaces(
@@ -134,8 +134,9 @@ extension EdgeListParser {
         // `0 1 fibre`: after two numbers, a word is no part of a name.
         if rows.allSatisfy({ $0[0].looksLikeNumber && $0[1].looksLikeNumber }) { return }
 
-        // `a b fibre`: a column that every row has may be an attribute of the links. Its heading
-        // shows that, and so do more than three rows in which it names no node.
+        // `a b fibre`: if all rows have the same number of fields, the third may be an attribute.
+        // It is accepted below a header, or if there are more than three rows and none of them has
+        // a node in its third field.
         if hasOneWidth && hasHeader { return }
         if hasOneWidth && rows.count > 3 && !hasNodeInThirdColumn { return }
 
@@ -155,8 +156,7 @@ extension EdgeListParser {
         return rows.contains { nodes.contains($0[2]) }
     }
 
-    /// Returns true if a further column names a node, as in `a,b,c` above `c,a`. Numbers may be
-    /// weights, so they count only if all are nodes, and the rows have three or more lengths.
+    /// Returns true if the fields after the first two seem to be further neighbours.
     private func mayBeNeighborLists(_ columns: EdgeListColumns) -> Bool {
         let sample = rows.prefix(Self.sampleRowCount)
         let ends = sample.flatMap { [$0[columns.source], $0[columns.target]] }
@@ -165,9 +165,14 @@ extension EdgeListParser {
         func isNode(_ field: String) -> Bool { nodes.contains(Array(field.utf8)) }
 
         let furtherFields = sample.map { row in row.fields.filter { !$0.isEmpty }.dropFirst(2) }
+
+        // One word that is a node is enough: the `c` in `a,b,c` above `c,a`.
         if furtherFields.joined().contains(where: { !$0.looksLikeNumber && isNode($0) }) {
             return true
         }
+
+        // Numbers may be weights. They count only if all are nodes, and the rows have three or
+        // more lengths: `0,1,2,3`, `1,0,2`, `2,0,1` and `3,0`.
         let lengths = Set(furtherFields.map(\.count))
         return lengths.count > 2 && furtherFields.joined().allSatisfy(isNode)
     }
@@ -177,7 +182,9 @@ extension EdgeListParser {
     /// as `source,target` rules that out.
     private func looksLikeNodeTable(_ columns: EdgeListColumns) -> Bool {
         let sample = rows.prefix(Self.sampleRowCount)
-        guard sample.count > 1, columns.header?.linkColumns == nil else { return false }
+        guard sample.count > 1 else { return false }
+        let namesEndsOfLinks = columns.header?.linkColumns != nil
+        if namesEndsOfLinks { return false }
 
         let pairsNumbersWithWords = sample.allSatisfy { row in
             let isSourceNumber = row[columns.source].wholeNumberText != nil
@@ -186,6 +193,7 @@ extension EdgeListParser {
         }
         guard pairsNumbersWithWords else { return false }
 
+        // The names are compared as bytes, which are quick to hash.
         let sources = Set(sample.map { Array($0[columns.source].utf8) })
         return sources.count == sample.count
             && sources.isDisjoint(with: sample.map { Array($0[columns.target].utf8) })
@@ -193,7 +201,7 @@ extension EdgeListParser {
 
     // MARK: Names
 
-    /// Returns a warning about the first likely slip in a list that was typed, such as
+    /// Returns a warning about the first two names that may differ only by a typo, such as
     /// `'a' and 'A' look alike, but are two nodes`; nil if there is none.
     static func similarNamesWarning(for names: [String]) -> GraphFileError? {
         var namesByPlainSpelling: [String: String] = [:]

@@ -10,6 +10,7 @@ extension GraphFileError {
                 + "which with '--topology-format \(format.rawValue)' or '\(other.rawValue)'")
     }
 
+    /// Returns the name in a sentence of `.matrix`, `.edgeList` or `.neighborList`.
     private static func phrase(for rowFormat: GraphFormat) -> String {
         switch rowFormat {
         case .matrix: "an adjacency matrix"

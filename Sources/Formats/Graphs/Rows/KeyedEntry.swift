@@ -1,7 +1,12 @@
-/// One node of a file with `KeyedLists`: a line, or a member of a dictionary.
+/// One node with its neighbours in a graph file: a line, or a member of a dictionary.
 ///
 /// In `a: b, c`, the *key* is `a`, the *sign* is the colon, and the *items* are the three tokens
-/// after it. The items are not yet divided into neighbours.
+/// after it. The items are not yet divided into neighbours. A sign may also be `=` or an arrow;
+/// the scanner calls all of them relation symbols. A token's `depth` is the number of brackets
+/// around it.
+///
+/// A *block* is a line such as `a:` with its items on indented lines below it, as in YAML. A
+/// *title* is a line above the first node, such as `Adjacency list:`.
 struct KeyedEntry {
     typealias Token = ListScanner.Token
 
@@ -25,7 +30,7 @@ struct KeyedEntry {
     /// The column at which the line begins; one more if it begins with a bullet.
     private let indent: Int
 
-    /// True for a line such as `a:`, whose items may follow on indented lines, as in YAML.
+    /// True for a line such as `a:`.
     private var opensBlock: Bool { sign == ":" && items.isEmpty }
 
     // MARK: Reading
@@ -44,10 +49,9 @@ struct KeyedEntry {
         while let line = scanner.nextLine() {
             let isNearTop = entries.count < RowFileParser.maximumTitleRowCount
 
-            // A dictionary near the top may be the whole graph, unless it is only one node's list
-            // like those above it. It is the graph if no line follows.
+            // A dictionary near the top is the whole graph if no line follows it.
             if isNearTop, let members = members(ofDictionary: line[...]),
-                entries.isEmpty || !Self.entry(ofLine: line[...]).continuesLists(entries)
+                mayBeWholeGraph(line[...], below: entries)
             {
                 var lookahead = scanner
                 guard let nextLine = lookahead.nextLine() else { return members }
@@ -70,8 +74,9 @@ struct KeyedEntry {
                 throw GraphFileError("a bracket is not closed", line: entry.line)
             }
 
-            // A line without a key may be a title, an item of a block, or a node without a list.
             if entry.opensBlock { hasBlock = true }
+
+            // A line without a key must be a title, an item of a block, or a node without a list.
             if entry.key == nil {
                 let isLoneNode = line.count == 1 && entries.last?.key != nil
                 guard isNearTop || hasBlock || isLoneNode else { return nil }
@@ -85,7 +90,8 @@ struct KeyedEntry {
     private static func members(ofDictionary line: ArraySlice<Token>) -> [KeyedEntry]? {
         guard let tokens = line.collectionLiteralContents else { return nil }
 
-        // Each sign at the top level must have a word of its own before it, which is its key.
+        // Each sign directly within the braces must be `:`, `=` or `=>`, and have a word of its own
+        // before it, which is its key.
         var keyIndices: [Int] = []
         var earliestKeyIndex = tokens.startIndex
         for index in tokens.indices
@@ -108,24 +114,34 @@ struct KeyedEntry {
         }
     }
 
-    /// Returns true if this line, a dictionary, is one more list like those `above`, as
-    /// `b = {a: 3}` is below `a = {b: 3}`. Otherwise it may be a whole graph below other code.
-    ///
-    /// It is a list if its key is a number, which names no variable, or if every neighbour in
-    /// these lines has a line of its own.
-    private func continuesLists(_ above: [KeyedEntry]) -> Bool {
-        let lists = above.filter { $0.sign == sign }
-        let neighborsAbove = lists.flatMap(\.bracketedNames)
-        guard let key, !neighborsAbove.isEmpty else { return false }
-        if Int(key) != nil { return true }
+    /// Returns true if `line`, a dictionary, may be a whole graph below a title or other code.
+    /// Returns false if it is one more list like those `above`, as `b = {a: 3}` is below
+    /// `a = {b: 3}`.
+    private static func mayBeWholeGraph(
+        _ line: ArraySlice<Token>, below above: [KeyedEntry]
+    ) -> Bool {
+        if above.isEmpty { return true }
 
+        // Without lists above that have the same sign and some neighbours, it continues nothing.
+        let entry = entry(ofLine: line)
+        let lists = above.filter { $0.sign == entry.sign }
+        let neighborsAbove = lists.flatMap(\.bracketedNames)
+        guard let key = entry.key, !neighborsAbove.isEmpty else { return true }
+
+        // In `1 = {0: 3}`, the key is a node, since no variable is named by a number.
+        if Int(key) != nil { return false }
+
+        // The line is a list too if every neighbour so far has a line of its own.
         let keys = Set(lists.compactMap(\.key) + [key])
-        return keys.isSuperset(of: neighborsAbove) && keys.isSuperset(of: bracketedNames)
+        let areAllNeighborsKeys =
+            keys.isSuperset(of: neighborsAbove) && keys.isSuperset(of: entry.bracketedNames)
+        return !areAllNeighborsKeys
     }
 
     /// The names within the outermost brackets: `b` and `c` for `[b, c]` or `{b: 3, c: 5}`.
     private var bracketedNames: [String] {
         zip(items, items.dropFirst()).compactMap { previous, token in
+            // A word after `:`, `=` or `=>` is a value, such as the 3 in `b: 3`.
             let isName = token.kind == .word && token.depth == 1 && !previous.isMemberSign
             return isName ? token.text : nil
         }
@@ -136,7 +152,7 @@ struct KeyedEntry {
         let first = line[line.startIndex]
         let hasBullet = bullets.contains(first.text)
         let tokens = hasBullet ? line.dropFirst() : line
-        // The items of a YAML list need not be indented.
+        // YAML allows `- b` directly below `a:`, so the bullet itself counts as indentation.
         let indent = hasBullet ? first.column + 1 : first.column
         var entry = KeyedEntry(items: Array(tokens), line: first.line, indent: indent)
 
@@ -165,7 +181,7 @@ struct KeyedEntry {
         return key.utf8.count <= GraphBuilder.maximumNameLength ? key : nil
     }
 
-    /// Returns true for `[b, c]`, if no word ends the line.
+    /// Returns true for `[b, c]`, but not for `[b] c`.
     private static func isBracketedList(_ tokens: ArraySlice<Token>) -> Bool {
         tokens.first?.kind == .openingBracket && tokens.collectionLiteralContents != nil
             && tokens.last?.kind != .word
@@ -191,15 +207,15 @@ struct KeyedEntry {
     /// 1. A line without a key is a title.
     /// 2. A key that is among the items below is a node.
     /// 3. A key without items is a title if all other lines are indented below it.
-    /// 4. A key is a title if it has one of `titleWords` that the last key lacks. So `Node 0` is no
-    ///    title above `Node 1`.
+    /// 4. A key is a title if it has one of `titleWords` that the file's last key lacks. So
+    ///    `Node 0` is no title above `Node 1`.
     func isTitle(above rest: ArraySlice<KeyedEntry>) -> Bool {
         guard let key else { return true }
 
         let isNeighbor = rest.contains { entry in entry.items.contains { $0.text == key } }
         if isNeighbor { return false }
 
-        // A bullet adds 1 to `indent`, which alone does not count as indentation here.
+        // The lines must be indented by two or more, because a bullet alone adds 1 to `indent`.
         let enclosesRest =
             items.isEmpty && rest.first?.key != nil && rest.allSatisfy { $0.indent > indent + 1 }
         if enclosesRest { return true }
@@ -220,6 +236,7 @@ struct KeyedEntry {
     /// becomes `a: b, c,`. Outside a block, a single word is a node without neighbours.
     static func joiningBlocks(in entries: [KeyedEntry]) -> [KeyedEntry]? {
         var joined: [KeyedEntry] = []
+        // The indent of the line that opened the current block; nil outside a block.
         var blockIndent: Int?
         for var entry in entries {
             if let blockIndent, entry.indent > blockIndent {
@@ -236,8 +253,9 @@ struct KeyedEntry {
             joined.append(entry)
         }
 
-        // `KeyedLists` takes the first entry's sign for that of the file. An empty list says
-        // nothing about the signs in the other lines, so use the sign of the first list with items.
+        // `KeyedLists` takes the first entry's sign for that of the file. But an empty first list,
+        // such as `a:` above `b -> c`, may have another sign, so it gets that of the first list
+        // with items.
         if let firstFilled = joined.first(where: { !$0.items.isEmpty }) {
             joined[0].sign = firstFilled.sign
         }

@@ -1,8 +1,10 @@
 /// Corrects the names in neighbour lists, so that a node has the same name as a neighbour and as a
 /// *key*, the owner of a list. For example, the key in `Node 0: 1, 2` is the neighbour `0` in
 /// `Node 1: 0`.
+///
+/// A *tuple* is text in parentheses, such as `(1, 2)`, which the scanner has kept as one word.
 extension KeyedLists {
-    /// Corrects `lists`, which were read from `entries`, in three steps:
+    /// Corrects `lists`, which were read from the tokens in `entries`, in three steps:
     ///
     /// 1. Keys lose the words that neighbours lack: `Node 0` becomes `0`.
     /// 2. Neighbours lose the weights that are attached to their names: `b(3)` becomes `b`.
@@ -12,7 +14,9 @@ extension KeyedLists {
     ) {
         shortenKeys(keys, in: &lists)
 
-        // A single tuple, as in `0: (1, 2)`, is two neighbours, and not one with its weight.
+        // `withAttachedWeights` is nil unless every neighbour has a weight. It would take the tuple
+        // in `0: (1, 2)` for one neighbour with a weight. But if no list has more than one tuple,
+        // each tuple is the list itself.
         if let weighted = lists.withAttachedWeights, !entries.allSatisfy(isEmptyOrOneTuple) {
             lists = weighted
         }
@@ -33,6 +37,8 @@ extension KeyedLists {
 
         let shortKeys = withoutCommonEnds(lists.map(\.node))
         let shortKeySet = Set(shortKeys)
+
+        // The neighbours may still have their weights here, as in `Node 0: 1(5)`.
         let areNeighbors =
             hasNeighbor(among: shortKeySet, in: lists)
             || hasNeighbor(among: shortKeySet, in: lists.withAttachedWeights ?? [])
@@ -44,12 +50,14 @@ extension KeyedLists {
     private static func hasNeighbor(among names: Set<String>, in lists: [NeighborList]) -> Bool {
         lists.contains { list in
             list.neighbors.contains {
+                // Text that is too long for a name is not even hashed.
                 $0.name.utf8.count <= GraphBuilder.maximumNameLength && names.contains($0.name)
             }
         }
     }
 
-    /// Returns the keys without the start and the end that all of them share.
+    /// Returns the keys without the start and the end that all of them share: `A` and `B` for
+    /// `Node A has` and `Node B has`.
     private static func withoutCommonEnds(_ keys: [String]) -> [String] {
         let scalars = keys.map { Array($0.unicodeScalars) }
         let prefixLength = commonPrefixLength(of: scalars)
@@ -58,8 +66,9 @@ extension KeyedLists {
         return remainders.map { String(String.UnicodeScalarView($0.dropLast(suffixLength))) }
     }
 
-    /// Returns the length of the start that all `texts` share. It ends before any digit, and before
-    /// the last character of any text: for `Node 10` and `Node 11`, it is that of `Node `.
+    /// Returns the length of the start that all `texts` share. That start never includes a digit,
+    /// so numbers stay whole: `Node 10` and `Node 11` share only `Node `. It never includes the
+    /// last character of a text either, so no key becomes empty.
     private static func commonPrefixLength(of texts: [[Unicode.Scalar]]) -> Int {
         let lengths = texts.map { text in
             let shared = zip(text.dropLast(), texts[0]).prefix { own, other in
@@ -72,8 +81,8 @@ extension KeyedLists {
 
     // MARK: Groups
 
-    /// Splits the tuples and phrases that are several nodes, as in `0: (1, 2)`. A tuple stays whole
-    /// if the keys are tuples too, as in `(0, 0): (0, 1), (1, 0)`.
+    /// Splits each neighbour that is several nodes, as in `0: (1, 2)`. A tuple stays whole if the
+    /// keys are tuples too, as in `(0, 0): (0, 1), (1, 0)`.
     private static func splitGroups(in lists: inout [NeighborList]) {
         let keys = Set(lists.map(\.node))
         let areKeysTuples = lists.first?.node.tupleComponents != nil
@@ -96,9 +105,12 @@ extension KeyedLists {
         let hasSpaceOrParenthesis = name.utf8.contains(where: " (".utf8.contains)
         guard hasSpaceOrParenthesis, !keys.contains(name) else { return nil }
 
+        // `(b, c)` is split, but not `f(b, c)`, which has a prefix.
         if splitsTuples, let tuple = name.tupleComponents, tuple.prefix.isEmpty {
             return tuple.parts
         }
+
+        // `b c` is split if each word is a key or a number. Otherwise it is a name like `New York`.
         let words = name.split(separator: " ").map(String.init)
         let areNodes = words.allSatisfy { keys.contains($0) || $0.looksLikeNumber }
         return areNodes ? words : nil

@@ -1,13 +1,16 @@
-/// Neighbour lists with a sign after each node: `a: b c`, `a -> b, c`, `a [b, c]`, YAML, or a
-/// dictionary as Python, Java and Go print it.
+/// Neighbour lists such as `a: b c`, `a -> b, c`, `a [b, c]`, YAML, or a dictionary as Python, Java
+/// and Go print it.
 ///
-/// `KeyedEntry` divides the file into *keys*, which are the nodes, and the *items* after each key.
+/// `KeyedEntry` divides `a: b, c` into the *key* `a`, which is the node, the *sign* `:`, and the
+/// *items*, which are the tokens after the sign. A sign is a colon, `=` or an arrow; the scanner
+/// calls it a relation symbol. A token's `depth` is the number of brackets around it.
+///
 /// This type turns the items into neighbours. The same lines could be links (`a -> b`) or settings
 /// (`port: 80`), so it also notes the evidence with which `RowFileParser` decides.
 struct KeyedLists {
     private typealias Token = ListScanner.Token
 
-    /// The most words that are taken for one name, although no key has that name.
+    /// The most words in a neighbour's name, such as `Rio de Janeiro`, unless a key has that name.
     private static var maximumWordsInName: Int { 4 }
     /// The most bytes in a word of `NeighborList.noNeighborPlaceholders`.
     private static var maximumPlaceholderLength: Int { 5 }
@@ -17,7 +20,8 @@ struct KeyedLists {
     private(set) var titleRows: [TableRow] = []
     /// True if a line has several arrows: `0 -> 1 -> 2` may be a path, or the neighbours of 0.
     private(set) var hasChainedArrows = false
-    /// True if some neighbour is the key of a dictionary. `a: {b: 3}` may also be nested settings.
+    /// True if some neighbour has a value, as `b` has in `a: {b: 3}`. That may be a link with its
+    /// weight, or a nested setting.
     private(set) var hasNestedKeys = false
 
     /// The sign after the nodes, such as `:` or `->`; empty if a bracket follows them.
@@ -50,7 +54,7 @@ struct KeyedLists {
         guard let entries = KeyedEntry.joiningBlocks(in: lineEntries), let first = entries.first
         else { return nil }
 
-        // All lists need the same sign, which must not point from the neighbours to the node.
+        // All lists with items need the same sign, which must not be a backward arrow (`a <- b`).
         let haveSameSign = entries.allSatisfy { $0.sign == first.sign || $0.items.isEmpty }
         guard haveSameSign, EdgeListParser.arrows[first.sign] != .backward else { return nil }
         sign = first.sign
@@ -59,6 +63,7 @@ struct KeyedLists {
         let keys = Set(entries.compactMap(\.key))
         for entry in entries {
             var neighbors = readNeighbors(in: entry.items[...], keys: keys)
+            // `a: None` has no neighbour, unless a node is called `None`.
             neighbors.removeAll { Self.isPlaceholder($0.name) && !keys.contains($0.name) }
             lists.append(
                 NeighborList(node: entry.key ?? "", neighbors: neighbors, line: entry.line))
@@ -102,8 +107,9 @@ struct KeyedLists {
     private mutating func readNeighbors(
         in items: ArraySlice<Token>, keys: Set<String>
     ) -> [NeighborList.Neighbor] {
-        // If commas or brackets delimit the names, a name may have spaces. But Go prints `[b c]`
-        // for two names.
+        // If commas or brackets delimit the names, as in `a: New York, Boston`, a name may have
+        // spaces. There are two exceptions, in which each word is a name: brackets without commas,
+        // since Go prints `[b c]` for two names, and files without a sign, such as `a [b c, d]`.
         let isSpacedList =
             items.first?.kind == .openingBracket && !items.contains { $0.kind == .comma }
         let allowsSpacesInNames = hasCommasOrBrackets && !sign.isEmpty && !isSpacedList
@@ -114,7 +120,8 @@ struct KeyedLists {
         {
             let words = rest[start...].prefix { $0.kind == .word }
             guard let lastWord = words.last else {
-                // A further sign, as in `0 -> 1 -> 2`. A dash alone stands for no neighbours.
+                // There is no word at `start`, so it is a further sign, as in `0 -> 1 -> 2`. Only
+                // in `a: -` does a dash stand for no neighbours.
                 let isLoneDash = items.count == 1 && items[start].text == "-"
                 if !isLoneDash { hasChainedArrows = true }
                 rest = rest[(start + 1)...]
@@ -132,6 +139,8 @@ struct KeyedLists {
             } else {
                 for name in names { neighbors.append(NeighborList.Neighbor(name)) }
             }
+
+            // Attributes after the phrase belong to its last neighbour.
             neighbors[neighbors.count - 1].attributes = readAttributes(after: lastWord, from: &rest)
         }
         return neighbors
@@ -141,7 +150,7 @@ struct KeyedLists {
     private static func names(in words: ArraySlice<Token>) -> [String] {
         var names: [String] = []
         for word in words {
-            // `(3)` is a tuple of one part, with nothing before its parenthesis.
+            // `(3)` has one part, and no prefix before its parenthesis, unlike `(c, 3)` or `c(3)`.
             if !names.isEmpty, let tuple = word.text.tupleComponents, tuple.prefix.isEmpty,
                 tuple.parts.count == 1
             {
@@ -165,6 +174,7 @@ struct KeyedLists {
             rest = rest.dropFirst()
         }
 
+        // Brackets hold named attributes. Otherwise, the value of a key is the weight.
         if rest.first?.kind == .openingBracket {
             let contents = rest.dropFirst().prefix { $0.depth > name.depth }
             rest = rest[contents.endIndex...]

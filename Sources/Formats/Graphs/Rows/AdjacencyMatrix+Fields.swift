@@ -1,0 +1,37 @@
+/// Prepares the rows of a table for being read as a matrix, which needs one entry per field.
+extension AdjacencyMatrix {
+    /// Returns the rows without empty columns on the left, and with *packed* entries split:
+    /// the two fields `a 010` become the four fields `a 0 1 0`.
+    static func withOneEntryPerField(_ rows: [TableRow]) -> [TableRow] {
+        let margin = rows.map { $0.fields.prefix(while: \.isEmpty).count }.min() ?? 0
+        let arePacked = areEntriesPacked(in: rows, margin: margin)
+
+        return rows.map { row in
+            var row = row
+            row.fields.removeFirst(margin)
+            if arePacked, let bits = row.fields.last, isBitString(bits) {
+                row.fields = row.fields.dropLast() + bits.utf8.map { $0.ascii == "0" ? "0" : "1" }
+            }
+            return row
+        }
+    }
+
+    /// Returns true if the rows are bit strings of one length, each after an optional label, as in
+    /// `a 010`, `b 101`, `c 010`. `margin` is the number of empty columns on the left.
+    private static func areEntriesPacked(in rows: [TableRow], margin: Int) -> Bool {
+        // The last rows decide, because the first ones may be titles.
+        let bitCount = rows.last?.fields.last?.utf8.count
+        return rows.suffix(3).allSatisfy { row in
+            guard row.fields.count - margin <= 2, let last = row.fields.last else { return false }
+            guard isBitString(last), last.utf8.count == bitCount else { return false }
+
+            // Two bit strings, as in `010 011`, may be the names of two linked nodes.
+            return row.fields.count(where: isBitString) == 1
+        }
+    }
+
+    /// Returns true for three or more zeros and ones, such as `010`.
+    private static func isBitString(_ text: String) -> Bool {
+        text.utf8.count > 2 && text.utf8.allSatisfy { $0.ascii == "0" || $0.ascii == "1" }
+    }
+}
