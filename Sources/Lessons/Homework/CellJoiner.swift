@@ -11,6 +11,7 @@ import Text
 /// *command* with them: `gossip-tui lesson … --solution 'link n0 n6'`. An *attempt* is text that
 /// some puzzle accepts as its moves. The `scanner` recognizes all of these.
 struct CellJoiner {
+    /// The cells of a row, and the number of its line.
     typealias Row = SubmissionTable.Row
 
     /// The meaning of each column.
@@ -27,10 +28,11 @@ struct CellJoiner {
     /// Each *piece*, a cell as it was read, continues the cell before it or begins a new one.
     func rejoiningMoves(in row: Row) -> Row {
         var pieces = row.cells.map(\.withoutHTML.trimmed)
+        // Empty cells beyond the last column do not show that a cell was split.
         while pieces.count > headings.count, pieces.last == "" { pieces.removeLast() }
 
         var cells: [String] = []
-        // The number of joins that it still takes until the row has one cell per heading.
+        // The number of cells that the row still has too many. Each join removes one.
         var surplusCount = pieces.count - headings.count
         for piece in pieces {
             let isOutOfPlace = surplusCount > 0 || isMisplacedMove(piece, inColumn: cells.count)
@@ -65,17 +67,18 @@ struct CellJoiner {
     /// - Parameter isOutOfPlace: True if the row has too many cells, or if `piece` is a move in a
     ///   column for other text.
     private func continues(_ cell: String, with piece: String, isOutOfPlace: Bool) -> Bool {
+        // Other text that fits into its column is a cell of its own.
         let isMove = scanner.beginsWithMove(piece)
         guard isMove || isOutOfPlace else { return false }
-        // A piece with a command is a solution of its own.
+
+        // An empty piece adds nothing, and a piece with a command is a solution of its own.
         guard !piece.isEmpty, scanner.commands(in: piece).isEmpty else { return false }
 
-        // The scanner returns a command without moves if their quote is not closed.
+        // The first case: the quote is still open.
         let command = scanner.commands(in: cell).last
-        let isQuoteOpen = command != nil && command?.solution.moves == nil
-        if isQuoteOpen { return true }
+        if let command, command.hasOpenQuote { return true }
 
-        // Moves without quotes go on only if `piece` cannot be a cell of its own.
+        // The second case: `cell` has a command without quotes, or bare moves.
         let endsInUnquotedMoves = command?.isUnquoted ?? scanner.beginsWithMove(cell)
         guard isOutOfPlace, endsInUnquotedMoves else { return false }
 
@@ -88,6 +91,7 @@ struct CellJoiner {
 
     /// Returns `row` with the cells joined that a comma in the name has split.
     func rejoiningName(in row: Row, column nameColumn: Int) -> Row {
+        // The solution belongs below a heading such as `Solution`, or else in the last column.
         let expectedColumn = headings.firstIndex(where: \.isSolution) ?? headings.count - 1
         guard nameColumn < expectedColumn,
             let actualColumn = row.cells.firstIndex(where: scanner.hasSolution)

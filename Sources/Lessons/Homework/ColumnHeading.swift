@@ -1,6 +1,7 @@
 import Lessons
 
-/// The heading of a column, or a label in a list, classified by its words.
+/// A heading in a file of students' homework, classified by its words. It stands above a column of
+/// a table, or is a *label* before a colon, as in `Name: Ada`.
 ///
 /// Teachers word their own forms, so "Your full name" and "Nombre" must both be recognized as the
 /// heading of the students' names. Most tests require that all words are known, so that "Name one
@@ -10,8 +11,12 @@ struct ColumnHeading {
     /// `Full name (required)`.
     let words: [String]
 
+    /// The number of characters of a heading that are read.
+    private static var maxLength: Int { 200 }
+
     init(_ text: String) {
-        let start = text.prefix(200)
+        let start = text.prefix(Self.maxLength)
+        // A text such as `(Name)` is kept whole, because no words precede its parenthesis.
         let withoutRemark = start.first == "(" ? start : start.prefix { $0 != "(" }
         words = withoutRemark.lowercased().split { !$0.isLetter && !$0.isNumber }.map(String.init)
     }
@@ -33,6 +38,7 @@ struct ColumnHeading {
 
     /// True for a question that asks for the name among other things, such as "Name and group".
     var asksForName: Bool {
+        // The words of each phrase must follow each other.
         words.contains(["who", "are", "you"]) || words.contains(["your", "name"])
             || words.contains(["full", "name"]) || words.starts(with: ["name", "and"])
     }
@@ -84,7 +90,10 @@ struct ColumnHeading {
     var isTitle: Bool {
         if hasAny(of: Self.titles) || words == ["points", "possible"] { return true }
 
-        return (words.count > 1 && isName) || (words.first == "name" && hasAny(of: Self.solutions))
+        let isLongNameHeading = words.count > 1 && isName
+        if isLongNameHeading { return true }
+
+        return words.first == "name" && hasAny(of: Self.solutions)
     }
 
     // MARK: Matching words
@@ -94,6 +103,9 @@ struct ColumnHeading {
     }
 
     /// Returns true if one word is a keyword, and all others are keywords, qualifiers or fillers.
+    ///
+    /// "Your university login" has the keyword `login`, the qualifier `university`, which only some
+    /// kinds of heading allow, and the filler `your`, which all allow.
     private func consists(of keywords: Set<String>, allowing qualifiers: Set<String> = []) -> Bool {
         let stems = words.map(Self.withoutFinalDigit)
         guard stems.contains(where: keywords.contains) else { return false }
@@ -127,7 +139,7 @@ struct ColumnHeading {
         id netid userid studentid uid login username user identifier number matriculation \
         matrikelnummer benutzername
         """)
-    /// Words that may accompany the keyword of an ID or an e-mail address.
+    /// Words that may accompany the keyword of an ID or an e-mail address. "E-mail" has an `e`.
     private static let idQualifiers = set(
         "e address adresse dirección electrónico student sis school university roll registration")
     private static let solutions = set(

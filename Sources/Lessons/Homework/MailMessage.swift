@@ -10,7 +10,10 @@ import Text
 ///
 ///     bGluayBuMCBuNg==
 ///
-/// The text of this message is `link n0 n6`.
+/// The text of this message is `link n0 n6`, a student's solution of a puzzle.
+///
+/// The lines above the blank line are the *header*, and each is a *field*. The body below may
+/// consist of *parts*, such as attachments, each with a header and a body of its own.
 struct MailMessage {
     /// The number of the first line of the header, from 1.
     let line: Int
@@ -18,7 +21,7 @@ struct MailMessage {
     let sender: String
     /// The decoded text, followed by the attachments that are text.
     private(set) var text = ""
-    /// The media types of the other attachments.
+    /// The media types of the other attachments, such as `application/pdf`.
     private(set) var unreadTypes: [String] = []
 
     /// The deepest nesting of parts that is read.
@@ -35,8 +38,8 @@ struct MailMessage {
 
     /// Returns the messages in `lines`, also those that are attached to another message.
     ///
-    /// A message begins with a header that has `From` and a hidden field, and ends where the next
-    /// message begins.
+    /// A message begins with a header that has `From` and one of the `hiddenFields`, and ends where
+    /// the next message begins.
     static func all(in lines: [String]) -> [MailMessage] {
         var starts: [Int] = []
         var rest = lines[...]
@@ -63,7 +66,7 @@ struct MailMessage {
         line = lines.startIndex + 1
         sender = Self.decodingWords(in: message["from"])
 
-        // A student may have pasted the command into the subject.
+        // A student may have pasted the solution, `… --solution 'link n0 n6'`, into the subject.
         let subject = Self.decodingWords(in: message["subject"])
         if subject.containsBytes(SolutionScanner.solutionOption) { text = subject + "\n\n" }
         read(message, depth: 0)
@@ -115,6 +118,7 @@ struct MailMessage {
         // `=?CHARSET?ENCODING?CONTENT?=`, with the white space after it if another `=?` follows.
         let encodedWord = #/=\?[^?]+\?(?<encoding>[BbQq])\?(?<content>[^?]*)\?=(?:\s+(?==\?))?/#
         let decoded = field.prefix(maxFieldLength).replacing(encodedWord) { word in
+            // `B` is Base64. `Q` is quoted-printable, with `_` for a space.
             let content = String(word.content)
             let bytes =
                 word.encoding.lowercased() == "b"
@@ -152,11 +156,13 @@ struct MailMessage {
         let paragraphs = text.trimmed.utf8.split(separator: "\n\n".utf8, maxSplits: 1)
         guard let digits = paragraphs.first else { return [] }
 
-        // Each digit adds six bits to `bits`, whose lowest `pendingBitCount` are in no byte yet.
+        // Each digit shifts six bits into `bits`. The lowest `pendingBitCount` bits have not been
+        // written yet, and as soon as there are eight, they make a byte.
         var bytes: [UInt8] = []
         var bits = 0
         var pendingBitCount = 0
         for digit in digits {
+            // Skip line breaks and the padding `=`.
             guard let value = base64Values[digit] else { continue }
             bits = ((bits & 0xFF) << 6) | value
             pendingBitCount += 6

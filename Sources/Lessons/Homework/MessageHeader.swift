@@ -8,6 +8,9 @@ import Text
 /// [10:02] <ada> text                      Ada  Today at 10:02 AM
 /// From: Ada <ada@example.org>
 /// ```
+///
+/// The messages have students' homework: commands such as `shortcut --solution 'link n0 n6'`. Text
+/// with that option, the `solutionOption`, is a command and not a sender's name.
 struct MessageHeader {
     /// The sender; empty for a notice of the chat program.
     private(set) var sender = ""
@@ -17,6 +20,11 @@ struct MessageHeader {
     /// The text of the message in the same line.
     private(set) var text = ""
 
+    /// The number of characters of a line that are searched for a time or an e-mail's sender.
+    private static var searchedLength: Int { 120 }
+    /// The length in bytes from which a text is not taken for a time.
+    private static var timeLengthLimit: Int { 60 }
+
     /// Reads the header at the start of `line`; nil if it has none. The forms are tried in order:
     ///
     /// 1. `From: Ada <ada@example.org>`
@@ -24,7 +32,7 @@ struct MessageHeader {
     /// 3. `Ada  Today at 10:02 AM`
     /// 4. `Ada`, if the `next` line is a time.
     init?(_ line: String, before next: String) {
-        let start = line.prefix(120)
+        let start = line.prefix(Self.searchedLength)
         if let label = Self.senderLabel(of: line) {
             let author = String(start.dropFirst(label.count)).nameAndAddress
             sender = author.name
@@ -35,20 +43,22 @@ struct MessageHeader {
 
         let time = Self.rangeOfTime(in: start)
         if let time, time.lowerBound == line.startIndex {
+            // Form 2: the line begins with the time.
             let afterTime = line[time.upperBound...].drop { " -\t".contains($0) }
             guard readSenderAndText(afterTime) else { return nil }
         } else if let time, time.upperBound == line.endIndex {
+            // Form 3: the line ends with the time.
             sender = String(line[..<time.lowerBound]).withoutQuotesAndBullets
             guard sender.mayBeStudentName else { return nil }
         } else {
+            // Form 4: the time is in the next line.
             guard Self.isTime(next), line.mayBeStudentName else { return nil }
             sender = line
         }
     }
 
-    /// Returns the label of a line such as `From: Ada` or `Von: Ada <ada@example.org>`; nil for
-    /// other lines. A label in another language counts only with an address, and a line with the
-    /// option `--solution` is a command.
+    /// Returns `From: ` for the line `From: Ada`, and `Von: ` for `Von: Ada <ada@example.org>`; nil
+    /// for other lines. A label that is not English counts only with an address.
     private static func senderLabel(of line: String) -> String? {
         let labels = ["From: ", "From:\t", "Von: ", "De: ", "De : "]
         guard let label = labels.first(where: line.hasPrefix),
@@ -68,7 +78,10 @@ struct MessageHeader {
             return true
         }
 
+        // `10:02,Ada,link n0 n6` is a row of a table.
         guard let first = rest.first, first != ",", first != ";" else { return false }
+
+        // `Ada: text` is split into the label `Ada` and the text. Without a colon, all is label.
         let labeled = LabeledText(String(rest))
         let label = labeled?.label ?? String(rest)
         guard !label.containsBytes(SolutionScanner.solutionOption) else { return false }
@@ -96,7 +109,8 @@ struct MessageHeader {
 
     /// Returns true if `text` is a time of day, with or without a date.
     static func isTime(_ text: String) -> Bool {
-        text.utf8.count < 60 && rangeOfTime(in: text[...]) == text.startIndex..<text.endIndex
+        guard text.utf8.count < timeLengthLimit else { return false }
+        return rangeOfTime(in: text[...]) == text.startIndex..<text.endIndex
     }
 
     /// Finds the first time, such as `10:02`, `[20/12/2026, 10:02:11]` or `Today at 10:02 AM`.

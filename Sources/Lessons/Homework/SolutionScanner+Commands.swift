@@ -7,6 +7,9 @@ import Text
 ///     Ada: gossip-tui lesson lesson.md shortcut --solution 'link n0 n6' (second try)
 ///     └───┘                            └──────┘             └────────┘ └───────────┘
 ///     textBefore                       puzzle               moves      textAfter
+///
+/// `gossip-tui` is this program, and `lesson.md` is the lesson that has the puzzle. The text may
+/// come from a *cell* of a table.
 extension SolutionScanner {
     /// A solution, with the text before its command and after it.
     struct Match {
@@ -15,6 +18,9 @@ extension SolutionScanner {
         let textAfter: String
         /// True if no quote marks the end of the moves.
         var isUnquoted = true
+
+        /// True for `--solution 'link n0 n4,`. The solution then has no moves.
+        var hasOpenQuote: Bool { solution.moves == nil }
     }
 
     /// The text that precedes `--solution`.
@@ -34,10 +40,10 @@ extension SolutionScanner {
 
     /// Returns the solution of each command in `text`, such as `shortcut --solution 'link n0 n6'`.
     ///
-    /// A solution that names no puzzle belongs to the puzzle that `heading` names, or to the only
-    /// one.
+    /// A solution that names no puzzle belongs to the lesson's only puzzle, or else to the puzzle
+    /// that is named in `heading`, the heading of the text's column.
     func commands(in text: String, below heading: String = "") -> [Match] {
-        // The dashes may not be ASCII yet: `–solution`.
+        // This quick test leaves out the dashes, which a word processor may have made `–solution`.
         guard text.containsBytes("solution") else { return [] }
 
         // Search scalars, because a quote and a combining mark after it make one `Character`.
@@ -47,7 +53,7 @@ extension SolutionScanner {
             let head = commandHead(in: Substring(rest[..<option.lowerBound]).trimmed)
             rest = rest[option.upperBound...].drop { $0 == " " || $0 == "=" }
 
-            // CSV doubles a double quote.
+            // The moves may be in single or double quotes. In CSV, a double quote is written twice.
             let quote = ["'", "\"\"", "\""].first { rest.starts(with: $0.unicodeScalars) }
             // Nil if the quote is not closed.
             let moves = Self.takeMoves(from: &rest, quotedBy: quote)
@@ -77,7 +83,7 @@ extension SolutionScanner {
             commandStart = program.lowerBound
             arguments = text[program.upperBound...]
         } else {
-            // Without the program, only the last word counts as the command.
+            // Without the program, the command is the last word: `shortcut` in `Ada: shortcut`.
             let lastWord = text.reversed().prefix {
                 $0.isLetter || $0.isNumber || "-./".contains($0)
             }
@@ -116,6 +122,7 @@ extension SolutionScanner {
             moves = text[..<end]
             text = text[end...]
         }
+        // Undo CSV's doubling of the double quotes within the moves.
         return String(moves).replacingBytes(of: "\"\"", with: "\"")
     }
 

@@ -5,7 +5,10 @@ import Text
 ///
 /// A solution is a list of *moves*, such as `link n0 n6`. They are part of a *command*, as in
 /// `shortcut --solution 'link n0 n6'`, or else they are *bare*. A *label* is the text before a
-/// colon, such as `Ada` in `Ada: link n0 n6`.
+/// colon, such as `Ada` in `Ada: link n0 n6`. A line from a table has *cells*, with separators such
+/// as `|` between them.
+///
+/// A `Match` is a solution together with the text before and after it.
 extension SolutionScanner {
     /// The length of the start of a line that is searched for names and labels before bare moves.
     private static let maxLengthBeforeMoves = 200
@@ -26,12 +29,15 @@ extension SolutionScanner {
     func bareMoves(inLine line: String) -> Match? {
         // The last label counts, because it may name the puzzle.
         let (label, textAfterLabel) = Self.splitAtLastLabel(line)
-        let moves = label.isEmpty ? movesAfterOptionalName(in: line) : textAfterLabel
+        let hasLabel = !label.isEmpty
+        let moves = hasLabel ? textAfterLabel : movesAfterOptionalName(in: line)
         guard let moves else { return nil }
 
         // A sentence may have a word such as "link", too. So moves need a digit, as in `n6`, or
         // some puzzle must accept them.
         guard moves.contains(where: \.isNumber) || isAttempt(moves) else { return nil }
+
+        // The text must consist of moves. Like the heading of a column, the label picks the puzzle.
         guard let solution = bareSolution(in: moves, below: label) else { return nil }
 
         let startOfMoves = line.firstRange(of: moves)?.lowerBound ?? line.startIndex
@@ -77,14 +83,14 @@ extension SolutionScanner {
         if index == line.startIndex { return true }
 
         // Within the line, a number is part of the name: "Group 1. link n0 n6".
-        let beginsWithListMarker = rest.withoutListMarker != rest
-        return !beginsWithListMarker
+        return !rest.hasListMarker
     }
 
     // MARK: Names and labels
 
     /// Returns true if `label` names a solution, a puzzle or the lesson, and so no student.
     func isLabelOfSolution(_ label: String) -> Bool {
+        // `My answer` is a heading of a solution, and `Corrected version` of a revision.
         let heading = ColumnHeading(label)
         return heading.isSolution || heading.isRevision || puzzleName(matching: label) != nil
             || label.lowercased() == lessonTitle.lowercased()
@@ -100,11 +106,12 @@ extension SolutionScanner {
                 // `Name: Ada`, or `Name: Ada: too hard`.
                 name = LabeledText(labeled.text)?.label ?? labeled.text
             } else {
+                // `Ada: too hard`
                 name = labeled.label
             }
         }
 
-        // The number of an item is no part of the name.
+        // The number of an item, as in `1. Ada` or `1) Ada`, is no part of the name.
         let afterNumber = String(name.drop(while: \.isNumber))
         if afterNumber != name, afterNumber.hasPrefix(". ") || afterNumber.hasPrefix(") ") {
             name = String(afterNumber.dropFirst(2))

@@ -3,7 +3,8 @@ import Text
 
 /// A scanner that finds the solutions of a lesson's puzzles in text that students wrote.
 ///
-/// A solution is a list of *moves*, such as `link n0 n6`. It comes in three forms:
+/// A solution is a list of *moves*, such as `link n0 n6`, whose first word is its *verb*. A
+/// solution comes in three forms:
 ///
 /// - a command: `gossip-tui lesson lesson.md shortcut --solution 'link n0 n6'`, which
 ///   `SolutionScanner+Commands.swift` reads;
@@ -18,7 +19,7 @@ struct SolutionScanner {
     /// The number of verbs in a sentence that are tried as the start of its moves.
     private static var maxTriedVerbCount: Int { 3 }
 
-    /// The chapters that have a puzzle.
+    /// The lesson's chapters that have a puzzle. A puzzle goes by the names of its chapter.
     private let chapters: [Chapter]
     let lessonName: String
     let lessonTitle: String
@@ -47,11 +48,13 @@ struct SolutionScanner {
         let words = start.split { $0.isWhitespace || $0 == "=" }
         guard words.count > 1 else { return false }
 
+        // Skip what precedes the letters, such as the quote in `'link n0 n6'`.
         let verb = words[0].drop { !$0.isLetter }.lowercased()
         return verbs.contains(verb)
     }
 
-    /// Returns true if some puzzle accepts `text` as its moves.
+    /// Returns true if some puzzle accepts `text` as one or more moves, whether or not they solve
+    /// it. Text that begins with a digit, other than in a list marker, is never accepted.
     func isAttempt(_ text: String) -> Bool {
         let moves = Self.cleanedMoves(text)
         guard let first = moves.first, !first.isNumber else { return false }
@@ -62,8 +65,8 @@ struct SolutionScanner {
         }
     }
 
-    /// Returns the solution in a text that has only moves, right or wrong, such as
-    /// `link n0 n4, link n0 n8`; nil for other text.
+    /// Returns the solution in a text that has only moves, such as `link n0 n4, link n0 n8`; nil
+    /// for other text. The moves need not be valid if the text begins with a known verb.
     func bareSolution(in text: String, below heading: String = "") -> Submission.Solution? {
         guard beginsWithMove(text) || isAttempt(text) else { return nil }
         return Submission.Solution(
@@ -109,10 +112,12 @@ struct SolutionScanner {
         return chapters.first { $0.names.contains(text) || $0.title.lowercased() == text }?.name
     }
 
-    /// Returns the name of the only puzzle, or of the only one in `heading`; otherwise "".
+    /// Returns the puzzle for a solution that names none: the lesson's only puzzle, or else the
+    /// only puzzle that `heading` mentions, as `Answer to shortcut` does. Otherwise returns "".
     func defaultPuzzleName(below heading: String) -> String {
         guard chapters.count > 1 else { return chapters.first?.name ?? "" }
 
+        // `ColumnHeading` serves here only to split a text into words in lower case.
         let headingWords = ColumnHeading(heading).words
         let mentioned = chapters.filter { chapter in
             let names = chapter.names + [chapter.title]
@@ -127,7 +132,8 @@ struct SolutionScanner {
 }
 
 extension Puzzle.Change {
-    /// The first words of the moves of this kind.
+    /// The verbs of the moves that make this kind of change. The verb for a setting is its name, as
+    /// in `batch-interval 50ms`.
     fileprivate var verbs: [String] {
         switch self {
         case .links: ["link", "unlink"]

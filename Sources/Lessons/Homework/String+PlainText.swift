@@ -6,6 +6,7 @@ import Text
 extension String {
     /// True for the contents of a PDF, rich text, a ZIP archive or another binary file.
     var isBinaryOrRichText: Bool {
+        // The first bytes of those three formats. A zero byte near the start shows any other.
         let signatures = ["%PDF", "{\\rtf", "PK\u{3}"]
         return signatures.contains { utf8.starts(with: $0.utf8) } || utf8.prefix(16).contains(0)
     }
@@ -34,9 +35,11 @@ extension String {
         return text.decodingCharacterReferences
     }
 
+    /// The tags that are removed without a trace.
     private static let inlineTags: Set = [
         "span", "code", "strong", "em", "font", "a", "b", "i", "u", "tt", "o:p", "wbr",
     ]
+    /// The tags that begin a new line.
     private static let blockTags: Set = [
         "p", "br", "div", "li", "pre", "ul", "ol", "blockquote", "html", "head", "title", "meta",
         "body", "h1", "h2", "h3", "h4",

@@ -6,9 +6,10 @@ import Text
 /// There is no list of the class, so `Ada Lovelace` is taken for a name only because it does not
 /// look like a sentence (`here is my answer`) or a title (`Homework 3`).
 extension String {
-    /// True unless the text looks like a sentence, a command or a title.
+    /// True unless the text looks like a sentence, a title, or the command with which a solution is
+    /// handed in: `shortcut --solution 'link n0 n6'`.
     var mayBeStudentName: Bool {
-        let words = prefix(200).split { $0.isWhitespace || $0 == "," }
+        let words = prefix(Self.examinedLength).split { $0.isWhitespace || $0 == "," }
         guard let firstWord = words.first, words.count <= Self.maxWordsInName else { return false }
         guard contains(where: { $0.isLetter || $0.isNumber }) else { return false }
 
@@ -27,8 +28,8 @@ extension String {
         return (name.isEmpty ? address : name, address)
     }
 
-    /// The text without double quotes, backticks and `$`, and without bullets, dashes and prompts
-    /// at its ends: `Ada` for `- "Ada":`.
+    /// The text without double quotes, backticks and `$`, and without bullets, dashes and the
+    /// signs of a shell's prompt at its ends: `Ada` for `- "Ada":`.
     var withoutQuotesAndBullets: String {
         // U+200E is the invisible left-to-right mark.
         let decorations = " \t-:,*•~>%❯→\u{200E}".unicodeScalars
@@ -39,6 +40,8 @@ extension String {
     }
 
     private static var maxWordsInName: Int { 6 }
+    /// The number of characters that are split into words.
+    private static var examinedLength: Int { 200 }
 
     /// Words that begin a sentence, in upper or lower case.
     private static let sentenceOpenings: Set<String> = [

@@ -1,14 +1,16 @@
-/// One row of a class's grades before grading: a student's solution, and where it was found.
+/// A student's solution of a puzzle, and where it was found in the files of a class's homework.
+/// Each submission becomes one row of the table of grades.
 ///
-/// Students send the command that the dashboard printed for a puzzle, with their name:
+/// Students send the command that this program printed for a puzzle, with their name:
 ///
 ///     Ada: gossip-tui lesson lesson.md shortcut --solution 'link n0 n4, link n0 n8'
 ///
 /// Here `shortcut` names the puzzle, and the text in quotes is its two *moves*. A student without a
-/// solution also gets a submission, as does a remark, so that neither is dropped silently.
+/// solution also gets a submission. So does a *remark*, a line with neither a name nor a solution,
+/// such as `Homework 3`. In that way, nothing is dropped silently.
 package struct Submission: Hashable, Sendable {
     package struct Solution: Hashable, Sendable {
-        /// The word for the puzzle; empty if the solution names none, and the lesson has several.
+        /// The name of the puzzle; empty if the solution names none, and the lesson has several.
         package let puzzleName: String
         /// The moves; nil if their quote is not closed, so that some may be missing.
         package let moves: String?

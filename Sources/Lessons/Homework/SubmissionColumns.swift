@@ -22,6 +22,7 @@ struct SubmissionColumns {
     /// The columns with the text of a question, the right answer or the teacher's feedback.
     let ignoredColumns: [Int]
 
+    /// The table. Its `header` has the text of each heading, and its `headings` their meanings.
     private let table: SubmissionTable
     /// The cells of each column that are not blank.
     private let cells: [[String]]
@@ -89,7 +90,8 @@ struct SubmissionColumns {
 
     // MARK: Solutions
 
-    /// The columns with a command or with valid moves, or else those with anything like moves.
+    /// The columns in which some cell has a command, or moves that a puzzle accepts. If there are
+    /// none, the columns with anything like moves, such as the incomplete `link n0`.
     private var likelySolutionColumns: [Int] {
         let scanner = table.scanner
         let candidates = studentColumns.filter { !nameColumns.contains($0) }
@@ -108,8 +110,9 @@ struct SubmissionColumns {
 
     // MARK: Names
 
-    /// The columns of the first and the last name. With fewer than two such columns, the fullest
-    /// column of whole names is added.
+    /// The columns whose headings say that they have names: all that have a part of the name, such
+    /// as "First name" and "Surname". With fewer than two of those, the fullest column with a
+    /// heading such as "Name" is added.
     private var nameColumnsByHeading: [Int] {
         let candidates = studentColumns.filter { table.headings[$0].isName }
         let partColumns = candidates.filter { table.headings[$0].isPartOfName }
@@ -122,7 +125,7 @@ struct SubmissionColumns {
 
     /// The best substitute for a column of names, by the first rule that applies:
     ///
-    /// 1. A question that asks for the name.
+    /// 1. A question that asks for the name, such as "Who are you?".
     /// 2. A login, which is an ID with letters.
     /// 3. An e-mail address or another ID.
     /// 4. The column with the most distinct cells, preferably of words.
@@ -155,8 +158,8 @@ struct SubmissionColumns {
         return headedAddresses + ids + addresses
     }
 
-    /// Returns true for the column "ID" before the times, in which Microsoft Forms numbers the
-    /// responses.
+    /// Returns true for a first column "ID" before a column of times. In that column, Microsoft
+    /// Forms numbers the responses, so it identifies no student.
     private func isResponseNumber(_ column: Int) -> Bool {
         column == 0 && table.headings[0].words == ["id"]
             && cells.count > 1 && mostCells(in: 1, satisfy: \.isDateOrTime)
@@ -185,6 +188,7 @@ struct SubmissionColumns {
         if let number, number > 0, number <= titles.count { return number - 1 }
 
         let matches = titles.indices.filter { titles[$0].contains(wanted) }
+        // A number that is out of range is an error: `7` does not choose the heading `Question 7`.
         if matches.count == 1, number == nil { return matches[0] }
 
         // For example: "there is no column 'who': use a number from 1 to 2, or one of 'Q1', 'Q2'".

@@ -23,7 +23,8 @@ extension SubmissionFile {
     init(folder path: String, for lesson: Lesson) {
         self.init()
 
-        // An archive unpacks into one folder, which holds the entries.
+        // An archive unpacks into one folder, which holds the entries. So go into a lone folder, if
+        // it has several items.
         var root = path
         var entries = Self.visibleNames(in: path)
         while entries.count == 1 {
@@ -38,6 +39,7 @@ extension SubmissionFile {
         for entry in entries { read(entry, in: root, scanner: scanner) }
     }
 
+    /// Returns the names in `folder`, without hidden files and what macOS adds to an archive.
     private static func visibleNames(in folder: String) -> [String] {
         Folder.entries(of: folder).map(\.name).filter { !$0.hasPrefix(".") && $0 != "__MACOSX" }
     }
@@ -80,7 +82,8 @@ extension SubmissionFile {
             guard let name = queue.popFirst() else { break }
             let path = "\(root)/\(name)"
             let shownName = name.terminalEscaped
-            // A student's link could lead to the solution of another student.
+            // A student's symbolic link could lead to the solution of another student. A pipe or a
+            // device could block the reading.
             let isLinkWithinEntry = name != entry && FileIdentity.linkTarget(path) != nil
 
             if isLinkWithinEntry || TextFile.mayBlock(path: path) {
@@ -88,6 +91,7 @@ extension SubmissionFile {
             } else if Folder.exists(path) {
                 queue += Self.visibleNames(in: path).map { "\(name)/\($0)" }
             } else if let text = try? TextFile(path: path).text, !text.isBinaryOrRichText {
+                // A lesson is a Markdown file with code blocks of the language `gossip`.
                 let isLesson = text.containsBytes("```gossip")
                 if isLesson {
                     warnings.append("\(shownName) is a lesson, and is not graded.")
@@ -128,8 +132,9 @@ extension SubmissionFile {
         }
     }
 
-    /// Gives the solutions of one other name within the file to the author: in `ada99.txt`, the
-    /// line `Ada: link n0 n6` counts for `ada99`. With several other names, each keeps its own.
+    /// Gives solutions to the author if the file has them under exactly one other name: in
+    /// `ada99.txt`, the line `Ada: link n0 n6` counts for `ada99`. If the file has several other
+    /// names, each of those students keeps their solutions.
     private mutating func replaceOnlyOtherName(with author: Submission) {
         let namedSolutions = submissions.filter { $0.solution != nil && !$0.student.isEmpty }
         let otherNames = Set(namedSolutions.map(\.student)).subtracting([author.student])
@@ -154,6 +159,8 @@ extension SubmissionFile {
             Submission(line: 1, student: String(name).terminalEscaped, id: String(id))
         }
 
+        // The platforms Moodle, Canvas and Blackboard each name the entries in their own way.
+
         // Ada_12_assignsubmission_file
         let moodle = #/(?<name>.+)_(?<id>\d+)_assignsubmission_/#
         // Ada_101_5555_solution.txt or Bob_LATE_102_text.html
@@ -173,6 +180,7 @@ extension SubmissionFile {
 }
 
 extension Submission {
+    /// Returns the row with `file` as the place where it was found.
     fileprivate func placed(in file: String) -> Submission {
         var placed = self
         placed.file = file

@@ -6,6 +6,8 @@ import Text
 
 /// The answers of a class: a table from a form or a spreadsheet, a list, a chat log or e-mails.
 ///
+/// A student's *solution* of a puzzle is a list of *moves*, such as `link n0 n6`.
+///
 /// Exports differ too much for a fixed list of formats. The file is therefore read heuristically,
 /// and doubts become `warnings`. The first reader that accepts the text is used:
 ///
@@ -30,8 +32,8 @@ package struct SubmissionFile: Sendable {
         var isEmpty: Bool { nameColumns.isEmpty && idColumn == nil }
     }
 
-    /// The rows to grade. Only blank lines, comments, headers and the other lines of a message are
-    /// left out.
+    /// The rows to grade. Only blank lines, comments, headers, and the lines of a message that have
+    /// no solution are left out.
     package internal(set) var submissions: [Submission] = []
     /// A sentence that names the columns that were read; nil unless the file is a table.
     package internal(set) var columnSummary: String?
@@ -46,7 +48,8 @@ package struct SubmissionFile: Sendable {
     ///
     /// Throws if the file cannot be read, has another format, or lacks a chosen column.
     package init(path: String, for lesson: Lesson, columns: Columns = Columns()) throws {
-        guard path != "-", Folder.exists(path) else {
+        let isStandardInput = path == "-"
+        guard !isStandardInput, Folder.exists(path) else {
             try self.init(TextFile(path: path).text, for: lesson, columns: columns)
             return
         }
@@ -63,11 +66,13 @@ package struct SubmissionFile: Sendable {
         guard !text.isBinaryOrRichText else {
             throw ValidationError("it is a document or a picture: save it as CSV, or as plain text")
         }
-        guard (try? JSONValue(parsing: Array(text.utf8)[...])) == nil else {
+        let isJSON = (try? JSONValue(parsing: Array(text.utf8)[...])) != nil
+        guard !isJSON else {
             throw ValidationError("it is JSON: export the answers as CSV, or as plain text")
         }
 
         let scanner = SolutionScanner(for: lesson)
+        // Only a table has columns that the teacher can choose.
         let isTableRequired = !columns.isEmpty
         if !isTableRequired, let mails = Self(mails: text, scanner: scanner) {
             self = mails
@@ -107,6 +112,7 @@ package struct SubmissionFile: Sendable {
     /// Reads the text of one e-mail as the work of its sender.
     private init(_ message: MailMessage, scanner: SolutionScanner) {
         let (name, address) = message.sender.nameAndAddress
+        // The parser takes the author as a submission that has no solution yet.
         let author = Submission(
             line: message.line, student: name.terminalEscaped, id: address.terminalEscaped)
         let parser = SubmissionListParser(
@@ -117,6 +123,8 @@ package struct SubmissionFile: Sendable {
         guard let unreadType = message.unreadTypes.first else { return }
         let attachment = "an attachment, \(unreadType.excerpt), that is not plain text"
         warn(message.line, "begins a message with \(attachment)")
+
+        // If the sender has no solution, give the attachment as the reason.
         if let index = submissions.firstIndex(where: { $0.solution == nil && $0.id == author.id }) {
             submissions[index].readFailure = "the message has \(attachment)"
         }
@@ -129,6 +137,7 @@ package struct SubmissionFile: Sendable {
         warnings.append("Line \(line) \(predicate).")
     }
 
+    /// Warns that `solution` was taken from a sentence, such as `my answer is link n0 n6`.
     mutating func warn(_ line: Int, ofSentenceWith solution: Submission.Solution) {
         let moves = solution.moves ?? ""
         warn(line, "is graded as \(moves.excerpt), which is part of a sentence")

@@ -1,16 +1,17 @@
 import Lessons
 import Text
 
-/// A reader of the lines of a list or a message, which joins the lines of one solution.
+/// Reads the lines of a list or a message with students' homework, and joins the lines of one
+/// solution.
+///
+/// A solution is a list of *moves*, such as `link n0 n4`. They are either *bare*, or part of a
+/// *command*: `gossip-tui lesson lesson.md shortcut --solution 'link n0 n4, link n0 n8'`.
 ///
 /// A command may be wrapped, and a student may put each move on its own line. These two lines are
 /// read as `link n0 n4, link n0 n8`:
 ///
 ///     link n0 n4
 ///     link n0 n8
-///
-/// A solution is either such *bare moves*, or a *command* with the moves after its option:
-/// `gossip-tui lesson lesson.md shortcut --solution 'link n0 n4, link n0 n8'`.
 struct SubmissionLineReader {
     struct Line {
         let number: Int
@@ -43,6 +44,7 @@ struct SubmissionLineReader {
     private static let maxContinuationCount = 20
 
     /// Prepares to read `text`. Its lines are numbered from 1, unless all get a `fixedNumber`.
+    /// That is for a decoded e-mail, whose lines are not those of the file.
     init(_ text: String, scanner: SolutionScanner, skipsBlankLines: Bool, fixedNumber: Int?) {
         var lines = text.lines.enumerated().map { index, source in
             Line(source, number: fixedNumber ?? index + 1)
@@ -75,6 +77,8 @@ struct SubmissionLineReader {
                 joined.text = joined.text.trimmed + " " + line.text
                 firstWrappedLine = firstWrappedLine ?? line
             case .moves:
+                // The moves clearly go on after a separator, or in the next item of a list.
+                // Otherwise, the line could be another solution.
                 let endsInSeparator = joined.text.hasSuffix(",") || joined.text.hasSuffix(";")
                 let isDoubtful = !endsInSeparator && !isFurtherItem(line.text, below: first.text)
                 if isDoubtful { firstDoubtfulMoves = firstDoubtfulMoves ?? line }
@@ -98,14 +102,15 @@ struct SubmissionLineReader {
         let beginsQuotation = next.isQuoted && !line.isQuoted
         guard !line.text.isEmpty, !next.text.isEmpty, !beginsQuotation else { return nil }
 
-        // `gossip-tui lesson …`, or a label as in `Ada: link n0 n4`
+        // A line that begins a command, or has a label as in `Ada: link n0 n4`, stands by itself.
         let hasOwnCommandOrLabel =
             next.text.containsBytes("gossip-tui") || next.text.containsBytes(": ")
         guard !hasOwnCommandOrLabel else { return nil }
 
         let nextHasOption = next.text.containsBytes(SolutionScanner.solutionOption)
 
-        // 1. The line has a command with its option. A second option begins another solution.
+        // 1. The line has a command with the option `--solution`. A second such option begins
+        // another solution.
         if let command = scanner.commands(in: line.text).last {
             if nextHasOption { return nil }
             return continuation(ofCommand: command, endingLine: line, in: next)
@@ -127,8 +132,8 @@ struct SubmissionLineReader {
     private func continuation(
         ofCommand command: SolutionScanner.Match, endingLine line: Line, in next: Line
     ) -> Continuation? {
-        // `… --solution 'link n0 n4,`: the scanner finds no moves until the quote is closed.
-        if command.solution.moves == nil { return .command }
+        // `… --solution 'link n0 n4,`
+        if command.hasOpenQuote { return .command }
 
         // `… --solution`
         if line.text.hasSuffix(SolutionScanner.solutionOption) { return .command }
@@ -140,12 +145,15 @@ struct SubmissionLineReader {
     /// Returns true if `text` is a further item of a list of moves that begins with `first`, as
     /// `2. link n0 n8` is below `1. link n0 n4`. The number 1 begins another list.
     private func isFurtherItem(_ text: String, below first: String) -> Bool {
-        let beginsListOfMoves = scanner.beginsWithMove(first) && first.withoutListMarker != first
-        let isItem = text.withoutListMarker != text
-        return beginsListOfMoves && isItem && text.prefix(while: \.isNumber) != "1"
+        let beginsListOfMoves = scanner.beginsWithMove(first) && first.hasListMarker
+        guard beginsListOfMoves, text.hasListMarker else { return false }
+
+        let itemNumber = text.prefix(while: \.isNumber)
+        return itemNumber != "1"
     }
 
     private func endsInFinishedCommand(_ text: String) -> Bool {
-        scanner.commands(in: text).last?.solution.moves != nil
+        guard let command = scanner.commands(in: text).last else { return false }
+        return !command.hasOpenQuote
     }
 }

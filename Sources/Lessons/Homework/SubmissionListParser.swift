@@ -9,48 +9,29 @@ import Text
 ///     [10:02] Cy: hi                  the header of a message
 ///     link n0 n4
 ///
+/// A *solution* of a puzzle is a list of *moves*, such as `link n0 n6`. They are bare, as above, or
+/// in a *command*: `gossip-tui lesson lesson.md shortcut --solution 'link n0 n6'`. The result has a
+/// *row*, a `Submission`, for each solution.
+///
 /// The parser remembers the *owner*: the student to whom the next solution belongs if it has no
 /// name of its own. An owner who gets no solution still gets a row. A line that could belong to
 /// either of two students gets a warning.
+///
+/// An owner is of one of three kinds: a `label`, like Ada above, a `heading`, like Bob, or the
+/// sender of a `message`, like Cy.
 struct SubmissionListParser {
     private typealias Line = SubmissionLineReader.Line
+    /// A solution, with the text before and after it in its line.
     private typealias Match = SolutionScanner.Match
-
-    private struct Owner {
-        enum Kind: Equatable {
-            /// A name on a line of its own.
-            case heading
-            /// A name before a solution, or before other text.
-            case label
-            /// The sender of a message, which lasts until the next header.
-            case message(isQuoted: Bool, isMail: Bool)
-        }
-
-        let kind: Kind
-        /// The student's row while there is no solution.
-        var row: Submission
-        /// The puzzles of the solutions so far.
-        var puzzles: Set<String> = []
-
-        var hasSolution: Bool { !puzzles.isEmpty }
-
-        var isSender: Bool { if case .message = kind { true } else { false } }
-
-        var isSenderOfMail: Bool {
-            if case .message(_, isMail: true) = kind { true } else { false }
-        }
-
-        var isSenderOfQuotation: Bool {
-            if case .message(isQuoted: true, _) = kind { true } else { false }
-        }
-    }
 
     private(set) var file = SubmissionFile()
     private let scanner: SolutionScanner
     private var owner: Owner?
 
-    /// Reads `text`, which is one message if it has an `author`. If `line` is given, all solutions
-    /// have that line.
+    /// Reads `text` into `file`.
+    ///
+    /// With an `author`, a row without a solution, the text is read as an e-mail from that student.
+    /// If `line` is given, it replaces the numbers of all lines of the text.
     init(_ text: String, scanner: SolutionScanner, author: Submission? = nil, line: Int? = nil) {
         self.scanner = scanner
         if let author { owner = Owner(kind: .message(isQuoted: false, isMail: true), row: author) }
@@ -60,7 +41,7 @@ struct SubmissionListParser {
         while let current = reader.next(addingWarningsTo: &file) {
             read(current, before: reader.upcomingText)
         }
-        replaceOwner(with: nil)
+        endOwner()
 
         sortRowsByLine()
         if author == nil { warnIfNamesFollowSolutions() }
@@ -89,13 +70,16 @@ struct SubmissionListParser {
 
     private mutating func read(_ line: Line, before nextText: String) {
         let text = line.text
+        // A line with a command is read even if it begins like a comment.
         if text.hasPrefix("#"), !text.containsBytes(SolutionScanner.solutionOption) {
             readComment(line)
             return
         }
         if text.isEmpty {
-            // A blank line ends a student's solutions, but may stand between a name and the first.
-            if !isInMessage, !isSolutionAwaited { replaceOwner(with: nil) }
+            // A blank line ends the owner, except within a message, or between a name and the
+            // student's first solution.
+            let keepsOwner = isInMessage || isSolutionAwaited
+            if !keepsOwner { endOwner() }
             return
         }
         if Self.isDecoration(text) { return }
@@ -142,7 +126,9 @@ struct SubmissionListParser {
 
         let sender = Owner(
             kind: .message(isQuoted: line.isQuoted, isMail: header.isEmail), row: row)
-        replaceOwner(with: header.sender.isEmpty ? nil : sender)
+        // A notice of the chat program, such as `Ada joined`, has no sender.
+        let isNotice = header.sender.isEmpty
+        replaceOwner(with: isNotice ? nil : sender)
         addToOwner(scanner.solutions(inLine: header.text), in: line)
     }
 
@@ -170,6 +156,8 @@ struct SubmissionListParser {
 
     /// Returns the name before the first solution, or else the name after the only one, as in
     /// `shortcut --solution 'link n0 n6',Ada`. Returns "" if there is neither.
+    ///
+    /// If the owner still awaits a solution, a name after the solution does not count.
     private func nameBeside(_ matches: [Match]) -> String {
         let nameBefore = scanner.studentName(in: matches[0].textBefore)
         guard nameBefore.isEmpty, matches.count == 1, !isSolutionAwaited else { return nameBefore }
@@ -190,7 +178,7 @@ struct SubmissionListParser {
         // A second solution of one puzzle is more likely that of a student without a name.
         let repeatsPuzzle = matches.contains { owner.puzzles.contains($0.solution.puzzleName) }
         if owner.kind == .label, repeatsPuzzle {
-            replaceOwner(with: nil)
+            endOwner()
         } else if owner.kind == .label || repeatsPuzzle {
             let student = "\(owner.row.student.excerpt) of line \(owner.row.line)"
             file.warn(line.number, "has no name, and counts for \(student)")
@@ -219,6 +207,7 @@ struct SubmissionListParser {
             return
         }
 
+        // Further bare moves for the same puzzle could continue the sender's earlier solution.
         let isCommand = line.text.containsBytes(SolutionScanner.solutionOption)
         if !isCommand, sender.puzzles.contains(matches[0].solution.puzzleName) {
             file.warn(line.number, "is another attempt of \(senderName), but may be more moves")
@@ -231,12 +220,14 @@ struct SubmissionListParser {
         let name = scanner.studentName(in: match.textBefore)
         let words = Self.lowercaseWords(in: name)
 
-        // Without a colon, the words before a command may be part of a sentence.
+        // Without a colon, the words before a command may be part of a sentence. They then count as
+        // a name only if they are few, and the line is not quoted.
         let hasColon = LabeledText(match.textBefore) != nil
         let isShortAndUnquoted = words.count <= 3 && !line.isQuoted
         guard hasColon || isShortAndUnquoted, name.mayBeStudentName else { return nil }
 
-        // A login may be the words of the name without spaces: `adalovelace` or `lovelaceada`.
+        // The name is the sender's own if the sender has all its words, or has them run together as
+        // a login: `adalovelace` or `lovelaceada`.
         let senderWords = Self.lowercaseWords(in: "\(sender.student) \(sender.id)")
         let isSender =
             words.allSatisfy(senderWords.contains) || senderWords.contains(words.joined())
@@ -244,7 +235,7 @@ struct SubmissionListParser {
         return isSender ? nil : name
     }
 
-    /// Returns `["ada", "lovelace"]` for `Ada Lovelace (guest)`, as for the heading of a column.
+    /// Returns `["ada", "lovelace"]` for `Ada Lovelace (guest)`. `ColumnHeading` splits it.
     private static func lowercaseWords(in name: String) -> [String] { ColumnHeading(name).words }
 
     // MARK: Lines without solutions
@@ -256,8 +247,10 @@ struct SubmissionListParser {
     /// 3. `I added link n0 n6` may be the solution that the owner awaits.
     /// 4. Any other line is a remark.
     private mutating func readLineWithoutSolution(_ line: Line) {
+        // `Answer: too hard` has the label `Answer`. A line without a colon is all label.
         let labeled = LabeledText(line.text)
         let label = labeled?.label ?? line.text
+        // A label is classified by its words, like the heading of a column.
         let heading = ColumnHeading(label)
         if isSolutionAwaited, let labeled, heading.isID || heading.isEmailAddress {
             owner?.row.id = labeled.text.terminalEscaped
@@ -291,7 +284,8 @@ struct SubmissionListParser {
             return row
         }
 
-        // A title such as `Name, Solution` is not split into a student and a text.
+        // Neither a name such as `Lovelace, Ada` nor a title such as `Name, Solution` is split into
+        // a student and a text.
         if row.student.mayBeStudentName || heading.isTitle { return row }
         return rowFromCells(of: line) ?? row
     }
@@ -317,8 +311,9 @@ struct SubmissionListParser {
 
     /// Reads a line that is no solution, but may have moves among its words: `I added link n0 n6`.
     ///
-    /// A line that mentions a move, the program or a node (`n6`) is kept in place of a solution.
-    /// If the owner has moves already, it is dropped, with a warning if it has moves too.
+    /// A line that mentions a move, the program or a node (`n6`) becomes the owner's text in place
+    /// of a solution. If the owner has moves already, the line is dropped, with a warning if the
+    /// line has moves too.
     private mutating func readSentence(_ line: Line) {
         guard let owner else { return }
 
@@ -352,7 +347,10 @@ struct SubmissionListParser {
         Submission(line: line.number, student: student.terminalEscaped)
     }
 
-    /// Gives the owner a row if there is none yet, and continues with `next`.
+    private mutating func endOwner() { replaceOwner(with: nil) }
+
+    /// Makes `next` the owner. If the previous owner has no solution, adds a row for that student,
+    /// with the moves in the student's text if it has any: `I added link n0 n6`.
     private mutating func replaceOwner(with next: Owner?) {
         let previous = owner
         owner = next
@@ -364,7 +362,8 @@ struct SubmissionListParser {
             row.textInsteadOfSolution = ""
             file.warn(row.line, ofSentenceWith: solution)
         } else if !previous.isSender, let nextRow = next?.row {
-            // A title or a label between a name and its solution looks like a name.
+            // The next owner may be a mistake: a title or a label that stands between a name and
+            // its solution can look like a name, and then takes the solution.
             file.warn(
                 row.line,
                 "has no solution of \(row.student.excerpt): check that \(nextRow.student.excerpt) "
@@ -379,7 +378,8 @@ struct SubmissionListParser {
         owner?.puzzles.formUnion(matches.map(\.solution.puzzleName))
     }
 
-    /// Adds solutions of the student of `row`. Warns if a name precedes any but the first.
+    /// Adds solutions of the student of `row`. Warns if a later solution in the line has a name and
+    /// a colon before it, since it may be another student's.
     private mutating func add(_ matches: [Match], to row: Submission, in line: Line) {
         file.submissions += matches.map {
             Submission(line: line.number, student: row.student, id: row.id, solution: $0.solution)

@@ -5,6 +5,9 @@ import Text
 ///
 /// A row such as `Ada,a@x.org,link n0 n6` gives one submission for each of its solutions. A row
 /// without any gives one submission that has no solution.
+///
+/// A *solution* of a puzzle is a list of *moves*, such as `link n0 n6`. A cell has either the bare
+/// moves, or a *command* with them: `gossip-tui lesson lesson.md shortcut --solution 'link n0 n6'`.
 extension SubmissionTable {
     /// The solutions in the cells of one row.
     private struct Answers {
@@ -13,7 +16,8 @@ extension SubmissionTable {
         var textWithoutMoves = ""
     }
 
-    /// Returns the submissions. Throws a `ValidationError` if a chosen column does not exist.
+    /// Returns the submissions. `chosen` has the columns of names and IDs that the teacher has
+    /// specified, if any. Throws a `ValidationError` if one of them does not exist.
     func makeSubmissionFile(with chosen: SubmissionFile.Columns) throws -> SubmissionFile {
         // A comma may have split a name into two cells: `Lovelace, Ada`. Joining them shifts the
         // cells after them, so the columns are then found again.
@@ -31,6 +35,8 @@ extension SubmissionTable {
         return file
     }
 
+    /// Warns of solutions in the rows above the header, and in the teacher's columns, such as
+    /// "Right answer 1".
     private func warnOfUngradedSolutions(
         _ columns: SubmissionColumns, in file: inout SubmissionFile
     ) {
@@ -54,6 +60,7 @@ extension SubmissionTable {
         }
 
         guard !answers.solutions.isEmpty else {
+            // A row such as `# late` or `Overall average` is a remark, and stands for no student.
             let isComment = student.hasPrefix("#") && id.isEmpty
             file.submissions.append(
                 Submission(
@@ -75,7 +82,7 @@ extension SubmissionTable {
 
     private func studentName(in row: Row, _ columns: SubmissionColumns) -> String {
         let parts = columns.nameColumns.map { column in
-            // A row that was typed as in a list has its name before the command.
+            // If the cell also has a command, as in `Ada: gossip-tui …`, the name precedes it.
             let command = scanner.commands(in: row[column]).first
             return command?.textBefore.withoutQuotesAndBullets ?? row[column]
         }
@@ -89,9 +96,8 @@ extension SubmissionTable {
 
     // MARK: The solutions
 
-    /// Reads commands (`gossip-tui lesson lesson.md shortcut --solution 'link n0 n6'`) in every
-    /// column but the teacher's. In the columns of solutions, also reads bare moves (`link n0 n6`),
-    /// or else moves within a sentence (`my answer is link n0 n6`).
+    /// Reads commands in every column but the teacher's. In the columns of solutions, also reads
+    /// bare moves, or else moves within a sentence (`my answer is link n0 n6`).
     private func readAnswers(
         in row: Row, _ columns: SubmissionColumns, addingWarningsTo file: inout SubmissionFile
     ) -> Answers {
@@ -114,6 +120,7 @@ extension SubmissionTable {
             }
             answers.solutions += solutions
 
+            // Warn if two columns have solutions of one puzzle. An empty name is an unknown puzzle.
             for puzzle in solutions.map(\.puzzleName) where !puzzle.isEmpty {
                 if let earlier = lastColumnOfPuzzle[puzzle], earlier != column {
                     let both =

@@ -34,13 +34,15 @@ struct SubmissionTable {
 
     /// The number of rows in which a header is looked for.
     private static let headerDepth = 20
+    /// The number of cells of a row that are examined as headings.
+    private static var scoredCellCount: Int { 100 }
 
     var hasHeader: Bool { header.line != 0 }
 
     private var joiner: CellJoiner { CellJoiner(headings: headings, scanner: scanner) }
 
     /// Reads the table with the separator that gives the clearest header; nil if the text is no
-    /// table. If a table `isRequired`, it needs no header.
+    /// table. A table `isRequired` if the teacher has chosen columns. It then needs no header.
     init?(_ text: String, scanner: SolutionScanner, isRequired: Bool) {
         // The semicolon of an HTML entity separates no cells.
         var text = text.replacingBytes(of: "&gt;", with: ">")
@@ -59,6 +61,7 @@ struct SubmissionTable {
         self = clearest
     }
 
+    /// Divides the rows into titles, header and body; nil if they do not look like a table.
     private init?(_ rows: [Row], scanner: SolutionScanner, isRequired: Bool) {
         var header: Row
         let rowsBelowHeader: ArraySlice<Row>
@@ -90,10 +93,11 @@ struct SubmissionTable {
 
     // MARK: The header
 
-    /// Returns twice the number of headings that identify a student, and one more if a heading
-    /// names the solutions: 5 for `Name,Email,Answer`. Returns 0 if none identifies a student.
+    /// Rates how clearly `row` is a header: 2 for each heading that identifies a student, and 1 if
+    /// a heading names the solutions. So `Name,Email,Answer` gets 5. The score is 0 if no heading
+    /// identifies a student.
     private static func headerScore(of row: Row) -> Int {
-        let headings = row.cells.prefix(100).map(ColumnHeading.init)
+        let headings = row.cells.prefix(scoredCellCount).map(ColumnHeading.init)
         let identifyingCount = headings.count { $0.isName || $0.isEmailAddress || $0.isID }
         guard identifyingCount > 0 else { return 0 }
 
@@ -124,6 +128,7 @@ struct SubmissionTable {
         return possibleHeaders.max { filledCellCount($0) < filledCellCount($1) }
     }
 
+    /// Returns true for a title such as `Homework 3`, and for a row with an address or a time.
     private static func isTitleOrData(_ row: Row) -> Bool {
         ColumnHeading(row[0]).isTitle || row.cells.contains { $0.isEmailAddress || $0.isDateOrTime }
     }
@@ -138,11 +143,12 @@ struct SubmissionTable {
         return !repeatsHeader && !isEmptyOrRule
     }
 
-    /// Returns true if most rows with a solution look like rows of this table. A list can be split
-    /// at its commas, too: `Ada: link n0 n4, link n0 n8`.
+    /// Returns true if most rows with a solution look like rows of this table. This rules out a
+    /// list with lines such as `Ada: link n0 n4, link n0 n8`, which also splits at commas.
     private func hasMostlyTabularAnswers(isRequired: Bool) -> Bool {
         let isHeaderKnown = Self.headerScore(of: header) > 0
 
+        // `hasSolution` goes by the look of a cell. Below known headings, any attempt counts too.
         func isAnswer(_ cell: String) -> Bool {
             scanner.hasSolution(cell) || (isHeaderKnown && scanner.isAttempt(cell))
         }
@@ -152,6 +158,8 @@ struct SubmissionTable {
             if isHeaderKnown { return true }
 
             // Without known headings such as `Name`, the row itself must show that it is no list.
+            // It must have all columns, unless a table is required, and no cell may look like a
+            // line of a list.
             let fillsAllColumns = row.cells.count >= header.cells.count
             guard isRequired || fillsAllColumns else { return false }
             return !row.cells.contains(where: hasLabelBeforeCommand)
