@@ -5,6 +5,10 @@ package import Engine
 /// A chapter simulates one cluster, or several side by side. Each cluster is a `Scene`: a scenario
 /// with timed commands, its `Cue`s, such as `broadcast n0@0.3`. Playback shows the `introduction`
 /// from `start`, stops at the `question`, and continues to `end`, where the `explanation` appears.
+///
+/// A *metric* is a number that describes a run, such as `max`, the longest time that a value takes
+/// to reach all live nodes. A `Condition` compares metrics: `max = 600ms`. A *handout* is a copy of
+/// a lesson without its answers.
 package struct Chapter: Hashable, Sendable {
     /// A command that a scene runs at a set time.
     package struct Cue: Hashable, Sendable {
@@ -44,8 +48,8 @@ package struct Chapter: Hashable, Sendable {
         case path
         /// The share of the nodes that have the value, over time.
         case curves
-        /// The same curves, which turn to the nodes that are still missing, on a logarithmic axis,
-        /// once the question is answered.
+        /// Like `curves` until the question is answered. Then the curves show the nodes that still
+        /// lack the value, on a logarithmic axis.
         case missing
 
         package var hasSpread: Bool { self == .spread || self == .path }
@@ -54,9 +58,8 @@ package struct Chapter: Hashable, Sendable {
 
     /// A multiple-choice question, at which the clock stops.
     ///
-    /// One time, `instant`, gives the picture for both the introduction and the question. The
-    /// question replaces the introduction on the screen. It should therefore repeat the situation,
-    /// and leave the mechanism to the explanation.
+    /// The question replaces the introduction on the screen, below the same picture. Its text
+    /// should therefore repeat the situation, and leave the mechanism to the explanation.
     package struct Question: Hashable, Sendable {
         /// One of the answers: ``- [x] after 600 ms `max = 600ms` ``.
         package struct Choice: Hashable, Sendable {
@@ -69,16 +72,18 @@ package struct Chapter: Hashable, Sendable {
         package let choices: [Choice]
         /// The index of the choice that the author marked as right; nil in a handout.
         package let correctChoiceIndex: Int?
+        /// The time at which the clock stops.
         package let instant: Instant
 
         /// The metrics that decide between the choices.
         package var metrics: [Metric] { choices.flatMap(\.conditions).map(\.quantity.metric) }
     }
 
-    /// The names on a command line, in lower case; the first is the main name.
+    /// The names that select the chapter on a command line, in lower case; the first is the main
+    /// name.
     package let names: [String]
     package let title: String
-    /// The line of the heading.
+    /// The number of the heading's line in the lesson's file.
     package let line: Int
     /// One scene, or up to four to compare.
     package internal(set) var scenes: [Scene]
@@ -91,7 +96,7 @@ package struct Chapter: Hashable, Sendable {
     package var start = Instant.zero
     /// The time at which the chapter ends, unless its runs end earlier.
     var end: Instant
-    /// Claims about the run, which the checker verifies.
+    /// The author's claims about the run, which are verified when the lesson is checked.
     var checks: [Condition] = []
     /// The text at the start; in a puzzle, the task.
     package var introduction = Prose()
@@ -100,6 +105,7 @@ package struct Chapter: Hashable, Sendable {
     package var explanation = Prose()
     /// Further reading, or a puzzle's hint.
     package var furtherReadingOrHint = Prose()
+    /// The rules, if the chapter is a puzzle. `@Indirect` keeps the large value on the heap.
     @Indirect package var puzzle: Puzzle?
 
     package var name: String { names[0] }
@@ -114,7 +120,7 @@ package struct Chapter: Hashable, Sendable {
     /// The width and the height of the text on a screen of 80x24.
     package static let textColumns = 76
     package static let textRows = 6
-    /// The rows of a puzzle's texts; the goal and the score take the others.
+    /// The rows for a puzzle's texts, such as its task; the goal and the score take the others.
     package static let taskRows = 3
 }
 

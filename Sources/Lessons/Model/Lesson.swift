@@ -15,17 +15,19 @@ package struct Lesson: Hashable, Sendable {
     package let name: String
     /// The path without symbolic links; nil for a course.
     package internal(set) var path: String?
-    /// The version of the file that was read; nil for a course or a stream.
+    /// The state of the file when it was read, by which a later edit is noticed; nil for a course
+    /// or a stream, such as a pipe.
     package internal(set) var version: FileVersion?
     package let title: String
     /// The first paragraph below the title.
     package let summary: String
     /// At least one chapter; the first one has number 1.
     package let chapters: [Chapter]
-    /// The parts of the file that are not shown as on GitHub, in the order of their lines.
+    /// Warnings about the parts of the file that the screen cannot show as GitHub does, in the
+    /// order of their lines.
     package var remarks: [LessonError] = []
 
-    /// The key under which progress is stored.
+    /// The key under which the learner's progress is stored.
     package var id: String { path ?? name }
 
     /// Returns the index of the chapter with this name or number: `two-links`, or `3`.
@@ -47,7 +49,8 @@ package struct Lesson: Hashable, Sendable {
     /// Returns the arguments of `gossip-tui` that open a puzzle with a solution, as in
     /// `lesson puzzles first-link --solution 'link n0 n5'`.
     package func arguments(for attempt: Attempt, at chapter: Chapter) -> [String] {
-        // An absolute path means nothing to the receiver.
+        // The command is meant to be shared, and an absolute path means nothing on another
+        // computer.
         let file = name.hasPrefix("/") ? String(name.split(separator: "/").last ?? "") : name
         return ["lesson", file, chapter.name, "--solution", attempt.movesText]
     }

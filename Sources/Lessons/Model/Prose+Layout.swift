@@ -5,7 +5,9 @@ import Text
 /// Turns a lesson's text into lines for the screen: it fills in the placeholders, wraps paragraphs
 /// and aligns tables.
 ///
-/// `readings` are the numbers from the run. With them, `It takes {max}.` becomes "It takes 300 ms."
+/// The text consists of `blocks`, which are paragraphs and tables. A paragraph or a table's cell is
+/// a list of *parts*: plain text, and placeholders such as `{max}`. `readings` are the numbers from
+/// the run. With them, `It takes {max}.` becomes "It takes 300 ms."
 extension Prose {
     /// A line of a paragraph, or a row of a table.
     package struct Line {
@@ -18,7 +20,7 @@ extension Prose {
 
     /// A space at which a paragraph is not wrapped. The finished lines have plain spaces instead.
     private static let noBreakSpace = "\u{A0}"
-    /// A width that no screen exceeds. Cells beyond it are not aligned.
+    /// The width, in columns of the screen, up to which the cells of a table are aligned.
     static let maxTableWidth = 200
     /// The spaces between the columns of a table.
     private static let columnGap = 3
@@ -28,8 +30,8 @@ extension Prose {
         Self.layout(blocks, width: width, readings).map(\.text)
     }
 
-    /// Returns at least the lines that a screen has room for. The time does not grow with the rest
-    /// of the text.
+    /// Returns the first lines: at least as many as a screen has room for. Only the start of the
+    /// text is laid out, so a huge text takes no longer.
     package func visibleLines(width: Int, _ readings: Readings) -> [Line] {
         Self.layout(visibleStart, width: width, readings)
     }
@@ -65,7 +67,8 @@ extension Prose {
             return prefix + line
         }
 
-        // Rows are scarce, so further lines are indented only if that takes no additional row.
+        // Rows are scarce, so further lines are indented only if that takes no additional row. To
+        // find out, wrap the marker and the text together at the full width.
         if !marker.isEmpty {
             let unbreakableMarker = marker.replacing(" ", with: noBreakSpace)
             let unindented = (unbreakableMarker + text.trimmed).wrapped(to: width)
@@ -125,7 +128,8 @@ extension Prose {
         row.map { text(of: $0, readings).replacingBytes(of: noBreakSpace, with: " ") }
     }
 
-    /// Joins `parts`, with a value such as `300 ms` in place of each placeholder.
+    /// Joins `parts`, with a value such as `300 ms` in place of each placeholder, and with control
+    /// characters escaped.
     private static func text(of parts: [Part], _ readings: Readings, spaceInValues: String = " ")
         -> String
     {
@@ -133,6 +137,7 @@ extension Prose {
             switch part {
             case .text(let text): text
             case .placeholder(let quantity):
+                // The quantity is what the braces name; its metric adds the unit.
                 quantity.metric.text(of: readings[quantity]).replacing(" ", with: spaceInValues)
             }
         }

@@ -1,5 +1,8 @@
 /// Cuts a lesson's text down to its start, so that a huge text takes no longer to lay out than a
 /// text that just fills the screen.
+///
+/// The text consists of `blocks`, which are paragraphs and tables. A paragraph or a table's cell is
+/// a list of *parts*: plain text, and placeholders such as `{max}` for numbers from the run.
 extension Prose {
     /// The start of the text: more rows and characters than any screen shows.
     var visibleStart: [Block] {
@@ -22,7 +25,8 @@ extension Prose {
             case .paragraph(let parts, let marker, let indent):
                 return .paragraph(take(parts), marker: marker, indent: indent)
             case .table(let rows, let alignments):
-                // Each cell takes at least one column of the screen.
+                // Each cell takes at least one column of the screen, so a row cannot show more
+                // cells than `maxTableWidth`, which is in such columns.
                 let maxCellCount = Prose.maxTableWidth
                 var keptRows: [Row] = []
                 for row in rows.prefix(tableRowsLeft) {

@@ -8,6 +8,9 @@ import Text
 /// The source `The value reaches *everyone* in {max}.` is stored as a paragraph of three parts:
 /// text without its markup, a placeholder, and more text. `lines(width:_:)` fills in the numbers:
 /// "The value reaches everyone in 300 ms."
+///
+/// The words between the braces name a `Quantity`: a measurement such as `max`, optionally of one
+/// of the chapter's clusters and at one time, as in `{reached of pull at 1.5}`.
 package struct Prose: Hashable, Sendable {
     /// A piece of a paragraph or of a table's cell.
     enum Part: Hashable {
@@ -19,7 +22,8 @@ package struct Prose: Hashable, Sendable {
     typealias Row = [Cell]
 
     enum Block: Hashable {
-        /// A paragraph, with the text before its first line, and before its further lines.
+        /// A paragraph. The `marker`, such as a list's `- `, stands before its first line, and the
+        /// `indent` before the others.
         case paragraph([Part], marker: String, indent: String)
         /// A table, or a code block, which is a table of one column.
         case table([Row], [MarkdownBlock.Alignment])
@@ -32,7 +36,7 @@ package struct Prose: Hashable, Sendable {
         }
     }
 
-    /// The place of a text on a screen of 80x24.
+    /// The room for a text on a screen of 80x24.
     struct TextAreaSize: Hashable {
         var columns = Chapter.textColumns
         var rows = Chapter.textRows
@@ -40,9 +44,10 @@ package struct Prose: Hashable, Sendable {
 
     private(set) var blocks: [Block] = []
     private(set) var availableSize = TextAreaSize()
-    /// The first line in the lesson; 0 if the text is empty.
+    /// The number of the text's first line in the lesson's file; 0 if the text is empty.
     private(set) var line = 0
-    /// The warnings to the author about parts of the source that are not shown as on GitHub.
+    /// The warnings to the author about parts of the source that the screen cannot show as GitHub
+    /// does.
     var remarks: [LessonError] = []
 
     /// The line of the first paragraph with a hard line break; nil if there is none.
@@ -65,7 +70,8 @@ package struct Prose: Hashable, Sendable {
 // MARK: - Reading Markdown
 
 extension Prose {
-    /// The remarks on code blocks, by their language.
+    /// The remarks on code blocks, by their language. A `gossip` block says what a chapter runs, so
+    /// one among the texts suggests a missing heading.
     private static let remarksOnCode = [
         "gossip": "this block is shown, and not run: begin its chapter with '## '",
         "mermaid": "a diagram cannot be shown: its source stands in its place",
@@ -80,6 +86,8 @@ extension Prose {
         try read(source, sceneNames)
 
         guard let firstHardBreakLine else { return }
+
+        // Nothing has run yet, so the height is measured without the placeholders' numbers.
         let noReadings: Readings = [:]
         guard lines(width: room.columns, noReadings).count > room.rows else { return }
 
@@ -117,6 +125,7 @@ extension Prose {
 
     /// Adds the lines of a code block, in which braces are not placeholders.
     private mutating func addCode(_ source: [String], language: String, at lineNumber: Int) {
+        // The screen shows no combining marks, so join them with their letters where possible.
         let lines = source.map(\.precomposed)
         if let remark = Self.remarksOnCode[language] ?? lines.joined().remarkOnCombiningMark {
             remarks.append(LessonError(line: lineNumber, remark))
@@ -161,7 +170,8 @@ extension Prose {
 
         var rows: [Row] = []
         var alignments = headerAlignments ?? []
-        if headerAlignments == nil, case .table(let rowsAbove, let alignmentsAbove)? = blocks.last {
+        let continuesTable = headerAlignments == nil
+        if continuesTable, case .table(let rowsAbove, let alignmentsAbove)? = blocks.last {
             rows = rowsAbove
             alignments = alignmentsAbove
             // Removing the table leaves `rows` uniquely referenced, so appending copies nothing.
@@ -176,7 +186,8 @@ extension Prose {
         blocks.append(.table(rows, alignments))
     }
 
-    /// Returns `source` without its markup, and keeps the remarks on it.
+    /// Returns `source` without its markup, and with a placeholder mark in place of each brace of a
+    /// placeholder. Adds the remarks on `source` to `remarks`.
     private mutating func removeMarkup(
         from source: String, of block: MarkdownBlock, _ sceneNames: [String]
     ) -> String {
@@ -188,8 +199,8 @@ extension Prose {
         return inline.text
     }
 
-    /// Splits the text of an `InlineText` at its placeholders. With `␀` for the placeholder mark,
-    /// that text looks like `It takes ␀max␀ in all.`
+    /// Splits a result of `removeMarkup` at its placeholders. With `␀` for the placeholder mark,
+    /// `text` looks like `It takes ␀max␀ in all.`
     private static func parts(of text: Substring, _ sceneNames: [String]) throws -> [Part] {
         let pieces = text.unicodeScalars.split(
             separator: InlineText.placeholderMark, omittingEmptySubsequences: false)
@@ -206,7 +217,7 @@ extension Prose {
     private static func placeholder(
         _ source: String, after textBefore: Substring.UnicodeScalarView, _ sceneNames: [String]
     ) throws -> Part {
-        // `InlineText` gives an unfinished placeholder its opening brace as the source.
+        // For a `{` that is never closed, `removeMarkup` gives `␀{␀`.
         guard source != "{" else {
             throw ValidationError("the placeholder has no end: add }, or write \\{ for a brace")
         }
@@ -216,6 +227,7 @@ extension Prose {
                 parsing: source.withASCIIPunctuation, sceneNames: sceneNames)
             return .placeholder(quantity)
         } catch {
+            // In `e^{-x}`, the braces belong to a formula whose `$` signs are missing.
             guard awaitsTeXArgument(textBefore) else { throw error }
             throw ValidationError(
                 "'{\(source.prefix(30))}' is no metric: put a formula between $ signs")

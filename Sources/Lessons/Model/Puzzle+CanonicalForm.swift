@@ -8,6 +8,10 @@ import Text
 /// The moves are derived from the resulting cluster, and not from what the learner typed. So
 /// `link n8 n0; link n0 n4` becomes `link n0 n4, link n0 n8`, and `link n0 n8, unlink n8 n0`
 /// becomes no move at all.
+///
+/// A `Scenario` has all settings of a cluster. Its `overlay` is the topology: a `base`, such as a
+/// grid, with *edits* that add or remove links. A `NodeID` prints as the node's *position*, such as
+/// `n0`, but a topology may also give its nodes names.
 extension Puzzle {
     /// An option with its value, as command-line arguments: `["--batch-interval", "50ms"]`.
     private typealias OptionArguments = [String]
@@ -18,15 +22,19 @@ extension Puzzle {
         var removed: [String] = []
     }
 
-    /// Returns the attempt that has the settings and links of `scenario`, and these faults.
+    /// Returns the attempt that has the settings and links of `scenario`, crashes the nodes in
+    /// `crashes`, and drops the messages in `drops`.
     func canonicalAttempt(_ scenario: Scenario, crashes: [NodeID], drops: [MessageCommand])
         -> Attempt
     {
         let links = linkChanges(to: scenario)
         let linkCommands = links.added.map { "link \($0)" } + links.removed.map { "unlink \($0)" }
         let linkMoves = linkCommands.map { command in
-            // If the nodes are called `n1`, `n2` …, the position `n0` must be written as `n1`.
+            // Some names must be used: if the nodes are called `n1`, `n2` …, the position `n0` is
+            // written as `n1`.
             let unambiguous = scenario.disambiguatingNodeNames(command)
+
+            // Other names, such as `Zürich`, are used only because they are easier to read.
             return Self.usingNodeNames(unambiguous, in: scenario)
         }
 
@@ -43,6 +51,7 @@ extension Puzzle {
 
     /// Returns a command as a move: `kill n3`, `drop n1>n0`.
     static func moveText(of command: LiveCommand, over scenario: Scenario) -> String {
+        // As a command, a drop is written `drop next n1>n0`.
         let move = command.line(over: scenario).replacing("drop next ", with: "drop ")
         return usingNodeNames(move, in: scenario)
     }
@@ -53,9 +62,10 @@ extension Puzzle {
     /// `unlink n0 n1` may become `unlink Zürich "Bad Ems"`.
     private static func usingNodeNames(_ move: String, in scenario: Scenario) -> String {
         let names = scenario.overlay.nodeNames
-        guard !names.list.isEmpty else { return move }
+        let hasNamedNodes = !names.list.isEmpty
+        guard hasNamedNodes else { return move }
 
-        // A node by its number: `n12`.
+        // Replace each position, such as `n12`, with its name.
         let namedMove = move.replacing(#/\bn(\d+)\b/#) { match in
             let (word, digits) = match.output
             let name = Int(digits).map { names[NodeID($0)] } ?? String(word)
@@ -65,16 +75,17 @@ extension Puzzle {
         // Released versions of the program cannot read a solution if a name in it has one of these
         // characters.
         let unreadableCharacters = "',;@"
-        guard !namedMove.contains(where: unreadableCharacters.contains),
-            let readBack = try? moveTexts(in: namedMove), readBack.count == 1
-        else { return move }
+        guard !namedMove.contains(where: unreadableCharacters.contains) else { return move }
 
+        // When it is parsed again, the text must still be one move, with the same nodes.
+        guard let readBack = try? moveTexts(in: namedMove), readBack.count == 1 else { return move }
         let resolver = NodeResolver(scenario)
         let meansSameNodes = nodes(in: readBack[0], resolver) == nodes(in: move, resolver)
         return meansSameNodes ? namedMove : move
     }
 
-    /// Returns the nodes that each word after the verb stands for; nil for any other word.
+    /// Returns one element for each word after the verb: the nodes that the word stands for, or nil
+    /// if it names no node.
     private static func nodes(in move: String, _ resolver: NodeResolver) -> [[NodeID]?] {
         let words = CommandWord.split(move, punctuation: CommandWord.nodeSeparators)
         return words.dropFirst().map { try? resolver.endpoints(of: NodeReference($0.text)) }
@@ -90,9 +101,11 @@ extension Puzzle {
         target.overlay = overlayBeforeLinkMoves(in: scenario)
         var options = optionsLeading(to: target, startingWith: [])
 
-        // Textbook gossip, such as `protocol push`, stands for several settings, which the puzzle
-        // may not allow one by one. If the options fall short of it, start again with its name.
-        let mayChangeProtocol = allowedChanges.contains(.setting("dissemination"))  // `--protocol`
+        // The protocols `push`, `pull` and `push-pull` (textbook gossip) each stand for several
+        // settings, which the puzzle may not allow one by one. If the options so far do not give
+        // the target's protocol, start again with an option such as `--protocol push`.
+        let protocolSettingName = "dissemination"
+        let mayChangeProtocol = allowedChanges.contains(.setting(protocolSettingName))
         if mayChangeProtocol, let name = target.textbookGossipName {
             let reachedProtocol = scenarioIfAllowed(with: options)?.broadcastProtocol
             if reachedProtocol != target.broadcastProtocol {
@@ -114,7 +127,8 @@ extension Puzzle {
         var reached = scenarioIfAllowed(with: options) ?? initialScene.scenario
         for setting in Setting.all where allowedChanges.contains(.setting(setting.name)) {
             let value = setting.value(target)
-            guard value != setting.value(reached), value != .absent else { continue }
+            let isActiveInTarget = value != .absent
+            guard value != setting.value(reached), isActiveInTarget else { continue }
 
             options.append(value.arguments(of: Setting.usualName(of: setting.name)))
             // An option may bring defaults for other settings, which then need no move.

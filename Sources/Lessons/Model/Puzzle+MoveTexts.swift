@@ -14,6 +14,7 @@ extension Puzzle {
         let words = CommandWord.split(normalized(line), punctuation: ",;")
         var moves: [String] = []
         for part in words.split(whereSeparator: { $0.text == "," || $0.text == ";" }) {
+            // A part may have several commands with times: `link n0 n8@0 unlink n0 n1`.
             for timed in try TimedCommandText.parseSeries(part.text) where !timed.command.isEmpty {
                 if let time = timed.time, time.start > .zero || time.end != nil {
                     throw ValidationError(
@@ -25,8 +26,8 @@ extension Puzzle {
         return moves
     }
 
-    /// Returns `line` with ASCII punctuation and single spaces, and without `--` or a full stop at
-    /// its end: `--batch-interval  50ms.` becomes `batch-interval 50ms`.
+    /// Returns `line` with ASCII punctuation and single spaces, without any `--`, and without a
+    /// final full stop: `--batch-interval  50ms.` becomes `batch-interval 50ms`.
     private static func normalized(_ line: String) -> String {
         var text = line.withASCIIPunctuation.replacing("--", with: "")
             .split(whereSeparator: \.isWhitespace).joined(separator: " ")
@@ -42,6 +43,7 @@ extension Puzzle {
         // Phones write the first letter as a capital.
         let verb = firstWord.lowercased()
 
+        // A single word continues a list, unless a command can begin with that word.
         let lastMoveHasArgument = moves.last?.contains(" ") ?? false
         let continuesList = rest.isEmpty && lastMoveHasArgument && !Command.canBegin(with: verb)
         if continuesList {

@@ -13,6 +13,10 @@ import Text
 ///     attempt(_:changedTo:)   a changed scenario ───────┴─▶ text ─▶ attempt(_:within:)
 ///
 /// An attempt keeps its moves in *canonical form*: as its differences from the initial cluster.
+///
+/// A `Scenario` has all settings of a cluster. Its `overlay` is the topology: a `base`, such as a
+/// grid, with `edits` that add or remove links. A `WorkBudget` limits the computation that a lesson
+/// or a solution may cause, and throws when it is used up.
 extension Puzzle {
     private static let maxMoveCount = 300
     /// The kind of change that each verb makes. Moves that change settings have no verb.
@@ -25,7 +29,8 @@ extension Puzzle {
         canonicalAttempt(initialScene.scenario, crashes: [], drops: [])
     }
 
-    /// The nodes that the commands give a value; empty if every node is tried in turn.
+    /// The nodes at which the puzzle's own commands (`cues`) broadcast a value; empty if the puzzle
+    /// tries every node in turn.
     var origins: [NodeID] {
         guard !triesEveryOrigin else { return [] }
         return initialScene.cues.compactMap { cue in
@@ -35,8 +40,8 @@ extension Puzzle {
 
     // MARK: Moves as text
 
-    /// Returns the attempt in `line`, which has commands as after the dashboard's `:` key,
-    /// separated by commas: `link n0 n8, kill n3, batch-interval 50ms`.
+    /// Returns the attempt in `line`, whose moves are separated by commas:
+    /// `link n0 n8, kill n3, batch-interval 50ms`.
     ///
     /// Throws a `ValidationError` if a move is malformed, or if the puzzle does not allow it.
     package func attempt(_ line: String, within budget: WorkBudget = WorkBudget()) throws -> Attempt
@@ -49,13 +54,13 @@ extension Puzzle {
 
             // Somebody's solution must not read files.
             return try FileScope.$current.withValue(.nowhere) {
-                try attempt(making: moves, within: chapterBudget)
+                try makeMoves(moves, within: chapterBudget)
             }
         }
     }
 
     /// Applies all settings first, and then the other moves in their order.
-    private func attempt(making moves: [Move], within budget: WorkBudget) throws -> Attempt {
+    private func makeMoves(_ moves: [Move], within budget: WorkBudget) throws -> Attempt {
         let arguments = moves.flatMap { $0.settingArguments ?? [] }
         let configured = try scenario(with: arguments)
         let otherMoves = moves.filter { $0.settingArguments == nil }
@@ -75,7 +80,7 @@ extension Puzzle {
             throw ValidationError(
                 draft.scenario.substitutingNames("\(origin) gets the value: crash other nodes"))
         }
-        // In the canonical form, `kill n1-n9` is one move per node.
+        // Count the moves again, since in the canonical form, `kill n1-n9` is one move per node.
         try Self.check(moveCount: draft.crashes.count + moves.count { !$0.isCrash })
         return canonicalAttempt(draft.scenario, crashes: Array(draft.crashes), drops: draft.drops)
     }
@@ -92,6 +97,7 @@ extension Puzzle {
         guard let verb = words.first, let change = Self.changeOfVerb[verb],
             allowedChanges.contains(change)
         else {
+            // The move has no allowed verb, so only a change of settings is left.
             if let command = try? Command(move), case .settings = command { return command }
             throw ValidationError(
                 "'\(move.shortened(to: 40))' is not allowed: \(disallowedMoveMessage)")
@@ -115,17 +121,20 @@ extension Puzzle {
     func scenario(with arguments: [String]) throws -> Scenario {
         guard !arguments.isEmpty else { return initialScene.scenario }
 
-        // Without a scenario, 'fanout' passes if the puzzle allows the fan-out of any protocol.
+        // The option `--fanout` stands for a different setting in each protocol, and the protocol
+        // is not known yet. So for now, it passes if the puzzle allows any of these settings.
         try checkAllows(arguments, in: nil)
         let given = try GivenSettings(arguments: arguments)
-        guard !given.contains(Setting.protocolFile.name) else {
+        let namesProtocolFile = given.contains(Setting.protocolFile.name)
+        guard !namesProtocolFile else {
             throw ValidationError("a protocol must be built in here, such as flood or hub")
         }
 
         let scenario = try given.scenario(base: initialScene.scenario)
-        // Check again, because only the chosen protocol says which setting 'fanout' is.
+        // Now the protocol is known, so check the one setting for which `--fanout` stands.
         try checkAllows(arguments, in: scenario)
 
+        // A new topology must be built in, and come without edits: `heap`, but not `heap+n0-n8`.
         let overlay = scenario.overlay
         let isPlainTopology = overlay.edits.isEmpty && overlay.givenGraph == nil
         guard isPlainTopology || overlay == initialScene.scenario.overlay else {
@@ -141,6 +150,7 @@ extension Puzzle {
             let isAllowed = names.contains { allowedChanges.contains(.setting($0)) }
             if isAllowed { continue }
 
+            // An option that may stand for several settings is reported under its own name.
             let name = names.count == 1 ? names[0] : option.name
             throw ValidationError("\(disallowedMoveMessage), not \(Setting.usualName(of: name))")
         }
@@ -161,7 +171,8 @@ extension Puzzle {
 
         let wanted = canonicalAttempt(scenario, crashes: current.crashes, drops: current.drops)
         let next = try attempt(wanted.movesText)
-        // The moves contain only allowed settings, so a change of any other has no effect.
+        // Only allowed settings become moves. So if the attempt is the same as before, the setting
+        // that was changed is not allowed.
         guard next != current else { throw ValidationError(disallowedMoveMessage) }
         return next
     }
@@ -169,7 +180,8 @@ extension Puzzle {
     /// Returns the attempt after a command on the screen. Repeating a crash or a drop takes it
     /// back, and cutting a link counts as the move `unlink`.
     ///
-    /// Throws a `ValidationError` if the puzzle does not allow the command.
+    /// A command is a `.change` of the scenario, a `.strike` of a fault, or another action such as
+    /// a restart. Throws a `ValidationError` if the puzzle does not allow the command.
     package func attempt(_ current: Attempt, applying command: LiveCommand) throws -> Attempt {
         var scenario = current.scenario
         switch command {
@@ -180,15 +192,15 @@ extension Puzzle {
             let line = scenario.disambiguatingNodeNames("unlink \(link)")
             return try attempt(current, applying: LiveCommand(line: line, over: scenario))
         case .restart(let node):
-            // A second crash of the node takes the first back.
+            // Restarting a node takes its crash back, just as repeating the crash does.
             return try attempt(current, applying: .kill(node))
         default:
-            return try attempt(current, toggling: Self.moveText(of: command, over: scenario))
+            return try toggle(Self.moveText(of: command, over: scenario), in: current)
         }
     }
 
     /// Returns the attempt without `move` if it has that move, and otherwise with it.
-    private func attempt(_ current: Attempt, toggling move: String) throws -> Attempt {
+    private func toggle(_ move: String, in current: Attempt) throws -> Attempt {
         var moves = current.moves
         if moves.contains(move) {
             moves.removeAll { $0 == move }
@@ -233,6 +245,7 @@ private struct DraftAttempt {
                 crashes = crashes.union(nodes)
             case .message(let drop):
                 try checkHasLink(for: drop)
+                // A repeated drop counts once, in its last place.
                 drops.removeAll { $0 == drop }
                 drops.append(drop)
             default:
@@ -241,10 +254,12 @@ private struct DraftAttempt {
         }
     }
 
-    /// Throws if the nodes only flood, and the message has no link to travel on.
+    /// Throws if the message to drop has no link to travel on. This is checked only if the nodes do
+    /// nothing but flood, that is, forward each value to their neighbours.
     private func checkHasLink(for drop: MessageCommand) throws {
         let spreading = scenario.broadcastProtocol
-        let onlyFloods = spreading.rule.floods && spreading.antiEntropy == nil
+        let gossipsPeriodically = spreading.antiEntropy != nil
+        let onlyFloods = spreading.rule.floods && !gossipsPeriodically
         guard onlyFloods, case .next(let source, let destination) = drop.target else { return }
 
         let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)

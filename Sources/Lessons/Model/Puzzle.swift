@@ -4,18 +4,22 @@ import Text
 
 /// The rules of a chapter in which the learner changes the cluster until it meets a goal.
 ///
-/// For example, the learner may change `links`, must reach `max <= 400ms`, and is ranked by
-/// `added-links`. Each change, such as `link n0 n24`, is a *move*; the moves form an `Attempt`.
+/// For example, the learner may change `links`, must get a value to all nodes within 400 ms
+/// (the goal `max <= 400ms`), and is ranked by `added-links`. Each change, such as `link n0 n24`,
+/// is a *move*; the moves form an `Attempt`.
 package struct Puzzle: Hashable, Sendable {
     /// A kind of change that a puzzle can allow.
     package enum Change: Hashable, Sendable {
+        /// Adding and removing links.
         case links
+        /// Dropping single messages.
         case drops
+        /// Crashing nodes.
         case crashes
         /// A setting, by its canonical name: `batch-interval`.
         case setting(String)
 
-        /// The word in a lesson.
+        /// The word in a lesson's line such as `change: links, batch-interval`.
         package var name: String {
             switch self {
             case .links: "links"
@@ -26,17 +30,17 @@ package struct Puzzle: Hashable, Sendable {
         }
     }
 
-    /// Faults despite which the goal must be met. Each case stands for runs of its own.
+    /// Faults despite which the goal must be met. Each requirement is tested in runs of its own.
     enum FaultRequirement: Hashable {
-        /// Every choice of this many nodes crashes at the start.
+        /// This many nodes crash at the start. Every choice of nodes is tried.
         case crashes(Int)
         /// Each link in turn is cut at the start.
         case cutLink
-        /// These commands run. The text is their source: `kill n1@0 kill n3@0.1`.
+        /// These timed commands (*cues*) run. The text is their source: `kill n1@0 kill n3@0.1`.
         case commands(String, [Chapter.Cue])
     }
 
-    /// The quantity by which solutions are ranked.
+    /// The measurement by which solutions are ranked, such as `added-links`.
     package struct Score: Hashable, Sendable {
         package let quantity: Quantity
         let isMinimized: Bool
@@ -49,9 +53,9 @@ package struct Puzzle: Hashable, Sendable {
         }
     }
 
-    /// The cluster before any move.
+    /// The cluster before any move, with its commands. `@Indirect` keeps it on the heap.
     @Indirect var initialScene: Chapter.Scene
-    /// True if each node in turn gets the broadcasts.
+    /// True if the goal must be met wherever the values are broadcast. Each node is tried in turn.
     let triesEveryOrigin: Bool
     package let allowedChanges: [Change]
     /// The conditions that an attempt must meet in all its runs.
@@ -60,23 +64,24 @@ package struct Puzzle: Hashable, Sendable {
     /// The number of consecutive seeds with which the goal must be met.
     var seedCount = 1
     package var score: Score?
-    /// The author's solution, and its line in the lesson. A handout has no solution. The best known
-    /// score is computed from this solution and never stored, so it cannot go stale.
+    /// The author's solution; nil in a handout, which is a copy of a lesson without its answers.
+    /// The best known score is computed from this solution and never stored, so it cannot go stale.
     package var solution: String?
+    /// The number of the solution's line in the lesson's file.
     var solutionLine = 0
     /// The author's reason why no solution is better; nil if that is not proven. `OptimaTests`
     /// confirms the optimum of each built-in puzzle.
     package var proof: String?
 
-    /// The commands of all faults to survive.
+    /// The timed commands in all `faultRequirements`.
     var faultCues: [Chapter.Cue] {
         var all: [Chapter.Cue] = []
         for case .commands(_, let cues) in faultRequirements { all += cues }
         return all
     }
 
-    /// True if dragging the mouse between two nodes drops a message, because it cannot change a
-    /// link.
+    /// True if dragging the mouse between two nodes drops a message. If the puzzle allows changes
+    /// of links, dragging changes a link instead.
     package var dragDropsMessage: Bool {
         allowedChanges.contains(.drops) && !allowedChanges.contains(.links)
     }
@@ -86,37 +91,5 @@ package struct Puzzle: Hashable, Sendable {
     package var disallowedMoveMessage: String {
         let names = allowedChanges.map { Setting.usualName(of: $0.name) }
         return "this puzzle lets you change only \(names.joined(separator: ", "))"
-    }
-}
-
-/// An attempt at a puzzle.
-///
-/// All its moves take effect at the start of the run. An attempt is therefore a set of moves, with
-/// one short spelling that does not depend on the order or the timing of key presses.
-package struct Attempt: Hashable, Sendable {
-    /// The scenario with the attempt's settings and links.
-    @Indirect package private(set) var scenario: Scenario
-    /// The nodes that crash, ascending.
-    let crashes: [NodeID]
-    /// The links whose first message is dropped. A drop names a link rather than the number of a
-    /// message, which other moves would change.
-    package let drops: [MessageCommand]
-    /// The moves in their canonical form: `link n0 n24`.
-    package let moves: [String]
-    /// The number of moves of each kind.
-    let counts: MoveCounts
-
-    /// The moves in one line, from which the attempt can be repeated.
-    package var movesText: String { moves.joined(separator: ", ") }
-
-    /// The crashes and drops as commands.
-    var commands: [LiveCommand] { crashes.map(LiveCommand.kill) + drops.map(LiveCommand.message) }
-}
-
-extension LiveCommand {
-    /// Returns the command that crashes `node`.
-    package static func kill(_ node: NodeID) -> LiveCommand {
-        let group = NodeGroup.nodes(NodeSet([node]))
-        return .strike(.kill(.nodes(group)))
     }
 }

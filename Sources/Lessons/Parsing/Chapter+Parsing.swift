@@ -15,9 +15,11 @@ import Text
 ///     n0 gets a value, and each node passes it on.
 ///
 /// The lines of the code block, its *fields*, say what runs and how it is shown. All other blocks
-/// are the chapter's texts.
+/// are the chapter's texts. The fields describe one or more *scenes*, which are clusters with their
+/// commands. With a field `goal`, they also describe a puzzle.
 extension Chapter {
-    /// Creates the chapter from its heading and the blocks up to the next chapter.
+    /// Creates the chapter from its heading and the blocks up to the next chapter. The `budget`
+    /// limits the work of parsing.
     init(heading: MarkdownBlock, _ blocks: [MarkdownBlock], budget: WorkBudget) throws(LessonError)
     {
         guard let codeIndex = blocks.scenarioIndex, case .code(let lines) = blocks[codeIndex].kind
@@ -33,8 +35,9 @@ extension Chapter {
         let puzzle = try Puzzle(fields, scenes: scenes)
         let names = try Self.names(in: fields, below: heading)
         let end = try fields.end(of: scenes, faults: puzzle?.faultCues ?? [])
+        let titleWithoutMarkup = heading.plain.title
         self.init(
-            names: names, title: heading.plain.title, line: heading.line, scenes: scenes, end: end)
+            names: names, title: titleWithoutMarkup, line: heading.line, scenes: scenes, end: end)
         self.puzzle = puzzle
 
         if let field = fields["view"] { view = try field.parse(view(called:)) }
@@ -51,11 +54,13 @@ extension Chapter {
 
     /// Throws if a field does not fit the question or its absence, or the introduction is missing.
     private func checkTexts(against fields: ChapterFields) throws(LessonError) {
+        // `ask` is the time at which playback stops for the question.
         if let field = fields["ask"], question == nil {
             throw field.error("'ask' needs a question: a heading '### …?' with a list of answers")
         }
 
         let firstStop = question?.instant ?? end
+        // `from` is the time at which playback starts.
         if let field = fields["from"], start >= firstStop {
             let stopName = question == nil ? "end" : "question"
             throw field.error(
@@ -63,6 +68,7 @@ extension Chapter {
                     + "\(firstStop.sinceStart.inSeconds.compactText) s")
         }
 
+        // `answer: hidden` hides the answer to a question, or the solution of a puzzle.
         if let field = fields["answer"], question == nil, puzzle == nil {
             throw field.error("the chapter has no question and no goal: remove this line")
         }
@@ -98,6 +104,8 @@ extension Chapter {
         return title.lowercased().split { !$0.isLetter && !$0.isNumber }.joined(separator: "-")
     }
 
+    /// Accepts `two-links`, but not `3`, which is a chapter's number, nor `-x`, which looks like an
+    /// option.
     private static func isValidName(_ name: String) -> Bool {
         name.contains(where: \.isLetter) && name.first != "-"
             && name.allSatisfy { $0.isLetter || $0.isNumber || $0 == "-" }

@@ -14,6 +14,8 @@ import Text
 ///     The value travels both ways.                        the explanation
 ///
 /// A section without a task list must have the heading `Answer`, `Explanation`, `More` or `Hint`.
+/// A block `isTask` if it is an item of a task list. The code at the end of a choice is its
+/// *condition*: what the run must measure if the choice is right.
 extension Chapter {
     private typealias Blocks = ArraySlice<MarkdownBlock>
 
@@ -23,12 +25,14 @@ extension Chapter {
     /// The rows for a wrong choice and the right one, which stand above the explanation.
     private static let rowsAboveExplanation = 2
 
+    /// The names of the chapter's clusters, which placeholders and conditions may mention.
     private var sceneNames: [String] { scenes.map(\.name) }
 
     /// The room for a text that has the text area to itself. A puzzle's goal and score take some of
     /// its rows.
     private var fullRoom: Prose.TextAreaSize {
-        Prose.TextAreaSize(rows: puzzle == nil ? Self.textRows : Self.taskRows)
+        let isPuzzle = puzzle != nil
+        return Prose.TextAreaSize(rows: isPuzzle ? Self.taskRows : Self.textRows)
     }
 
     /// Reads all texts. `fields` are the chapter's lines such as `ask: 0.5`. The `scenes` and the
@@ -36,7 +40,8 @@ extension Chapter {
     mutating func readTexts(in blocks: [MarkdownBlock], _ fields: ChapterFields) throws(LessonError)
     {
         var explanationRoom = fullRoom
-        if blocks.contains(where: \.isTask) { explanationRoom.rows -= Self.rowsAboveExplanation }
+        let hasQuestion = blocks.contains(where: \.isTask)
+        if hasQuestion { explanationRoom.rows -= Self.rowsAboveExplanation }
 
         var rest = blocks[...]
         try readIntroduction(Self.takeBody(from: &rest))
@@ -56,8 +61,9 @@ extension Chapter {
         }
     }
 
-    /// Reads the explanation of a question. It replaces the text of an earlier `### Answer`. That
-    /// gets a remark and is no mistake, because released versions play such a lesson.
+    /// Reads the explanation of a question, which replaces the text of any earlier `### Answer`.
+    /// The author then gets a warning (a *remark*) instead of an error, because released versions
+    /// of the program accept such a lesson.
     private mutating func readExplanation(belowChoices body: Blocks, in room: Prose.TextAreaSize)
         throws(LessonError)
     {
@@ -117,8 +123,8 @@ extension Chapter {
             let last = body.lastIndex(where: \.isTask)
         else { return nil }
 
-        // An item right below the answers is an answer without its box. It is included, so that it
-        // is reported and not taken for the explanation.
+        // A plain item such as `- never`, right below the choices, is a choice without its box.
+        // Include it, so that it is reported as an error and not taken for the explanation.
         let next = last + 1
         let isNextAnItem =
             next < body.endIndex && body[next].firstLinePrefix == "- "
@@ -146,7 +152,7 @@ extension Chapter {
             instant: try questionTime(fields))
     }
 
-    /// Returns the position of the one choice with `[x]`; nil if the answer `isHidden`.
+    /// Returns the position of the one choice with `[x]`; nil if the chapter says `answer: hidden`.
     private static func markedIndex(among blocks: Blocks, isHidden: Bool) throws(LessonError)
         -> Int?
     {
@@ -216,7 +222,7 @@ extension Chapter {
         return Question.Choice(text: text, conditions: conditions)
     }
 
-    /// Removes and returns the code at the end of `text` if it has a relation, as `max = 600ms`
+    /// Removes and returns the code at the end of `text` if it has a comparison, as `max = 600ms`
     /// has. A full stop after code is removed in any case.
     private static func takeCondition(from text: inout String) -> String? {
         if text.hasSuffix("`.") { text.removeLast() }

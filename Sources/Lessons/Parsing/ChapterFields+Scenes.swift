@@ -14,6 +14,10 @@ import Text
 /// These lines give two scenes. Each has the options of `scenario` and of its own `compare` line,
 /// and the commands of each `do` line that has no label or the scene's name. A chapter without
 /// `compare` has one scene.
+///
+/// Each line is a *field*, and `heap` in `do heap:` is its *label*. A `Scenario` has all settings
+/// of a cluster. A *cue* is a command with its time, such as `kill n1@0`. `spendWork` charges
+/// parsing to the lesson's limit on computation, and throws beyond that limit.
 extension ChapterFields {
     private static let maxNodeCount = 2_000
     private static let maxSceneCount = 4
@@ -83,7 +87,6 @@ extension ChapterFields {
         for (index, field) in fields.enumerated() {
             let settings = try field.parse { text in
                 let words = try text.shellWords()
-                // Parsing counts against the budget that limits the work of a lesson.
                 try spendWork(ofOptions: words, afterFieldCount: index)
                 guard !words.contains("--do") else {
                     throw ValidationError("put the commands into a line of their own, 'do: …'")
@@ -93,6 +96,7 @@ extension ChapterFields {
             given = given.adding(settings)
         }
 
+        // A mistake in the combination of the options is reported at the last of their lines.
         return try LessonError.attributingToLine(fields.last?.line ?? 0) {
             let scenario = try given.interactiveScenario(base: Self.baseScenario)
             guard scenario.nodeCount <= Self.maxNodeCount else {
@@ -113,17 +117,20 @@ extension ChapterFields {
                 throw ValidationError("the command for a crash is 'kill'")
             }
 
-            // n0 stands in for 'any', until a puzzle's runs replace it with each origin. The node
-            // goes by its name if `n0` would be taken for the name of another node.
+            // `broadcast any` is parsed as a broadcast at the first node; a puzzle later moves it
+            // to each node in turn. The first node is written `n0`, unless names make that
+            // ambiguous: if the nodes are called `n1`, `n2` …, it is written `n1`.
             let standIn = scenario.disambiguatingNodeNames("broadcast n0")
             let commands = words.joined(separator: " ")
                 .replacing(Self.anyOriginCommand, with: standIn)
 
             try spendWork(ofCommands: commands, over: scenario)
             let script = try Session.parseScript(commands, in: scenario)
-            guard script.end == nil else {
+            let setsEndOfRun = script.end != nil
+            guard !setsEndOfRun else {
                 throw ValidationError("write the end in a line of its own, 'until: …'")
             }
+            // Parsing a script changes the scenario if its commands add or remove nodes.
             guard script.scenario == scenario else {
                 throw ValidationError(
                     "add and remove nodes in 'scenario', as in '--topology grid=25~n7'")

@@ -8,7 +8,8 @@ import Text
 ///     ask: 0.5
 ///     until: 3
 ///
-/// This chapter stops for its question at 0.5 s, and ends at 3 s.
+/// This chapter stops for its question at 0.5 s, and ends at 3 s. Each line is a *field*, and
+/// `self["ask"]` is the field with that key, if any.
 extension ChapterFields {
     private static let latestEnd = Instant.zero + .seconds(600)
 
@@ -30,7 +31,8 @@ extension ChapterFields {
     }
 
     /// Returns the time of `until`, or else the default end. Throws unless `until` is later than
-    /// `ask`, and than the last command of `scenes` and `faults`.
+    /// `ask`, and than the last timed command (*cue*), be it in one of the chapter's clusters
+    /// (`scenes`) or among the `faults` that a puzzle's solution must survive.
     func end(of scenes: [Chapter.Scene], faults: [Chapter.Cue]) throws(LessonError) -> Instant {
         let lastCommand = (scenes.flatMap(\.cues) + faults).map(\.instant).max() ?? .zero
 
@@ -48,8 +50,9 @@ extension ChapterFields {
         return end
     }
 
-    /// Returns the end of a chapter without `until`. Runs with a time limit stop by themselves, so
-    /// they get the latest end. Other runs go on for 2 s after `ask` and the last command.
+    /// Returns the end of a chapter without `until`. If all runs have a time limit, they stop by
+    /// themselves, and `latestEnd` is returned so as not to cut them short. Otherwise, the chapter
+    /// ends 2 s after `ask` or the last command, whichever is later.
     private func defaultEnd(
         of scenes: [Chapter.Scene], lastCommand: Instant
     ) throws(LessonError) -> Instant {

@@ -5,8 +5,9 @@ import Text
 
 /// Counts the parsing of a chapter's options and commands against the lesson's `WorkBudget`.
 ///
-/// The *work* of parsing is an estimate, in the same unit as that of a run: events. Spending more
-/// than the budget has left throws.
+/// *Work* is measured in the events of a simulated run, and for parsing it is a rough estimate.
+/// Spending more than the budget has left throws. A *field* is a line of the chapter, such as
+/// `scenario: --topology ring`. An *edit* is a command that changes the topology, such as `link`.
 extension ChapterFields {
     /// The work of parsing a list of options.
     private static let optionsWork = 2_000
@@ -23,9 +24,9 @@ extension ChapterFields {
     }
 
     /// Counts the work of parsing a field with the options in `words`, such as `--topology ring`,
-    /// and of adding them to those of the scene's earlier fields.
+    /// and of adding them to those of the cluster's earlier fields.
     func spendWork(ofOptions words: [String], afterFieldCount earlierCount: Int) throws {
-        // Adding settings copies the faults so far, so each further field costs more.
+        // Adding options copies the `--fault`s given so far, so each earlier field adds one unit.
         try budget.spend(Self.optionsWork + earlierCount + Self.work(ofFilesIn: words))
     }
 
@@ -34,6 +35,7 @@ extension ChapterFields {
     /// topology (`link`).
     func spendWork(ofCommands commands: String, over scenario: Scenario) throws {
         let words = commands.split { $0.isWhitespace || $0 == "@" || $0 == "," }.map(String.init)
+        // The name of a topology, such as `heap`, is short for the setting `topology heap`.
         let settingWords = words.filter { word in
             Overlay.isFilelessTopology(word) || Setting(word: word) != nil
         }
@@ -43,7 +45,8 @@ extension ChapterFields {
         try budget.spend(Self.commandLineWork + words.count * workPerWord)
         try budget.spend(settingWords.count * Self.optionsWork)
 
-        if !settingWords.isEmpty || editCount > 0 {
+        let mayNameFiles = !settingWords.isEmpty || editCount > 0
+        if mayNameFiles {
             // The name of a file may be in quotes, and a time may follow it.
             let shellWords = try? commands.replacing("@", with: " ").shellWords()
             try budget.spend(Self.work(ofFilesIn: shellWords ?? words))
@@ -67,13 +70,15 @@ extension ChapterFields {
             $0 == "topology" || Overlay.isFilelessTopology($0)
         }
 
-        // The links of another topology are not known here, so estimate from the pairs of nodes.
+        // The links of another topology are not known here, so charge a tenth of a unit for each
+        // ordered pair of nodes.
         if switchesTopology { return nodeCount * nodeCount / 10 }
         return scenario.overlay.work(nodeCount: nodeCount)
     }
 
     /// Returns the work of reading the files that `words` name in the lesson's folder.
     private static func work(ofFilesIn words: [String]) -> Int {
+        // A lesson that has no folder cannot read any file.
         guard case .folder(let folder) = FileScope.current else { return 0 }
 
         var work = 0
@@ -84,9 +89,9 @@ extension ChapterFields {
         return work
     }
 
-    /// Returns the files that `word` may name. A `+` or a `~` may be part of the name, or begin an
-    /// edit of the topology. So `--topology=towns.txt+n0-n3` may name `towns.txt+n0-n3` or
-    /// `towns.txt`.
+    /// Returns the files that `word` may name. A `+` or a `~` may be part of the name, or begin a
+    /// suffix that adds or removes a link. So `--topology=towns.txt+n0-n3` may name
+    /// `towns.txt+n0-n3` or `towns.txt`.
     private static func possibleFileNames(in word: String) -> Set<Substring> {
         var value = word[...]
         if word.hasPrefix("--") {

@@ -40,11 +40,11 @@ struct ChapterFields {
     ]
     /// The keys that the name of a cluster may follow.
     private static let labeledKeys = ["compare", "do"]
-    /// The work of reading a field, in addition to that of its value.
+    /// The cost to the `budget` of reading a field, in addition to that of its value.
     private static let workPerField = 100
 
     private(set) var fields: [Field] = []
-    /// The limit on the work that reading the lesson may cause.
+    /// The limit on the computation that reading the lesson may cause. `spend` throws beyond it.
     let budget: WorkBudget
 
     /// Parses the `lines` of a code block whose fence is in line `start`. A line that ends with a
@@ -110,8 +110,9 @@ struct ChapterFields {
 
     func allFields(_ key: String) -> [Field] { fields.filter { $0.key == key } }
 
-    /// Returns true if the chapter says `answer: hidden`, as those of a handout do. Throws if it
-    /// gives another value, or reveals a solution all the same.
+    /// Returns true if the chapter says `answer: hidden`, as in a copy of a lesson that is handed
+    /// out without its answers. Throws if `answer` has another value, or if the chapter reveals a
+    /// solution all the same.
     func hidesAnswer() throws(LessonError) -> Bool {
         guard let field = self["answer"] else { return false }
         guard field.value.lowercased() == "hidden" else {
@@ -124,6 +125,7 @@ struct ChapterFields {
     }
 
     /// Returns the conditions in all fields with this key: `check: diameter = 8 and links = 40`.
+    /// A condition may mention the chapter's clusters by their `sceneNames`.
     func conditions(_ key: String, sceneNames: [String]) throws(LessonError) -> [Condition] {
         var conditions: [Condition] = []
         for field in allFields(key) {

@@ -6,7 +6,8 @@ import Text
 /// for each `##` heading.
 ///
 /// A *mistake* keeps the lesson from being read. A *remark* only says that the screen cannot show
-/// something as GitHub does.
+/// something as GitHub does. Both are `LessonError`s. A `WorkBudget` limits the computation that a
+/// lesson may cause.
 extension Lesson {
     private static let maxByteCount = 500_000
 
@@ -14,7 +15,8 @@ extension Lesson {
     ///
     /// Throws `InvalidLesson`, or an `InputFailure` if the file cannot be read.
     package init(path: String, within budget: WorkBudget = WorkBudget()) throws {
-        // The version comes first, so that a change during the reading is noticed later.
+        // The file's version lets the caller notice edits. It is taken first, so that an edit
+        // during the reading is noticed too.
         let version = FileVersion(path: path)
         let text: String
         do {
@@ -33,8 +35,8 @@ extension Lesson {
         self.version = isRegularFile ? version : nil
     }
 
-    /// Parses `text`, whose scenarios may read `files`. The error has the first mistake of each
-    /// chapter.
+    /// Parses `text`, whose options may read the `files` in that scope, such as a topology. The
+    /// error has the first mistake of each chapter.
     package init(
         _ text: String, name: String, files: FileScope = .nowhere,
         within budget: WorkBudget = WorkBudget()
@@ -51,6 +53,7 @@ extension Lesson {
 
         var chapters: [Chapter] = []
         var lineOfName: [String: Int] = [:]
+        // The chapter that exhausts the budget reports the error, and later chapters are skipped.
         for source in outline.chapters where !budget.isExhausted {
             do {
                 let chapter = try Self.chapter(from: source, files: files, within: budget)
@@ -69,7 +72,7 @@ extension Lesson {
         var seen = Set<LessonError>()
         let distinctRemarks = allRemarks.filter { seen.insert($0).inserted }
         self.init(
-            name: name, title: title.plain.title, summary: outline.summary?.plain.title ?? "",
+            name: name, title: title.plainLine, summary: outline.summary?.plainLine ?? "",
             chapters: chapters, remarks: distinctRemarks.sorted { $0.line < $1.line })
     }
 
@@ -101,6 +104,11 @@ extension Lesson {
                 "the chapter in line \(otherLine) is called '\(name)' too: give one another 'name'")
         }
     }
+}
+
+extension MarkdownBlock {
+    /// The text in one line, without its markup.
+    fileprivate var plainLine: String { plain.title }
 }
 
 /// The blocks of a lesson's Markdown, divided at the `##` headings.
@@ -137,6 +145,8 @@ private struct LessonOutline {
             return LessonError(line: 1, "a lesson begins with its title, as in '# Gossip'")
         }
         guard chapters.isEmpty else { return nil }
+
+        // Point at the second block, which is normally the first below the title.
         let line = document.blocks.dropFirst().first?.line ?? 1
         return LessonError(line: line, "a lesson needs a chapter, as in '## A grid'")
     }
@@ -145,6 +155,7 @@ private struct LessonOutline {
     var remarks: [LessonError] {
         let headlines = [title, summary].compactMap(\.self) + chapters.map(\.heading)
         let onHeadlines = headlines.flatMap(\.plain.remarks)
+        // A scenario is a `gossip` code block, which says what a chapter runs.
         let onMisplacedCode = preface.filter(\.isScenario).map {
             LessonError(line: $0.line, "this block is not run: begin its chapter with '## '")
         }

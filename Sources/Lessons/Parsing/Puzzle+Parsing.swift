@@ -16,6 +16,9 @@ import Text
 /// The learner makes *moves*, such as `link n0 n7`, of the kinds that `change` allows. The cluster
 /// must then meet the `goal`, also under the faults in `survive`. The line `optimal` is the
 /// author's reason why no solution has a better score.
+///
+/// Each line is a *field*. A *scene* is a cluster with its timed commands, and its `scenario` has
+/// the cluster's settings. `broadcast any` makes each node in turn the *origin* of the value.
 extension Puzzle {
     /// Settings that would make it another puzzle, or read a file.
     private static let fixedSettings = [
@@ -34,10 +37,11 @@ extension Puzzle {
         try Self.checkRequiredAndForbiddenLines(in: fields, goalField: goalField)
 
         let changes = try Self.allowedChanges(in: fields, over: scenes[0].scenario)
-        // A puzzle has a single cluster, which needs no name in conditions.
+        // A puzzle has a single cluster, whose name is empty.
+        let sceneNames = [""]
         self.init(
             initialScene: scenes[0], triesEveryOrigin: try Self.hasAnyOrigin(fields),
-            allowedChanges: changes, goal: try fields.conditions("goal", sceneNames: [""]))
+            allowedChanges: changes, goal: try fields.conditions("goal", sceneNames: sceneNames))
         guard (1...Self.maxConditionCount).contains(goal.count) else {
             throw goalField.error("a goal has 1 to \(Self.maxConditionCount) conditions")
         }
@@ -64,6 +68,7 @@ extension Puzzle {
             guard score != nil else {
                 throw field.error("'optimal' needs a score: add a line such as 'minimize: links'")
             }
+            // The text is for the screen, so limit its length and escape control characters.
             proof = field.value.clipped.terminalEscaped
         }
     }
@@ -88,7 +93,7 @@ extension Puzzle {
         guard fields["change"] != nil else {
             throw goalField.error("a puzzle must say what may be changed, such as 'change: links'")
         }
-        // A handout says `answer: hidden`, and has no solution.
+        // A copy of a lesson that is handed out to learners says `answer: hidden` instead.
         guard try fields.hidesAnswer() || fields["solution"] != nil else {
             throw goalField.error(
                 "a puzzle needs a sample solution, such as 'solution: link n0 n24'")
@@ -97,7 +102,8 @@ extension Puzzle {
 
     // MARK: Commands and faults
 
-    /// Returns true if the chapter has a line such as `do: broadcast any@0.3`.
+    /// Returns true if the chapter has a line such as `do: broadcast any@0.3`. Throws if `survive`
+    /// has that command, or if another broadcast names its node.
     private static func hasAnyOrigin(_ fields: ChapterFields) throws(LessonError) -> Bool {
         let command = ChapterFields.anyOriginCommand
         if let field = fields.allFields("survive").first(where: \.hasAnyOrigin) {
@@ -107,7 +113,8 @@ extension Puzzle {
         let commandFields = fields.allFields("do")
         guard commandFields.contains(where: \.hasAnyOrigin) else { return false }
 
-        // A run moves all broadcasts to its origin, even those that name a node.
+        // Each run moves all broadcasts to the origin that it tries, so `broadcast n3` would not
+        // stay at n3.
         for field in commandFields {
             let hasOtherBroadcast = field.value.replacing(command, with: "").contains("broadcast")
             if hasOtherBroadcast {
@@ -126,7 +133,8 @@ extension Puzzle {
             let changesLearnersSetting = change.settings.contains {
                 allowedChanges.contains(.setting($0.setting.name))
             }
-            if changesLearnersSetting || change.overlay != nil {
+            let changesTopology = change.overlay != nil
+            if changesLearnersSetting || changesTopology {
                 throw field.error(
                     "a puzzle's commands cannot change the topology or the learner's settings: use "
                         + "'scenario', or a fault such as 'cut n0|n1'")
@@ -161,11 +169,13 @@ extension Puzzle {
     private static func allowedChanges(in fields: ChapterFields, over scenario: Scenario)
         throws(LessonError) -> [Change]
     {
-        // 'fanout' means the fan-out setting of the scenario's protocol. If the learner may choose
-        // the protocol, read the lines again without a scenario, so that it means those of all.
+        // The word `fanout` stands for the fan-out setting of the scenario's protocol.
         let forOwnProtocol = try changes(in: fields, over: scenario)
-        let mayChooseProtocol = forOwnProtocol.contains(.setting("dissemination"))
+        let protocolSettingName = "dissemination"
+        let mayChooseProtocol = forOwnProtocol.contains(.setting(protocolSettingName))
         guard mayChooseProtocol else { return forOwnProtocol }
+
+        // Without a scenario, `fanout` stands for the fan-out settings of all protocols.
         return try changes(in: fields, over: nil)
     }
 
