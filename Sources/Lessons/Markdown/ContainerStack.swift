@@ -24,6 +24,7 @@ struct ContainerStack {
         let delimiter: Character
         /// The number that is shown; nil for a bullet.
         var number: Int?
+        /// True once a block has got the item's marker as its prefix.
         var isMarkerShown = false
 
         var marker: String { number.map { "\($0). " } ?? "- " }
@@ -31,6 +32,7 @@ struct ContainerStack {
 
     /// The depth beyond which markers are text.
     private static var maxDepth: Int { 16 }
+    /// The most digits in an item's number (§5.2).
     private static var maxDigitCount: Int { 9 }
     /// The most spaces after an item's marker that all count as its indentation (§5.2).
     private static var maxGap: Int { 4 }
@@ -69,9 +71,11 @@ struct ContainerStack {
 
     /// Opens the containers with which `line` begins, in place of those from `depth` on, and
     /// removes their markers. Returns false, and changes nothing, if there are none.
+    ///
+    /// `interruptsParagraph` is true if the line would otherwise continue a paragraph.
     mutating func open(in line: inout Substring, at depth: Int, interruptsParagraph: Bool) -> Bool {
         var opened: [Container] = []
-        // `* * *` is a thematic break, not three items (§4.1).
+        // `* * *` is a horizontal rule, not three items (§4.1).
         while depth + opened.count < Self.maxDepth, !line.isThematicBreak {
             if Self.readQuoteMarker(&line) {
                 opened.append(.quote)
@@ -80,6 +84,9 @@ struct ContainerStack {
 
             var content = line
             guard var item = Self.readItemMarker(&content) else { break }
+
+            // Only the first new container can follow a paragraph or an earlier item. Any further
+            // one, such as the `-` in `1. - Push`, begins inside the first.
             if opened.isEmpty {
                 if interruptsParagraph, !Self.mayInterruptParagraph(item, content) { break }
                 continueNumbering(of: &item, at: depth)
@@ -95,14 +102,15 @@ struct ContainerStack {
 
     /// Returns true if `item` may begin a list right below a line of a paragraph. It needs content,
     /// and its number must be 1, because a paragraph's line may begin with `1986.` (§5.2, §5.3).
-    /// Unlike in CommonMark, a task, such as `2. [x] Pull`, may have any number.
+    /// Unlike in CommonMark, an item with a check box, such as `2. [x] Pull`, may have any number.
     private static func mayInterruptParagraph(_ item: Item, _ content: Substring) -> Bool {
         guard !content.isEmpty else { return false }
-        return item.number == nil || item.number == 1 || content.taskListItem != nil
+        let isBullet = item.number == nil
+        return isBullet || item.number == 1 || content.taskListItem != nil
     }
 
     /// Counts on from the previous item of the same list, since only the first number of a list
-    /// matters (§5.3).
+    /// matters (§5.3): `1.`, `1.`, `1.` is shown as 1, 2, 3.
     private func continueNumbering(of item: inout Item, at depth: Int) {
         guard depth < count, case .item(let previous) = containers[depth],
             previous.delimiter == item.delimiter
@@ -149,7 +157,8 @@ struct ContainerStack {
         if let next = rest.first, !next.isWhitespace { return nil }
 
         // Later lines must be indented as far as the content: by 4 for `12) Pull`. The gap after
-        // the marker counts as one space if it is too wide, or if there is no content.
+        // the marker counts as one space if it exceeds `maxGap`, or if there is no content. So a
+        // `-` alone, or with five spaces before its text, needs an indentation of 2.
         let content = rest.drop(while: \.isWhitespace)
         let gap = (content.isEmpty || rest.indentation > maxGap) ? 1 : rest.indentation
         let markerWidth = digits.count + 1

@@ -1,8 +1,9 @@
 /// A run of `*`, `_` or `~` that may begin or end emphasis, by CommonMark's flanking rules (§6.2 of
 /// version 0.31.2).
 ///
-/// `***a** b*` has three runs. The first is an *opener*, and the others are *closers*. The second
-/// run pairs with two marks of the first, and the third with the mark that is left.
+/// `***a** b*` has three runs, and each of their stars is a *mark*. The first run is an *opener*,
+/// and the others are *closers*. The second run pairs with two marks of the first, and the third
+/// with the mark that is left.
 ///
 /// The *source* is the Markdown text. The *output* is the plain text that `InlineText` builds from
 /// it, and from which it removes the marks of a pair.
@@ -15,7 +16,8 @@ struct DelimiterRun {
         let outputIndices: [Int]
     }
 
-    /// The properties that decide which openers a closer can close, in `isClosed(by:)`.
+    /// The properties that decide which openers a closer can close. The length matters because of a
+    /// rule about multiples of 3, which `isClosed(by:)` explains.
     private struct CloserKind: Hashable {
         let mark: Unicode.Scalar
         let lengthModulo3: Int
@@ -33,7 +35,8 @@ struct DelimiterRun {
     private let canOpen: Bool
     private let canClose: Bool
 
-    /// Creates the run in `range` of `text`, which is at `outputIndex` in the output.
+    /// Creates the run in `range` of the source `text`. Its first mark is at `outputIndex` in the
+    /// output. Beyond the ends of `text`, its neighbors count as spaces.
     init(_ range: Range<Int>, of text: InlineScanner, outputIndex: Int) {
         let before = text[range.lowerBound - 1]
         let after = text[range.upperBound]
@@ -44,7 +47,8 @@ struct DelimiterRun {
         followingScalar = after
         unpairedMarks = outputIndex..<outputIndex + range.count
 
-        // The run in `*a` is left-flanking, in `a*` right-flanking, in `a*b` both.
+        // A left-flanking run stands at the left edge of some text, as in `*a`, and a
+        // right-flanking run at the right edge, as in `a*`. The run in `a*b` is both.
         let isLeftFlanking = Self.flanks(after, otherSide: before)
         let isRightFlanking = Self.flanks(before, otherSide: after)
         switch mark {
@@ -79,12 +83,15 @@ struct DelimiterRun {
         if mark == "~" { return length == closer.length }
 
         let opener = self
-        let canEitherOpenAndClose = opener.canClose || closer.canOpen
-        guard canEitherOpenAndClose else { return true }
+        let hasAmbiguousRun = opener.canClose || closer.canOpen
+        guard hasAmbiguousRun else { return true }
 
-        // For such runs, the sum of the lengths must not be a multiple of 3, unless both lengths
-        // are (rules 9 and 10 of §6.2). So the first `**` in `*a**b**c*` does not close the `*`.
+        // One of the runs could both open and close, as the `**` in `a**b`. Then their lengths
+        // decide (rules 9 and 10 of §6.2). Two multiples of 3 always pair.
         if opener.length.isMultiple(of: 3) && closer.length.isMultiple(of: 3) { return true }
+
+        // Other runs stay apart if their lengths add up to a multiple of 3. So the first `**` in
+        // `*a**b**c*` does not close the `*`.
         return !(opener.length + closer.length).isMultiple(of: 3)
     }
 
@@ -103,8 +110,8 @@ struct DelimiterRun {
     static func pairs(in runs: ArraySlice<DelimiterRun>) -> [Pair] {
         var pairs: [Pair] = []
         var openers: [DelimiterRun] = []
-        // For each kind of closer, the start in the source before which it has no opener. Without
-        // it, each closer that has no opener would search all openers again.
+        // A floor is the index in the source at which a closer found no opener. Later closers of
+        // the same kind need not search before the floor, which keeps the time linear.
         var floors: [CloserKind: Int] = [:]
 
         for var run in runs {

@@ -5,7 +5,8 @@ struct HTMLTag {
     /// The name in lower case.
     let name: String
     let isClosing: Bool
-    /// True if every attribute has a value or is `open`, unlike those of `a<b and c>d`.
+    /// True if every attribute has a value, or is the `open` of `<details open>`. The comparisons
+    /// in `a<b and c>d` also parse as a tag, but its attributes `and` and `c` have no values.
     private let isPlausible: Bool
 
     private static let blockNames: Set = ["details", "summary", "div", "p", "center", "hr"]

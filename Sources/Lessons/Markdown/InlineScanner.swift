@@ -3,13 +3,14 @@
 /// At the start of `$n^2$ messages`, `readMath()` returns `n^2` and moves past the second `$`.
 /// Section numbers refer to CommonMark 0.31.2.
 ///
-/// A method that finds no token leaves the position where it was. Every search ends at the start of
-/// the next such token, or is known to succeed, so that a whole text takes linear time.
+/// A `read` method that finds no token leaves the position where it was. A whole text takes linear
+/// time: the search for a token's end either is known to succeed, or stops where the next token of
+/// the same kind begins.
 struct InlineScanner {
     let scalars: [Unicode.Scalar]
     var position = 0
-    /// The start of the last run of backticks of each length. It tells without a search whether a
-    /// code span is ever closed.
+    /// For each length, the index of the last run of that many backticks. A code span ends with as
+    /// many backticks as it begins with, so this tells without a search whether a span is closed.
     private lazy var lastBacktickRuns: [Int: Int] = {
         var starts: [Int: Int] = [:]
         var index = 0
@@ -21,7 +22,7 @@ struct InlineScanner {
     }()
 
     init(_ text: some StringProtocol) {
-        // CommonMark replaces U+0000 (§2.3), which leaves it free to mark placeholders.
+        // CommonMark replaces U+0000 (§2.3). So `InlineText` can use U+0000 as a mark of its own.
         scalars = String(text).unicodeScalars.map { $0 == "\0" ? "\u{FFFD}" : $0 }
     }
 
@@ -34,7 +35,7 @@ struct InlineScanner {
         index >= 0 && index < scalars.count ? scalars[index] : " "
     }
 
-    /// The scalars from a start up to the position.
+    /// The scalars from a start up to the current position, rather than to the end of the text.
     subscript(range: PartialRangeFrom<Int>) -> ArraySlice<Unicode.Scalar> {
         scalars[range.lowerBound..<position]
     }
@@ -77,13 +78,16 @@ struct InlineScanner {
         let codeStart = end(ofRunAt: position)
         let backtickCount = codeStart - position
         guard let lastRun = lastBacktickRuns[backtickCount], lastRun > codeStart else { return nil }
+
         var codeEnd = codeStart
+        var runLength: Int
         position = codeStart
         repeat {
-            // Skip the next run of backticks, which then spans `codeEnd..<position`.
+            // Move past the next run of backticks.
             codeEnd = end(from: position) { $0 != "`" }
             position = end(ofRunAt: codeEnd)
-        } while position - codeEnd != backtickCount
+            runLength = position - codeEnd
+        } while runLength != backtickCount
 
         // A space at both ends is padding, which lets code begin or end with a backtick.
         let code = scalars[codeStart..<codeEnd].map { $0 == "\n" ? " " : $0 }
@@ -91,7 +95,8 @@ struct InlineScanner {
         return String(scalars: isPadded ? code.dropFirst().dropLast() : code[...])
     }
 
-    /// Reads text between `open` and `close` that has neither of them, and returns that text.
+    /// Reads `open`, a text and `close`, as in `{max}`, and returns the text; nil if a second
+    /// `open` comes before `close`.
     mutating func read(between open: Unicode.Scalar, _ close: Unicode.Scalar) -> String? {
         guard currentScalar == open else { return nil }
         let stop = end(from: position + 1) { $0 != open && $0 != close }
@@ -103,11 +108,12 @@ struct InlineScanner {
     /// Reads text such as `<br>`, and returns it without the brackets.
     mutating func readAngleBrackets() -> String? { read(between: "<", ">") }
 
-    /// Reads the label of a link, such as `[SWIM]`, and returns its `normalizedLinkLabel`.
+    /// Reads the label of a link, such as `[SWIM]`, and returns it in lower case, with single
+    /// spaces.
     mutating func readLabel() -> String? { read(between: "[", "]")?.normalizedLinkLabel }
 
     /// Reads a formula such as `$n^2$`, `$$n^2$$` or `` $`n^2`$ ``, and returns its TeX. Prices, as
-    /// in `$5 or $6`, are none.
+    /// in `$5 or $6`, are no formula.
     mutating func readMath() -> String? {
         guard currentScalar == "$", !self[position - 1].isAlphanumeric else { return nil }
 
@@ -122,7 +128,8 @@ struct InlineScanner {
         if formula.count > 2, formula.first == "`", formula.last == "`" {
             formula = formula.dropFirst().dropLast()
         } else if dollarCount == 1, !formula.contains("\\") {
-            // Without a command, only the neighbors of the signs tell a formula from two prices.
+            // Without a TeX command, only the neighbors of the dollar signs tell a formula from two
+            // prices. `$5 or $6` has a space before its second sign, and `$5/$6` a digit after it.
             let touchesBothSigns = !self[start].isSpace && !self[stop - 1].isSpace
             guard touchesBothSigns, !self[stop + 1].isAlphanumeric else { return nil }
         }
@@ -141,7 +148,8 @@ struct InlineScanner {
     private mutating func skipSpaces() { position = end(from: position, while: \.isSpace) }
 
     /// Skips the destination of a link, its title if it has one, and the spaces around them, as in
-    /// `https://a.org "Title"` (§6.3). Returns false, at any position, if they are malformed.
+    /// `https://a.org "Title"` (§6.3). Returns false if they are malformed, and does not restore
+    /// the position then.
     mutating func skipLinkTarget() -> Bool {
         skipSpaces()
         guard skipLinkDestination() else { return false }

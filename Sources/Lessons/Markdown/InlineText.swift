@@ -5,21 +5,24 @@ import Text
 /// characters in place of escapes, entities and TeX. `*Push* takes $n^2$ [rounds](a.md)`
 /// becomes `Push takes n² rounds`.
 ///
-/// A *placeholder*, such as `{max}`, stands for a value from the run. It stays in the text between
-/// two `placeholderMark`s.
+/// The text belongs to a lesson, which runs a simulation. A *placeholder*, such as `{max}`, stands
+/// for a *metric*: a value that the simulation measures. It stays in the text between two
+/// `placeholderMark`s. A *remark* tells the author about markup that cannot be shown.
 ///
 /// One pass copies the source to `output`. Only later text shows whether a `*` or a `[` is markup,
-/// so it is copied too, kept in `runs` or `brackets`, and erased once its partner is found. Section
-/// numbers refer to CommonMark 0.31.2.
+/// so it is copied too, and erased once its partner is found. Until then, a `[` waits in
+/// `brackets`, and a *delimiter run*, such as `*`, `__` or `~~`, waits in `runs`. Section numbers
+/// refer to CommonMark 0.31.2.
 struct InlineText {
-    /// The mark before and after the source of a placeholder in `text`. Markdown never has it.
+    /// The mark that replaces each brace of a placeholder in `text`. Markdown never contains
+    /// U+0000.
     static let placeholderMark: Unicode.Scalar = "\0"
 
     /// The text, with a line feed at each hard line break.
     private(set) var text = ""
     private(set) var remarks: [LessonError] = []
 
-    /// The text without line breaks, for a title or a summary.
+    /// The text on one line, limited in length and safe to print, for a title or a summary.
     var title: String { text.onOneLine.trimmed.clipped.terminalEscaped }
 
     /// A `[` that may begin a link or an image.
@@ -40,13 +43,16 @@ struct InlineText {
     /// The text with its markup, and the position in it. `source[i]` is a space beyond the ends of
     /// the text, and `source[i...]` reaches from `i` only up to the position.
     private var source: InlineScanner
+    /// The labels that the file defines, such as `swim` for `[swim]: https://a.org`.
     private let definedLabels: Set<String>
+    /// Returns true if a text in braces, such as `2 * max`, is a metric or arithmetic on metrics.
+    /// It is nil if the text cannot have placeholders.
     private let isQuantity: ((String) -> Bool)?
     /// The scalars so far; nil for markup that has been removed.
     private var output: [Unicode.Scalar?] = []
     private var runs: [DelimiterRun] = []
     private var brackets: [Bracket] = []
-    /// The index in the source of the latest link. A link has no link inside.
+    /// The index in the source of the latest link's `[`; -1 before the first link.
     private var latestLinkIndex = -1
     private var notes: [Note] = []
 
@@ -59,10 +65,7 @@ struct InlineText {
     /// The starts of a tag, a placeholder and an entity, which end the text in `<sub>` or `<sup>`.
     private static let scriptTerminators = "<{&".unicodeScalars
 
-    /// Reads `text`, which is that of `block` or one of its cells.
-    ///
-    /// `isQuantity` returns true if a text in braces, such as `2 * max`, is a value from the run.
-    /// Without it, the text has no placeholders.
+    /// Reads `text`, which is the whole text of `block`, or one cell if `block` is a table's row.
     init(_ text: String, in block: MarkdownBlock, isQuantity: ((String) -> Bool)? = nil) {
         // A text without markup needs no scanning, so its scanner stays empty.
         let isPlain = !text.utf8.contains { Self.markupBytes[Int($0)] }
@@ -71,8 +74,9 @@ struct InlineText {
         self.isQuantity = isQuantity
 
         let shown = isPlain ? text : readWholeSource()
-        self.text = shown.precomposed
 
+        // The screen omits combining marks, so `e` with a separate accent must become `é`.
+        self.text = shown.precomposed
         if let remark = self.text.remarkOnCombiningMark { note(remark, at: 0) }
         addRemarks(lineNumbers: block.lineNumbers)
     }
@@ -153,7 +157,8 @@ struct InlineText {
     private mutating func readEntity() -> String? {
         let start = source.position
         let end = source.end(from: start + 1) { ($0.isASCII && $0.isAlphanumeric) || $0 == "#" }
-        guard source[end] == ";", end > start + 2 else { return nil }
+        let nameLength = end - (start + 1)
+        guard source[end] == ";", nameLength >= 2 else { return nil }
 
         let name = String(scalars: source.scalars[start + 1..<end])
         let text = "&\(name);".decodingCharacterReferences
@@ -162,6 +167,8 @@ struct InlineText {
             return nil
         }
         source.position = end + 1
+
+        // `&#0;` must not produce the `placeholderMark`.
         return text == "\0" ? "\u{FFFD}" : text.onOneLine
     }
 
@@ -169,7 +176,9 @@ struct InlineText {
     /// emoji such as `:smile:`.
     private mutating func readColon() -> String? {
         let start = source.position
-        if source[start - 1].isAlphanumeric, brackets.isEmpty, source.read("://") {
+        // In `[https://a.org](b)`, a bare URL would swallow the `](b)` that ends the link.
+        let isOutsideBrackets = brackets.isEmpty
+        if source[start - 1].isAlphanumeric, isOutsideBrackets, source.read("://") {
             var end = source.end(from: start) { !$0.isSpace && !Self.urlTerminators.contains($0) }
             while Self.trailingPunctuation.contains(source[end - 1]) { end -= 1 }
             source.position = end
@@ -195,14 +204,15 @@ struct InlineText {
         let firstNonSpace = source[source.end(from: start + 1) { $0 == " " }]
         let beginsWithLetter = Character(firstNonSpace).isLetter
         guard let content = source.read(between: "{", "}")?.onOneLine else {
-            // `{max` lacks its closing brace. It becomes a placeholder with the source `{`, which
-            // is reported as a mistake when `Prose` parses the placeholders.
+            // `{max` lacks its closing brace. The `{` becomes an invalid placeholder, so that the
+            // mistake is reported later, when the placeholders are parsed.
             guard beginsWithLetter else { return nil }
             source.position += 1
             return "{".asPlaceholder
         }
         if beginsWithLetter || isQuantity(content) { return content.asPlaceholder }
 
+        // `{2 * typo}` looks like arithmetic, but names no metric.
         let hasOperator = content.contains { $0 == "*" || $0 == "/" }
         if hasOperator, content.contains(where: \.isLetter) {
             note("'{\(content.prefix(30))}' is no arithmetic on metrics, so it is text", at: start)
@@ -229,7 +239,13 @@ struct InlineText {
 
         guard let tag = HTMLTag(content) else { return nil }
         if tag.name == "br" { return "\n" }
+
+        // A tag for style, such as `<b>`, is left out. One for layout, such as `<p>`, leaves a
+        // space.
         if tag.isPresentational { return tag.isBlock ? " " : "" }
+
+        // Other tags stay as they are, except `<sub>` and `<sup>`. Only an opening tag gets a
+        // remark.
         if tag.isClosing { return nil }
         if let script = readScript(after: tag) { return script }
 
@@ -304,9 +320,11 @@ struct InlineText {
     private mutating func readOpeningBracket() -> String? {
         let start = source.position
         if source[start + 1] == "^", let label = source.readLabel(), definedLabels.contains(label) {
-            return "[\(label.dropFirst())]"
+            let withoutCaret = label.dropFirst()
+            return "[\(withoutCaret)]"
         }
 
+        // `![` begins an image, unless its `!` is escaped or did not reach the output.
         let isImage = source[start - 1] == "!" && source[start - 2] != "\\" && output.last == "!"
         brackets.append(
             Bracket(
@@ -319,11 +337,15 @@ struct InlineText {
     /// becomes `[a]`.
     private mutating func readClosingBracket() -> String? {
         guard let bracket = brackets.popLast() else { return nil }
+
+        // An image may contain a link, but a link may not: in `[a [b](c)](d)`, only `b` is a link.
         let enclosesLink = bracket.sourceIndex <= latestLinkIndex
-        guard bracket.isImage || !enclosesLink, readLinkTarget(of: bracket) else { return nil }
+        if enclosesLink && !bracket.isImage { return nil }
+        guard readLinkTarget(of: bracket) else { return nil }
 
         removeEmphasis(from: bracket.runCount)
         if bracket.isImage {
+            // An image keeps both brackets, and loses its `!`.
             let indexOfExclamationMark = bracket.outputIndex - 1
             output[indexOfExclamationMark] = nil
             let message = "an image cannot be shown: its description stands in its place"
@@ -359,7 +381,7 @@ struct InlineText {
 }
 
 extension String {
-    /// The source of a placeholder between its marks.
+    /// The text, such as `max`, between two placeholder marks.
     var asPlaceholder: String {
         "\(InlineText.placeholderMark)\(self)\(InlineText.placeholderMark)"
     }

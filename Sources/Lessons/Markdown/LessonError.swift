@@ -1,16 +1,19 @@
-/// A mistake in a lesson file, or a remark on its Markdown.
+/// A mistake in a lesson file, or a *remark*: a warning that does not keep the lesson from being
+/// read, such as about Markdown that a terminal cannot show.
 package struct LessonError: Error, Hashable, Sendable {
     /// The number of the line, from 1.
     package let line: Int
     /// The mistake, and what would be right.
     package let message: String
 
+    /// Creates a mistake. A message that is longer than any screen can show is cut off.
     init(line: Int, _ message: String) {
         self.line = line
         self.message = message.clipped
     }
 
-    /// Returns the result of `body`. Any error becomes a mistake in `line`, unless it has a line.
+    /// Returns the result of `body`. A `LessonError` passes through; any other error becomes a
+    /// mistake in `line`.
     static func attributingToLine<Value>(_ line: Int, _ body: () throws -> Value)
         throws(LessonError) -> Value
     {

@@ -2,13 +2,16 @@
 ///
 /// The line `> Push *or* pull` is a paragraph with the text `Push *or* pull` and the prefix `│ `.
 /// The text still has its inline markup, which `InlineText` removes.
+///
+/// The blocks make up a lesson. Each *chapter* of a lesson runs a simulation, which is described in
+/// a code block: the chapter's *scenario*.
 struct MarkdownBlock {
     enum Kind: Equatable {
         case heading(level: Int)
         case paragraph
         /// An item of a task list, without its box.
         case task(isChecked: Bool)
-        /// A row of a table. Only its first row has the alignments of the columns.
+        /// A row of a table. Only a table's first row has the alignments of the columns.
         case row(alignments: [Alignment]?)
         /// A fenced code block with its lines, which begin in the line after the fence.
         case code([String])
@@ -26,7 +29,8 @@ struct MarkdownBlock {
     /// The bullets, numbers and bars of quotes before the first line, and before further lines.
     var firstLinePrefix = ""
     var continuationPrefix = ""
-    /// The labels that the file defines for links and footnotes, each as its `normalizedLinkLabel`.
+    /// The labels that the file defines for links and footnotes, in lower case and with single
+    /// spaces: `swim` for `[SWIM]: https://a.org`.
     var definedLinkLabels: Set<String> = []
 
     /// The number of the first line.
@@ -38,16 +42,16 @@ struct MarkdownBlock {
 
     var isTask: Bool { if case .task = kind { true } else { false } }
 
-    /// The text without markup and placeholders.
+    /// The text without markup. Braces, as in `{max}`, stay ordinary text.
     var plain: InlineText { InlineText(text, in: self) }
 
-    /// True for the code block that says what a chapter runs.
+    /// True for a code block that is marked as a scenario, by the language `gossip`.
     var isScenario: Bool { isCode && text == "gossip" }
 }
 
 extension [MarkdownBlock] {
-    /// The index of the code block that says what a chapter with these blocks runs: the first in
-    /// the language `gossip`, or else the first that is no formula.
+    /// The index of the scenario among a chapter's blocks: the first code block in the language
+    /// `gossip`, or else the first code block that is not in the language `math`.
     var scenarioIndex: Int? {
         firstIndex(where: \.isScenario) ?? firstIndex { $0.isCode && $0.text != "math" }
     }

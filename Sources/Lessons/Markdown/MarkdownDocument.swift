@@ -2,28 +2,31 @@ import Text
 
 /// The blocks of a Markdown file, and remarks on what a terminal cannot show as GitHub does.
 ///
-/// It follows CommonMark and GitHub's extensions, but accepts some slips: a heading, a fence or a
-/// task counts at any indentation, and a table may lack the rule below its header. Section numbers
-/// such as §4.3 refer to CommonMark 0.31.2.
+/// A *fence*, such as `~~~`, begins or ends a code block. A *task* is a list item with a check box:
+/// `- [x] Push`. A table's *rule* is the line below its header: `|---|---|`.
+///
+/// The parser follows CommonMark and GitHub's extensions, but accepts some slips: a heading, a
+/// fence or a task counts at any indentation, and a table may lack its rule. Section numbers such
+/// as §4.3 refer to CommonMark 0.31.2.
 ///
 /// Quotes and list items are *containers*, which hold other blocks. Only the *leaves* inside them
 /// become `blocks`: the line `> - Gossip` is one paragraph, whose `firstLinePrefix` is `│ - `.
 ///
-/// A lesson needs only headings, paragraphs, task lists, tables and code blocks, each with its line
-/// number. Markup that cannot be shown gets a remark rather than an error, because the lesson can
-/// still be played.
+/// The file is a lesson, which needs only headings, paragraphs, task lists, tables and code blocks,
+/// each with its line number. Markup that cannot be shown gets a remark rather than an error,
+/// because the lesson can still be played.
 struct MarkdownDocument {
     private(set) var blocks: [MarkdownBlock] = []
     private(set) var remarks: [LessonError] = []
-    /// The places of the comments and the front matter, so that a handout can leave them out.
-    /// `rest` is the text to keep of these `lines`: `Push` for `Push <!-- or pull -->`.
+    /// The places of the comments and the front matter, so that a copy for students can leave them
+    /// out. In that copy, `rest` replaces the `lines`: `Push` for `Push <!-- or pull -->`.
     private(set) var comments: [(lines: ClosedRange<Int>, rest: String)] = []
 
     private let source: [String]
     /// The index of the next line in `source`, which is also the number of the last line read.
     private var nextIndex = 0
     private var containers = ContainerStack()
-    /// The kind of the last block if the next line may continue it.
+    /// The kind of the last block if the next line may continue it; nil if that block has ended.
     private var openLeaf: OpenLeaf?
     private var definedLinkLabels: Set<String> = []
     private var underlinedParagraphs = UnderlinedParagraphs()
@@ -38,11 +41,6 @@ struct MarkdownDocument {
     /// The indentation from which CommonMark reads a line as code (§4.4).
     private static var codeIndentation: Int { 4 }
     private static var minFenceLength: Int { 3 }
-    /// The characters of thematic breaks, of underlines, and of the rule below a table's header.
-    private static let ruleCharacters = "-=|:_* "
-    private static let alertMarkers = [
-        "[!note]", "[!tip]", "[!important]", "[!warning]", "[!caution]",
-    ]
 
     init(_ text: String) throws(LessonError) {
         source = text.lines.map(\.expandingTabs)
@@ -76,6 +74,7 @@ struct MarkdownDocument {
         remarks.append(LessonError(line: line, message))
     }
 
+    /// Appends a block with the prefixes of the open containers, and ends the open leaf.
     private mutating func add(_ kind: MarkdownBlock.Kind, _ text: String, in line: Int) {
         let prefixes = containers.takePrefixes()
         blocks.append(
@@ -114,18 +113,19 @@ struct MarkdownDocument {
 
         // 4. Remove comments, and complete a formula. Both may consume further lines.
         let fence = rest.trimmed.fence
+        let opensCodeBlock = fence != nil
         let line: String
-        if fence == nil {
+        if opensCodeBlock {
+            line = String(rest)
+        } else {
             let withoutComments = try removingComments(from: rest)
             line = joiningFormula(withoutComments)
-        } else {
-            line = String(rest)
         }
         let content = line.trimmed
 
         // 5. Continue the open paragraph (§4.8), unless a fence interrupts it (§4.5). A "lazy
         // continuation line" does so even without the markers of its containers (§5.1, §5.2).
-        if openLeaf == .paragraph, fence == nil, continuesParagraph(content) {
+        if openLeaf == .paragraph, !opensCodeBlock, continuesParagraph(content) {
             appendToParagraph(line, in: number)
             return
         }
@@ -148,6 +148,8 @@ struct MarkdownDocument {
         guard let level = line.setextHeadingLevel, blocks.last?.kind == .paragraph else {
             return false
         }
+
+        // Within a quote or a list item, the underline only ends the paragraph.
         if containers.count == 0 { underlinedParagraphs.add(at: blocks.count - 1, level: level) }
         openLeaf = nil
         return true
@@ -156,6 +158,7 @@ struct MarkdownDocument {
     /// Returns true if the trimmed `line` is neither blank nor the start of another kind of leaf.
     /// The caller checks for fences.
     private func continuesParagraph(_ line: String) -> Bool {
+        // `##Push` counts too, so that `readLeaf` can report its missing space.
         let isHeading = line.headingLevel != nil || line.hasPrefix("##")
         if line.isEmpty || line.isThematicBreak || isHeading || line.beginsWithBlockTag {
             return false
@@ -169,6 +172,8 @@ struct MarkdownDocument {
         blocks[blocks.count - 1].lineNumbers.append(number)
     }
 
+    /// Remarks on an indented line, unless it is blank, begins with an HTML tag, or follows a row
+    /// of a table.
     private mutating func remarkOnIndentation(of content: String, in number: Int) {
         guard !content.isEmpty, !content.hasPrefix("<"), openLeaf != .table else { return }
         remark(
@@ -183,9 +188,7 @@ struct MarkdownDocument {
         throws(LessonError)
     {
         let content = line.trimmed
-        // `##Push` is meant as a heading, but lacks its space.
-        if content.hasPrefix("##"), let first = content.first(where: { $0 != "#" }), first.isLetter
-        {
+        if content.isHeadingWithoutSpace {
             throw LessonError(line: number, "put a space after the # signs of a heading")
         }
 
@@ -195,7 +198,8 @@ struct MarkdownDocument {
             let kind: MarkdownBlock.Kind = followsMarker ? .paragraph : .heading(level: level)
             add(kind, content.headingText, in: number)
         } else if opensContainer, !containers.isInQuote, let task = content.taskListItem {
-            // `- [x] Push`. A task has no prefixes, but it uses up the marker of its item.
+            // `- [x] Push`. A task has no prefixes. They are taken and discarded, so that a later
+            // block of the item does not get the bullet.
             _ = containers.takePrefixes()
             let kind = MarkdownBlock.Kind.task(isChecked: task.isChecked)
             blocks.append(MarkdownBlock(kind: kind, text: task.text, lineNumbers: [number]))
@@ -212,14 +216,16 @@ struct MarkdownDocument {
     /// Reads the trimmed `line` if it shows nothing; returns false for other lines.
     private mutating func readHiddenLine(_ line: String, in number: Int) -> Bool {
         // A blank line, `* * *` (§4.1), `|===|` or `</details>`
-        if line.allSatisfy(Self.ruleCharacters.contains) || line.isOnlyTags {
-            if !line.isEmpty, !line.isThematicBreak, !line.hasPrefix("<") {
+        if line.hasOnlyRuleCharacters || line.isOnlyTags {
+            let isMeantAsMarkup = line.isEmpty || line.isThematicBreak || line.hasPrefix("<")
+            if !isMeantAsMarkup {
                 remark("a line of these signs alone is not shown", in: number)
             }
             return true
         }
 
-        // `<summary>Hint</summary>`
+        // `<summary>Hint</summary>` is the label of a fold, a section that GitHub opens on a click.
+        // If text follows directly, the label is kept as the start of that paragraph.
         if line.isOnlySummaryElement, !nextLineContinuesParagraph {
             remark("the label of a fold is not shown, and its content is not folded", in: number)
             return true
@@ -242,7 +248,8 @@ struct MarkdownDocument {
     /// Reads the first line of a paragraph.
     private mutating func readParagraph(_ line: String, in number: Int) {
         var text = line
-        if containers.isInQuote, let title = Self.alertTitle(of: line) {
+        if containers.isInQuote, let title = line.alertTitle {
+            // `> [!NOTE]` becomes `Note:`.
             text = title
         } else if let label = line.footnoteLabel {
             // `[^1]: A remark` becomes `[^1] A remark`.
@@ -254,30 +261,17 @@ struct MarkdownDocument {
         openLeaf = .paragraph
     }
 
-    /// Returns `Note:` for `[!NOTE]`; nil if `line` begins none of GitHub's alerts.
-    private static func alertTitle(of line: String) -> String? {
-        let marker = line.trimmed.lowercased()
-        guard alertMarkers.contains(marker) else { return nil }
-        let word = marker.dropFirst("[!".count).dropLast()
-        return "\(word.prefix(1).uppercased())\(word.dropFirst()):"
-    }
-
     // MARK: Tables
 
     /// Returns the alignments of the columns if `line` is a table's header: the next line must be a
     /// rule such as `|---|--:|`.
     private func alignments(below line: String) -> [MarkdownBlock.Alignment]? {
-        guard nextIndex < source.count, line.utf8.contains(UInt8(ascii: "|")) else { return nil }
-
-        // The rule may stand in a quote, and a comment may follow it.
-        let rule = source[nextIndex].drop { $0 == ">" || $0.isWhitespace }.prefix { $0 != "<" }
-        guard let alignments = rule.trimmed.delimiterRowAlignments else { return nil }
-
-        let isHeader = line.hasPrefix("|") || alignments.count == line.tableCells.count
-        return isHeader ? alignments : nil
+        guard nextIndex < source.count else { return nil }
+        return line.headerAlignments(above: source[nextIndex])
     }
 
-    /// Reads `line` if it is a row such as `| push | 3 |`; returns false if it is not.
+    /// Reads `line` if it is a row such as `| push | 3 |`, and skips its rule; false if it is no
+    /// row.
     private mutating func readRow(_ line: String, in number: Int) -> Bool {
         if openLeaf == .table, line.contains("|") {
             add(.row(alignments: nil), line, in: number)
@@ -288,7 +282,8 @@ struct MarkdownDocument {
         let alignments = alignments(below: line)
         let hasRule = alignments != nil
         guard hasRule || line.isTableRow else { return false }
-        if alignments?.count != line.tableCells.count {
+        let hasMatchingRule = alignments?.count == line.tableCells.count
+        if !hasMatchingRule {
             remark(
                 "GitHub shows a table only with a rule below its header, such as |---|---|, that "
                     + "has as many columns", in: number)
@@ -320,7 +315,8 @@ struct MarkdownDocument {
                 continue
             }
 
-            // A fence with a language starts the next block, so the end of this one was forgotten.
+            // A fence with a language starts the next block, so this block lacks its end: that is
+            // the error below.
             let isBareFence = content.allSatisfy { $0 == fence.first }
             guard isBareFence else { break }
 
@@ -339,7 +335,8 @@ struct MarkdownDocument {
     }
 
     /// Returns a `line` such as `$$ a` with the further lines of its formula, and moves past them.
-    /// They may look like items or rules, as in `- b $$`. Other lines stay as they are.
+    /// The further lines may look like list items, as in `- b $$`. A `line` that opens no formula
+    /// is returned unchanged.
     private mutating func joiningFormula(_ line: String) -> String {
         let leavesFormulaOpen = line.trimmed.hasPrefix("$$") && line.count { $0 == "$" } == 2
         guard leavesFormulaOpen else { return line }
@@ -371,13 +368,15 @@ struct MarkdownDocument {
                 kept += scanner.scalars[start..<scanner.position]
             }
         }
-        guard !kept.elementsEqual(line.unicodeScalars) else { return String(line) }
+        let isUnchanged = kept.elementsEqual(line.unicodeScalars)
+        if isUnchanged { return String(line) }
 
         // `line` is a slice of the source line, which begins with markers such as `> `.
         let containerMarkers = String(line.base.unicodeScalars[..<line.startIndex])
         let remainder = (containerMarkers + String(kept)).trimmingTrailingBlanks
         comments.append((number...nextIndex, remainder))
-        // The spaces before a comment are no line break.
+
+        // Trim, because two spaces at the end of a line would be a hard line break.
         return String(kept).trimmed
     }
 

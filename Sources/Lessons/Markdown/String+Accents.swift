@@ -8,9 +8,12 @@ extension String {
     /// The text with a precomposed letter in place of each letter with combining marks, if Unicode
     /// has one.
     var precomposed: String {
-        guard unicodeScalars.contains(where: { $0.displayWidth == 0 }) else { return self }
+        let mayHaveCombiningMark = unicodeScalars.contains { $0.displayWidth == 0 }
+        guard mayHaveCombiningMark else { return self }
+
         let letters = map { letter -> Character in
-            // Canonically equivalent characters are equal, so the set finds the precomposed form.
+            // Look up a letter with one to three marks. Swift considers both forms of `é` equal, so
+            // the set finds the precomposed form.
             guard (2...4).contains(letter.unicodeScalars.count),
                 let index = Self.precomposedLetters.firstIndex(of: letter)
             else { return letter }
@@ -19,7 +22,7 @@ extension String {
         return String(letters)
     }
 
-    /// The remark on the first combining mark; nil if there is none.
+    /// A warning for the text's author about the first combining mark; nil if there is none.
     var remarkOnCombiningMark: String? {
         guard let mark = unicodeScalars.first(where: \.isCombiningMark) else { return nil }
         return "the combining mark U+\(mark.hexadecimal) is not shown: write the text without it"
@@ -36,6 +39,8 @@ extension String {
 }
 
 extension Unicode.Scalar {
+    /// True for a scalar without width, except for controls that are invisible anyway, such as the
+    /// zero-width joiner and the selector of an emoji's style.
     fileprivate var isCombiningMark: Bool {
         displayWidth == 0 && properties.generalCategory != .format
             && !properties.isVariationSelector

@@ -11,12 +11,14 @@ extension StringProtocol {
             case "‘", "’", "‚", "‛", "′", "´": result.append("'")
             case "“", "”", "„", "‟", "″", "«", "»": result.append("\"")
             case "–", "—":
-                // At the start of a word, the dash has replaced the two hyphens of an option.
+                // A dash that begins a word was typed as the `--` of an option, so restore both
+                // hyphens.
                 let beginsWord = result.last?.properties.isWhitespace ?? true
                 result += beginsWord ? ["-", "-"] : ["-"]
             case "‐", "‑", "−": result.append("-")
             // The zero-width space and the byte-order mark.
             case "\u{200B}", "\u{FEFF}": break
+            // A tab stays. All other white space, such as a no-break space, becomes a plain space.
             case "\t": result.append(scalar)
             default: result.append(scalar.properties.isWhitespace ? " " : scalar)
             }
@@ -40,10 +42,10 @@ extension String {
     /// Returns true if the text contains the bytes of `part`.
     package func containsBytes(_ part: String) -> Bool { utf8.firstRange(of: part.utf8) != nil }
 
-    /// The start of the text in quotes, for a message.
+    /// The start of the text in quotes, on one line and safe to print, for an error message.
     package var excerpt: String { "'\(onOneLine.clipped.terminalEscaped.shortened(to: 40))'" }
 
-    /// The start of the text if it is longer than any screen can show.
+    /// The text, cut off if it is longer than any screen can show.
     package var clipped: String {
         let maxScalarCount = 4_000
         if utf8.count <= maxScalarCount { return self }

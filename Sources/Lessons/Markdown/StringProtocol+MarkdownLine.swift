@@ -7,13 +7,17 @@ extension StringProtocol where SubSequence == Substring {
     /// The number of spaces with which an untrimmed line begins.
     var indentation: Int { prefix(while: \.isWhitespace).count }
 
-    /// True for a rule, such as `---` or `* * *`, with any white space.
+    /// True for a horizontal rule, such as `---` or `* * *`, with any white space.
     var isThematicBreak: Bool {
         guard let mark = first(where: { !$0.isWhitespace }), "-*_".contains(mark) else {
             return false
         }
         return allSatisfy { $0 == mark || $0.isWhitespace } && count { $0 == mark } >= 3
     }
+
+    /// True if the line is empty, or has only the characters of horizontal rules, of underlines,
+    /// and of the rule below a table's header, as in `|===|`.
+    var hasOnlyRuleCharacters: Bool { allSatisfy("-=|:_* ".contains) }
 
     /// The level of the heading that the untrimmed line underlines: 1 for `===`, 2 for `---`.
     var setextHeadingLevel: Int? {
@@ -32,6 +36,12 @@ extension StringProtocol where SubSequence == Substring {
         return signs.count
     }
 
+    /// True for a line such as `##Push`, which is meant as a heading but lacks its space.
+    var isHeadingWithoutSpace: Bool {
+        guard hasPrefix("##"), let initial = first(where: { $0 != "#" }) else { return false }
+        return initial.isLetter
+    }
+
     /// The text of a heading, without the # signs before and after it: `Push` for `## Push ##`.
     var headingText: String {
         let text = drop { $0 == "#" }
@@ -48,16 +58,31 @@ extension StringProtocol where SubSequence == Substring {
     var fence: Substring? {
         guard hasPrefix("```") || hasPrefix("~~~") else { return nil }
         let fence = prefix { $0 == first }
+
+        // With another backtick in the line, as in ```` ```a``` b ````, this is inline code.
         let mayBeCodeSpan = first == "`" && self[fence.endIndex...].contains("`")
         return mayBeCodeSpan ? nil : fence
     }
 
-    /// The box and the text of a task, for the content of an item such as `[x] Push`; nil if it has
-    /// no box.
+    /// The state of the check box and the text, for the content of a list item such as `[x] Push`;
+    /// nil if it has no box.
     var taskListItem: (isChecked: Bool, text: String)? {
         let boxes = ["[ ]", "[]", "[x]", "[X]"]
         guard let box = boxes.first(where: { hasPrefix($0) }) else { return nil }
         return (isChecked: box.lowercased() == "[x]", text: dropFirst(box.count).trimmed)
+    }
+
+    /// `Note:` for the untrimmed line `[!NOTE]`; nil for other lines. On GitHub, such a marker
+    /// turns a quote into an *alert*: a coloured box with a title.
+    var alertTitle: String? {
+        let marker = trimmed.lowercased()
+        switch marker {
+        case "[!note]", "[!tip]", "[!important]", "[!warning]", "[!caution]":
+            let word = marker.dropFirst("[!".count).dropLast()
+            return "\(word.prefix(1).uppercased())\(word.dropFirst()):"
+        default:
+            return nil
+        }
     }
 
     // MARK: Tables
@@ -73,6 +98,7 @@ extension StringProtocol where SubSequence == Substring {
             if scalar != "|" {
                 cell.unicodeScalars.append(scalar)
             } else if cell.unicodeScalars.last == "\\" {
+                // An escaped bar replaces its backslash.
                 cell.unicodeScalars.removeLast()
                 cell.unicodeScalars.append(scalar)
             } else {
@@ -97,9 +123,24 @@ extension StringProtocol where SubSequence == Substring {
         }
     }
 
+    /// Returns the alignments of the columns if the line is a table's header; nil if it is not.
+    /// `nextLine` is the untrimmed line below it, which must be a rule such as `|---|--:|`.
+    func headerAlignments(above nextLine: String) -> [MarkdownBlock.Alignment]? {
+        guard utf8.contains(UInt8(ascii: "|")) else { return nil }
+
+        // The rule may stand in a quote, and a comment may follow it.
+        let rule = nextLine.drop { $0 == ">" || $0.isWhitespace }.prefix { $0 != "<" }
+        guard let alignments = rule.trimmed.delimiterRowAlignments else { return nil }
+
+        // Without a leading bar, as in `a | b`, the line must have as many cells as the rule.
+        let isHeader = hasPrefix("|") || alignments.count == tableCells.count
+        return isHeader ? alignments : nil
+    }
+
     // MARK: Definitions
 
-    /// The form of a label in which it is compared: in lower case, and with single spaces.
+    /// The form in which the label of a link, such as the `SWIM` of `[SWIM]`, is compared: in lower
+    /// case, and with single spaces.
     var normalizedLinkLabel: String {
         lowercased().split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }
@@ -118,6 +159,8 @@ extension StringProtocol where SubSequence == Substring {
 
         var scanner = InlineScanner(self)
         guard let label = scanner.readLabel(), !label.isEmpty, scanner.read(":") else { return nil }
+
+        // The rest of the line must be exactly one target: a URL, perhaps with a title.
         guard !scanner.isAtEnd, scanner.skipLinkTarget(), scanner.isAtEnd else { return nil }
         return label
     }
@@ -138,9 +181,9 @@ extension StringProtocol where SubSequence == Substring {
     /// True if the only text of the line is a summary, as in `<details><summary>Why?</summary>`.
     var isOnlySummaryElement: Bool { beginsWithBlockTag && hasOnlyTags(ignoringSummary: true) }
 
-    /// Returns true if the line has only spaces, `<br>` and presentational tags, such as `<b>`,
-    /// `<details>` and `<summary>`. If `ignoringSummary` is true, anything may stand between
-    /// `<summary>` and `</summary>`.
+    /// Returns true if the line has only spaces, `<br>` and *presentational* tags, which just style
+    /// or place their content, such as `<b>`, `<details>` and `<summary>`. If `ignoringSummary` is
+    /// true, anything may stand between `<summary>` and `</summary>`.
     private func hasOnlyTags(ignoringSummary: Bool) -> Bool {
         var scanner = InlineScanner(self)
         var isInIgnoredSummary = false

@@ -5,13 +5,17 @@ import Text
 /// One line has no fraction bar and few raised or lowered characters, so the converter adds
 /// parentheses and spaces that keep the grouping: `\frac{a+b}{2c}` becomes `(a+b)/(2c)`.
 ///
-/// Braces that are no argument may be a *placeholder* for a number from the lesson's run:
-/// `n = {nodes}`, `\frac{{messages}}{n}`.
+/// An *item* is a character, a group in braces, a command with its arguments, or a *script*: an
+/// exponent such as `^2`, or an index such as `_i`. `depth` counts the groups and arguments around
+/// it.
+///
+/// The formula is part of a lesson that runs a simulation. Braces that are no argument may be a
+/// *placeholder* for a number from that run: `n = {nodes}`, `\frac{{messages}}{n}`.
 struct TeXConverter {
     /// The formula. A placeholder has `InlineText.placeholderMark` in place of each brace, and
     /// unknown commands stay as they are.
     private(set) var text = ""
-    /// The remark on the first part that cannot be shown; nil if there is none.
+    /// A warning for the author about the first part that cannot be shown; nil if there is none.
     private(set) var remark: String?
 
     /// The end of the output so far, which decides whether the next item needs a space or
@@ -29,6 +33,7 @@ struct TeXConverter {
 
     private static var maxDepth: Int { 16 }
 
+    /// The formula, and the position in it. `source[i]` is a space beyond the formula's end.
     private var source: InlineScanner
     /// Returns true if a text in braces, such as `nodes`, is a value from the run.
     private let isQuantity: (String) -> Bool
@@ -39,12 +44,13 @@ struct TeXConverter {
         text = readSequence(depth: 0).trimmed
     }
 
-    /// Returns `text` as an exponent or an index: in small characters if there are such, as in `²`,
-    /// or else after its sign, as in `^k`, `_max` and `^(k+1)`.
+    /// Returns `text` as an exponent or an index: in small characters if each has a small form, as
+    /// in `²`, or else after its `^` or `_`, as in `^k`, `_max` and `^(k+1)`.
     static func formatScript(_ text: String, isSuperscript: Bool) -> String {
         let smallForms = isSuperscript ? superscripts : subscripts
         let small = text.filter { $0 != " " }.map { smallForms[$0] }
-        if !small.contains(nil) { return String(small.compactMap(\.self)) }
+        let hasAllSmallForms = !small.contains(nil)
+        if hasAllSmallForms { return String(small.compactMap(\.self)) }
 
         let sign = isSuperscript ? "^" : "_"
         let isWordAsIndex = !isSuperscript && text.allSatisfy(\.isLetter)
@@ -94,6 +100,7 @@ struct TeXConverter {
         case "{": return readSequence(depth: depth + 1)
         case "^", "_": return readScript(after: scalar, depth: depth)
         case "\\": return readCommand(after: preceding, depth: depth)
+        // TeX's no-break space.
         case "~": return " "
         default: return scalar.isSpace ? " " : String(scalar)
         }
@@ -109,7 +116,8 @@ struct TeXConverter {
     private mutating func readScript(after sign: Unicode.Scalar, depth: Int) -> String {
         let script = Self.formatScript(readArgument(depth: depth), isSuperscript: sign == "^")
 
-        // Without a space, `x_i y` would look like one index.
+        // A script that kept its sign and has no parentheses could run into the next operand. So
+        // `x_{i}y` becomes `x_i y`, not `x_iy`.
         let hasOpenEnd = script.unicodeScalars.first == sign && script.last != ")"
         return hasOpenEnd ? script + spaceBeforeOperand : script
     }
@@ -160,6 +168,7 @@ struct TeXConverter {
         switch name {
         case "frac", "dfrac", "tfrac": return readFraction(after: preceding, depth: depth)
         case "binom": return "C(\(readArgument(depth: depth)), \(readArgument(depth: depth)))"
+        // A root with a degree, such as `\sqrt[3]{n}`, is left to `readUnknownCommand`.
         case "sqrt" where source.currentScalar != "[":
             let radicand = Self.asOperand(readArgument(depth: depth))
             return "√" + radicand + spaceBeforeOperand
@@ -168,9 +177,11 @@ struct TeXConverter {
             "mathsf", "mathtt", "mathcal", "mathbb", "boldsymbol", "operatorname":
             return readItem(after: preceding, depth: depth + 1)
         case "left", "right":
-            // A full stop stands for no bracket.
+            // The bracket that follows is read as the next item, but `\left.` stands for no
+            // bracket.
             _ = source.read(".")
             return ""
+        // Sizes and placement, then spaces, then escaped characters such as `\%`.
         case "big", "Big", "bigl", "bigr", "Bigl", "Bigr", "displaystyle", "limits", "!": return ""
         case ",", ";", ":", " ", "\n", "quad", "qquad": return " "
         case "{", "}", "%", "$", "&", "#", "_": return name
@@ -190,7 +201,8 @@ struct TeXConverter {
 
     /// The signs that split a numerator into parts: `a+b`, `a/b`, `log n`.
     private static let numeratorSeparators = "+-±/ "
-    /// The length from which letters count as one word, rather than as a product such as `nk`.
+    /// The length from which letters count as one word, such as `hops`, rather than as a product
+    /// such as `nk`.
     private static var minWordLength: Int { 4 }
 
     /// Reads the `{a+b}{2c}` after `\frac`, and returns the fraction with parentheses around:

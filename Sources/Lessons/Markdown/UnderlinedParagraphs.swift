@@ -3,9 +3,13 @@
 ///     Push and pull
 ///     -------------
 ///
-/// CommonMark makes each of them a heading (§4.3 of version 0.31.2, "Setext headings"). But `---`
-/// is also written as a rule right below a text, so here only the lesson's title and the starts of
-/// its chapters become headings. That depends on later blocks, so it is decided at the file's end.
+/// A lesson has a title, and chapters that each run a simulation. A chapter's *scenario* is the
+/// code block that describes its simulation.
+///
+/// CommonMark makes each underlined paragraph a heading (§4.3 of version 0.31.2, "Setext
+/// headings"). But `---` is also written as a horizontal rule right below a text, so here only the
+/// lesson's title and the starts of its chapters become headings. That depends on later blocks, so
+/// it is decided at the file's end.
 struct UnderlinedParagraphs {
     /// The level of `===` and of `#`.
     private static var titleLevel: Int { 1 }
@@ -17,11 +21,12 @@ struct UnderlinedParagraphs {
 
     mutating func add(at index: Int, level: Int) { levels[index] = level }
 
-    /// Turns underlined paragraphs into headings, and returns a remark on each that stays.
+    /// Turns underlined paragraphs into headings, and returns a warning about each that stays a
+    /// paragraph.
     ///
     /// - `===` makes the title, unless there is a title already, or an underline began a chapter.
-    /// - `---` begins a chapter if a *scenario* follows: the code block that a chapter runs. But if
-    ///   the chapter above has no code block yet, the scenario belongs to that chapter.
+    /// - `---` begins a chapter if a scenario follows. But if the chapter above has no code block
+    ///   yet, the scenario belongs to the chapter above.
     ///
     /// For example, with an underline `---` below `Try it` and below `Pull`:
     ///
@@ -33,6 +38,7 @@ struct UnderlinedParagraphs {
     func makeHeadings(in blocks: inout [MarkdownBlock]) -> [LessonError] {
         guard !levels.isEmpty else { return [] }
 
+        // So far, only lines such as `# Gossip` and `## Push` are headings.
         let hasHashChapters = blocks.contains { $0.headingLevel == Self.chapterLevel }
         let preface = blocks.prefix { $0.headingLevel != Self.chapterLevel }
         var isTitleAllowed = !preface.contains { $0.headingLevel == Self.titleLevel }
@@ -41,22 +47,26 @@ struct UnderlinedParagraphs {
 
         for index in blocks.indices {
             if let level = levels[index] {
-                let becomesHeading =
-                    if level == Self.titleLevel {
-                        isTitleAllowed
-                    } else {
-                        !chapterAwaitsCode
-                            && hasScenario(
-                                after: index, in: blocks, hasHashChapters: hasHashChapters)
-                    }
+                let becomesHeading: Bool
+                if level == Self.titleLevel {
+                    becomesHeading = isTitleAllowed
+                } else if chapterAwaitsCode {
+                    becomesHeading = false
+                } else {
+                    becomesHeading = hasScenario(
+                        after: index, in: blocks, hasHashChapters: hasHashChapters)
+                }
+
                 if becomesHeading {
                     blocks[index].kind = .heading(level: level)
+                    // No title can follow a title or a chapter.
                     isTitleAllowed = false
                 } else {
                     remarks.append(Self.remark(on: blocks[index]))
                 }
             }
 
+            // A chapter awaits code from its heading to its first code block.
             if blocks[index].headingLevel == Self.chapterLevel {
                 chapterAwaitsCode = true
             } else if blocks[index].isCode {
