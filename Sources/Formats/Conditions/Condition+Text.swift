@@ -7,9 +7,17 @@ import Text
 ///     p99 <= 1s and 1.5 < max / median < 3
 ///
 /// This text has three conditions. It is split at each `and`, then at each relation, and the sides
-/// are parsed last. `scenes` are the names of the clusters that a lesson runs side by side.
+/// are parsed last. The code relies on these words:
+///
+/// - A *relation* is a comparison operator, such as `<=`, or `~` for "within a tenth".
+/// - A *metric* is a number that describes a simulated run, such as `max` or `reached`.
+/// - `scenes` are the names of the clusters that a lesson runs side by side, such as `pull`. The
+///   default, `[""]`, is a single cluster without a name.
+/// - A *quantity* is a metric with its cluster and time, as in `reached of pull at 1.5`, or
+///   arithmetic on metrics, as in `max / median`. `Readings` has the values of quantities.
+/// - A *term* is any parsed side: a quantity, or a constant such as `2 * 3`.
 extension Condition {
-    /// The spellings of relations besides their raw values.
+    /// The spellings of relations besides the usual `<=`, `>=`, `<`, `>`, `=` and `~`.
     private static let relationSynonyms: [String: Relation] = [
         "≤": .atMost, "≥": .atLeast, "==": .equal, "≈": .near,
     ]
@@ -26,7 +34,8 @@ extension Condition {
     ///
     ///     msgs/op < 20 and residue <= 1%
     ///
-    /// Throws a `ValidationError` that says what would be right.
+    /// `line` is the text's line in its file, or 0 for the command line. Throws a `ValidationError`
+    /// that says what would be right.
     package static func parseAll(
         in text: String, sceneNames scenes: [String] = [""], line: Int = 0
     ) throws -> [Condition] {
@@ -86,13 +95,14 @@ extension Condition {
 
     // MARK: Reports
 
-    /// Returns the measured side: `diameter 6`.
+    /// Returns the measured side: `diameter 6`. A value gets more digits if it would otherwise look
+    /// equal to a limit from which it differs.
     package func measuredText(in readings: Readings) -> String {
         let value = quantity.metric.text(of: readings[quantity], distinctFrom: limit(in: readings))
         return "\(quantity.text) \(value)"
     }
 
-    /// Returns the wanted side: `<= 4`.
+    /// Returns the wanted side: `<= 4`, or just `4` for an equality.
     package func requirementText(in readings: Readings) -> String {
         let limit = quantity.metric.text(of: limit(in: readings), distinctFrom: readings[quantity])
         return relation == .equal ? limit : "\(relation.rawValue) \(limit)"
@@ -116,6 +126,7 @@ private struct SplitText {
         var partStart = text.startIndex
         var rest = text[...]
         while !rest.isEmpty {
+            // Pass over text such as ` of n = 40`.
             if let reference = rest.leadingSceneReference(among: scenes) {
                 rest = rest[reference.endIndex...]
                 continue
@@ -147,7 +158,7 @@ private struct WrittenComparison {
     private var text: String { "\(left) \(relation.rawValue) \(right)" }
 
     /// Returns the comparison with its sides exchanged if the left side is a constant:
-    /// `900ms > max` becomes `max < 900ms`.
+    /// `900ms > max` becomes `max < 900ms`. A missing right side stays there, to be reported.
     func withMetricOnLeft() throws -> WrittenComparison {
         let leftTerm = try TermParser.parse(text: left, sceneNames: scenes)
         guard leftTerm.isConstant, !right.isEmpty else { return self }
@@ -160,8 +171,8 @@ private struct WrittenComparison {
         return Condition(quantity, relation, try parseRightSide(for: quantity), line: line)
     }
 
-    /// Parses the quantity. In `reached >= 90%`, it is `reached-share`, because the nodes that are
-    /// reached can also be given as a share.
+    /// Parses the quantity on the left. The metric `reached` is a number of nodes, so next to a
+    /// percentage, as in `reached >= 90%`, it is replaced by `reached-share`, their fraction.
     private func parseLeftSide() throws -> Quantity {
         let quantity = try Quantity(parsing: left, sceneNames: scenes)
         guard quantity.metric.name == "reached", isRightSideShare else { return quantity }
@@ -181,7 +192,8 @@ private struct WrittenComparison {
         if let number = quantity.metric.unit.value(in: right) { return .number(number) }
 
         // If the left side has arithmetic, any right side is a term: `nodes - links ~ -14`.
-        let mayBeTerm = rightSideLooksLikeTerm || (!quantity.isPlainMetric && !right.isEmpty)
+        let hasArithmeticOnLeft = !quantity.isPlainMetric
+        let mayBeTerm = rightSideLooksLikeTerm || (hasArithmeticOnLeft && !right.isEmpty)
         guard mayBeTerm else { throw missingValueError(for: quantity) }
 
         let term = try TermParser.parse(text: right, sceneNames: scenes)
@@ -190,6 +202,7 @@ private struct WrittenComparison {
                 "'\(text)' compares different units: use two times, shares or numbers")
         }
 
+        // A term with a metric is a quantity. Any other is a constant, or undefined like 0 / 0.
         if let other = term.asQuantity(right) { return .quantity(other) }
         if let number = term.constant { return .number(number) }
         throw ValidationError("'\(right)' is undefined or too large: use another value")
@@ -206,6 +219,7 @@ private struct WrittenComparison {
     /// Returns an error such as `'max <= 5' must end with a value with its unit, as in
     /// 'max <= 800ms'`.
     private func missingValueError(for quantity: Quantity) -> ValidationError {
+        // A bare number such as `5` lacks only its unit. A unit would not help `-5` or `?`.
         let isNegativeOrNoNumber = Double(right).map { $0 < 0 } ?? true
         let hint = isNegativeOrNoNumber ? "" : " with its unit"
         let example = "\(quantity.text) \(relation.rawValue) \(quantity.metric.unit.example)"
@@ -219,15 +233,17 @@ extension Term {
         if constant == 0 { return true }
         guard isTime == quantity.metric.isTime else { return false }
 
-        // Arithmetic turns a share into a number, so only plain metrics must agree in that.
-        let areBothPlain = quantity.isPlainMetric && soleQuantity != nil
+        // Of two plain metrics, both or neither must be a share, which is a percentage. Arithmetic
+        // can turn a share into a number, so it is exempt.
+        let isPlainMetric = soleQuantity != nil
+        let areBothPlain = quantity.isPlainMetric && isPlainMetric
         guard areBothPlain else { return true }
         return (unit == .share) == (quantity.metric.unit == .share)
     }
 }
 
 extension Quantity {
-    /// True if the quantity is one metric, without arithmetic.
+    /// True if the quantity is one metric without arithmetic, and so is its own only operand.
     fileprivate var isPlainMetric: Bool { operands == [self] }
 }
 

@@ -4,8 +4,12 @@ import Text
 
 /// The conditions after `--goal`, such as `p99 <= 1s`: how they are parsed, and how reports put
 /// them into words.
+///
+/// A goal has a *quantity* on the left, a relation, and a *bound* on the right. A quantity is a
+/// *metric*, a number that describes a run such as `p99`, perhaps at a time: `reached at 1.5`.
+/// A bound is a number or another quantity. The *values* are the data that the nodes spread.
 package enum GoalText {
-    /// An explanation for the help.
+    /// An explanation for the help. It leaves out the metrics that count the moves in a puzzle.
     package static let help = """
         A goal is a condition on a metric, as in a lesson. 'p99 <= 1s' means that 99 % of the \
         values reach all nodes within a second. Others are 'msgs/op < 20 and residue <= 1%', \
@@ -24,8 +28,8 @@ package enum GoalText {
         return goals.map(canonical)
     }
 
-    /// Returns the goal in the one form that reports use: with the metrics' own names, and in terms
-    /// of the residue if it can be.
+    /// Returns the goal in the one form that reports use: `median` for the alias `p50`, and
+    /// `residue <= 25%` for `reached >= 75%`.
     private static func canonical(_ goal: Goal) -> Goal {
         let quantity = withOwnName(goal.quantity)
         switch goal.bound {
@@ -40,7 +44,8 @@ package enum GoalText {
     /// Returns the quantity under the name of its metric: `median` for `p50`. A quantity with a
     /// time keeps its text.
     private static func withOwnName(_ quantity: Quantity) -> Quantity {
-        quantity.instant == nil ? Quantity(quantity.metric) : quantity
+        let hasTime = quantity.instant != nil
+        return hasTime ? quantity : Quantity(quantity.metric)
     }
 
     /// Returns a lower limit on the share of the nodes reached as an upper limit on the *residue*,
@@ -48,8 +53,8 @@ package enum GoalText {
     private static func residueGoal(
         for quantity: Quantity, _ relation: Condition.Relation, _ limit: Double
     ) -> Goal? {
-        // `reached` is a number of nodes, and `reached-share` their share. But a value is always at
-        // one node or more, so 'reached >= 0.99' can only be meant as a share too.
+        // `reached` is a number of nodes, and `reached-share` their share. As a number of nodes,
+        // 'reached >= 0.99' would always hold, so a limit of at most 1 is taken for a share too.
         guard ["reached", "reached-share"].contains(quantity.text), limit <= 1 else { return nil }
 
         switch relation {
@@ -65,13 +70,14 @@ package enum GoalText {
     /// `99 % of the values are at all nodes within 1 s`. A goal that has no wording stays a
     /// formula: `diameter <= 5`.
     package static func sentence(for goal: Goal) -> String {
-        if goal.relation == .atMost, goal.quantity.instant == nil, let limit = goal.upperLimit,
+        let isAtEndOfRun = goal.quantity.instant == nil
+        if goal.relation == .atMost, isAtEndOfRun, let limit = goal.upperLimit,
             let words = words(for: goal.metric, atMost: limit)
         {
             return words
         }
 
-        // A limit that is not whole gets enough digits not to look whole.
+        // `distinctFrom` adds digits where needed, so that a limit of 4.001 is not shown as 4.
         let bound =
             switch goal.bound {
             case .number(let number): goal.metric.text(of: number, distinctFrom: number.rounded())
@@ -80,8 +86,9 @@ package enum GoalText {
         return "\(goal.quantity.text) \(goal.relation.rawValue) \(bound)"
     }
 
-    /// Returns the usual limits in words; nil for others.
+    /// Returns `metric <= limit` in words; nil if the metric has no wording.
     private static func words(for metric: Metric, atMost limit: Double) -> String? {
+        // Each quantile has its own metrics of time: `p99` has the share 0.99, and `max` has 1.
         for share in Quantiles<Int>.shares {
             let percentage = Int((share * 100).rounded())
             let values = share == 1 ? "every value is" : "\(percentage) % of the values are"

@@ -4,7 +4,8 @@ import Text
 
 /// Finds a metric by the name that a user has written, such as `p99` in the goal `p99 <= 800ms`.
 ///
-/// A setting with a numeric value, such as `loss` or `--latency`, can serve as a metric too.
+/// A *metric* is a number that describes a simulated run. A *setting* is an option of the run's
+/// scenario. One with a numeric value, such as `loss` or `--latency`, can serve as a metric too.
 extension Metric {
     private static let byName = Dictionary(zip(all.map(\.name), all)) { first, _ in first }
 
@@ -12,9 +13,9 @@ extension Metric {
     /// is the setting, and `latency` the metric.
     static func find(_ name: some StringProtocol) -> Metric? {
         let word = name.lowercased()
-        // Tables call the median p50.
+        // `p50` is an alias of `median`, also within a longer name.
         if let metric = byName[word.replacing("p50", with: "median")] { return metric }
-        // The maximum is the quantile 1.
+        // `.latency(q)` is the quantile q of the latencies, so 1 gives their maximum.
         if word == "latency-max" { return .latency(1) }
         return numericSetting(called: word)
     }
@@ -22,17 +23,22 @@ extension Metric {
     /// Returns the metric that reads a setting such as `loss` or `--latency`; nil if there is no
     /// such setting, or if its value is no number.
     private static func numericSetting(called word: String) -> Metric? {
-        // `nameInTable` differs from `option` for an alias: it is `node-count` for `nodes`.
         let option = String(word.trimmingPrefix("--"))
-        guard !option.hasPrefix("no-"),
-            let nameInTable = Setting.canonicalNames(for: option).first,
-            let unit = Setting.named(nameInTable)?.unit
+        let isNegatedFlag = option.hasPrefix("no-")
+        if isNegatedFlag { return nil }
+
+        // `option` may be an alias, such as `nodes` for `node-count`. Only numbers have a unit.
+        guard let canonicalName = Setting.canonicalNames(for: option).first,
+            let unit = Setting.named(canonicalName)?.unit
         else { return nil }
 
         // The dashes stay only where they tell the setting from a metric, as in `--latency`.
         let isAlsoMetric = byName[option] != nil
-        return .setting(isAlsoMetric ? word : option, unit) { scenario in
-            // Look the name up again, since the scenario decides which setting `fanout` stands for.
+        let metricName = isAlsoMetric ? word : option
+
+        // The closure gives the metric's value in a scenario.
+        return .setting(metricName, unit) { scenario in
+            // The alias `fanout` stands for different settings in different scenarios.
             let activeName = Setting.canonicalNames(for: option, in: scenario)[0]
             return switch Setting.requireNamed(activeName).value(scenario) {
             case .duration(let span): span.inMilliseconds
@@ -44,12 +50,13 @@ extension Metric {
         }
     }
 
-    /// Like `find`, but also knows what a protocol file records, such as `estimate.mean`. Throws a
-    /// `ValidationError` that suggests a name, or lists all metrics.
+    /// Like `find`, but also knows the numbers that a user's own protocol file records, such as
+    /// `estimate.mean`. Throws a `ValidationError` that suggests a name, or lists all metrics.
     static func named(_ name: String) throws -> Metric {
         if let metric = find(name) { return metric }
-        if let recorded = ProtocolMetric(ofFile: name) { return of(recorded) }
+        if let recorded = ProtocolMetric(ofFile: name) { return Metric.of(recorded) }
 
+        // `find` has taken the numeric settings, so any setting here is not a number.
         if let setting = Setting.named(name.lowercased().trimmingPrefix("--")) {
             throw ValidationError(
                 "the setting '\(setting.name)' cannot be measured: use a metric, or a setting such "
@@ -62,7 +69,8 @@ extension Metric {
     /// first advice that applies:
     ///
     /// 1. A metric or a numeric setting with nearly the same spelling.
-    /// 2. A metric with which `name` begins, or which continues `name` after a hyphen.
+    /// 2. A metric with which `name` begins, such as `rounds` for `rounds-in-total`, or else one
+    ///    that continues `name` after a hyphen.
     /// 3. The list of all metrics.
     private static func unknownMetricError(_ name: String) -> ValidationError {
         let word = name.lowercased()
@@ -85,8 +93,8 @@ extension Metric {
         return ValidationError("there is no metric '\(shownName)'" + advice)
     }
 
-    /// Returns the names of `metrics`, separated by commas, with one name for all kinds of
-    /// messages.
+    /// Returns the names of `metrics`, separated by commas, with each run of equal names
+    /// only once. So all metrics for single kinds of messages shrink to their patterns.
     static func nameList(of metrics: [Metric]) -> String {
         var names: [String] = []
         for name in metrics.map(\.nameInList) where name != names.last {
@@ -97,7 +105,9 @@ extension Metric {
 
     /// The name, or a pattern such as `KIND-messages` if the metric counts one kind of message.
     private var nameInList: String {
-        guard jsonPath.starts(with: Self.kindsPath) else { return name }
+        // Such metrics are recognized by their place in the JSON report.
+        let isForOneKind = jsonPath.starts(with: Self.kindsPath)
+        guard isForOneKind else { return name }
         return unit == .bytes ? "KIND-bytes (such as ihave-bytes)" : "KIND-messages"
     }
 }

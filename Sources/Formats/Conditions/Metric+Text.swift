@@ -4,14 +4,18 @@ import Text
 
 /// The values of metrics as people read and write them, such as `800 ms` or `18 %`. A `Metric`
 /// writes a value, and its `MetricUnit` reads one.
+///
+/// A time is stored in milliseconds, and a *share* as a fraction from 0 to 1. The units `number`,
+/// `decimal` and `real` are all plain numbers, which are rounded in different ways.
 extension Metric {
-    /// True if an infinite value means that something never happens.
+    /// True if an infinite value means that something never happens. That holds for times, and for
+    /// the *coverage* metrics, such as the rounds or messages until a value has reached all nodes.
     var canBeNever: Bool { isTime || Self.allCoverageMetrics.contains(self) }
 
     /// The word for an infinite value.
     package var infinityText: String { canBeNever ? "never" : "infinite" }
 
-    /// Returns `value` with its unit: `800 ms`, `18 %`, `1,240`.
+    /// Returns `value` with its unit: `800 ms`, `18 %`, `1,240`. Returns a dash for nil.
     package func text(of value: Double?) -> String {
         guard let value else { return "–" }
         guard value.isFinite else { return infinityText }
@@ -21,7 +25,8 @@ extension Metric {
         case .count, .number, .bytes: return Self.rounded(value, digits: abs(value) < 1 ? 3 : 1)
         case .real: return value.significant()
         case .decimal:
-            // A small ratio keeps two significant digits: 0.0042 gets four decimals.
+            // Take the fewest decimals, from 2 to 9, that show two significant digits: four for
+            // 0.0042, because 0.0042 * 10^4 = 42.
             let decimalCount = (2..<9).first { decimals in
                 let shifted = abs(value) * pow(10, Double(decimals))
                 return shifted >= 10
@@ -49,7 +54,8 @@ extension Metric {
         }
     }
 
-    /// Returns the number with at most `digits` decimals, and without zeros at the end.
+    /// Returns the number with at most `digits` decimals, and without zeros at the end. A huge
+    /// number is written as Swift prints it.
     private static func rounded(_ value: Double, digits: Int) -> String {
         guard abs(value) < 1e12 else { return "\(value)" }
 
@@ -66,6 +72,7 @@ extension Metric {
         guard unit != .real, abs(value) < 1e14 else { return value.significant() }
 
         let isWhole = isTime || unit == .bytes || unit == .count
+        // `displayFactor` is 100 for a share, and otherwise 1.
         return (value * displayFactor).fixed(isWhole ? 0 : 2)
     }
 }
@@ -84,6 +91,7 @@ extension MetricUnit {
             guard let number = Double(text), number.isFinite else { return nil }
             return number
         case .count, .number, .decimal, .bytes:
+            // Bytes may have a unit, as in `10kB`.
             if self == .bytes, let byteCount = OptionText.bytes(text) { return Double(byteCount) }
             guard let number = Double(text), number.isFinite, number >= 0 else { return nil }
             return number

@@ -4,8 +4,12 @@ import Text
 
 /// Quantities as people write them: `max`, `reached of pull at 1.5`, `max / median`.
 ///
-/// A lesson may run several clusters side by side, its *scenes*. A metric must then say which
-/// cluster it means, as in `of pull`. With a single cluster, it must not.
+/// A *metric* is a number that describes a run, such as `max`. A *quantity* is a metric with its
+/// cluster and time, or arithmetic on such metrics.
+///
+/// A lesson may run several clusters side by side, and `scenes` are their names. A metric must then
+/// say which cluster it means, as in `of pull`. With a single cluster, it must not. The default,
+/// `[""]`, is a single cluster without a name.
 extension Quantity {
     /// Parses a metric, or arithmetic on metrics, for clusters with the names `scenes`.
     ///
@@ -35,12 +39,15 @@ extension Quantity {
         let words = text.replacing("@", with: " at ").split(separator: " ")
         let metric = try Metric.named(String(words.first ?? ""))
 
-        // The time comes last. The name of a cluster may have the word 'at', too.
+        // The qualifiers are the words after the metric: `of pull at 1.5`. The time comes last,
+        // unless the 'at' is part of a cluster's name, as in `of push at once`.
         var qualifiers = Array(words.dropFirst())
         var instant: Instant?
         let endsWithSceneName = scenes.contains(Self.sceneName(in: qualifiers))
         if !endsWithSceneName, let indexOfAt = qualifiers.lastIndex(of: "at") {
-            guard metric.subject != .settings else {
+            // A setting such as `loss` can serve as a metric, but not at a time.
+            let isSetting = metric.subject == .settings
+            guard !isSetting else {
                 throw ValidationError(
                     "a setting is taken at the start: write '\(text)' without a time")
             }

@@ -4,16 +4,19 @@ import Platform
 
 /// One side of a condition: a number, a quantity, or arithmetic on them, such as `2 * median`.
 ///
-/// A *quantity* is a metric of one cluster at one time. `TermParser` builds a term from smaller
-/// terms. Each step checks the units at once, whereas the value is computed later, from the
-/// `Readings` of a run.
+/// A *metric* is a number that describes a simulated run, such as `median`, and a *quantity* is a
+/// metric of one cluster at one time. `TermParser` builds a term from smaller terms. Each step
+/// checks the units at once, whereas the value is computed later, from the `Readings` of a run,
+/// which are the values of its quantities.
+///
+/// The unit `.share` is a fraction that is shown as a percentage, and `.decimal` a plain number.
 struct Term: Sendable {
     let unit: MetricUnit
     /// The quantities in the term; empty for a constant.
     let operands: [Quantity]
     /// Returns the value; nil if an operand has none.
     private let evaluate: @Sendable (Readings) -> Double?
-    /// The quantity, if the term is nothing else.
+    /// The quantity of a term without arithmetic, such as `median`; nil for any other term.
     private(set) var soleQuantity: Quantity?
 
     var isTime: Bool { unit == .milliseconds }
@@ -44,7 +47,7 @@ struct Term: Sendable {
     }
 
     /// Returns the value; nil if it is undefined, such as 0 / 0, or too large to be shown. Positive
-    /// infinity, as from 1 / 0, counts as a value.
+    /// infinity, as from 1 / 0, counts as a value: it is shown as `never` or `infinite`.
     private func value(in readings: Readings) -> Double? {
         guard let value = evaluate(readings) else { return nil }
         let canBeShown = value == .infinity || abs(value) < 1e12
@@ -53,9 +56,9 @@ struct Term: Sendable {
 
     /// Returns the term, which is written as `text`, as a quantity; nil for a constant.
     ///
-    /// Arithmetic becomes a derived `Metric`, so conditions, placeholders, scores and goals need no
-    /// code of their own for it. Runs measure only the operands, so an expression can combine
-    /// different clusters and times.
+    /// Arithmetic becomes a *derived* metric, whose value is computed from the readings of its
+    /// operands. So code that takes a quantity needs no special case for arithmetic, and the
+    /// operands may belong to different clusters and times.
     func asQuantity(_ text: String) -> Quantity? {
         if let soleQuantity { return soleQuantity }
         guard !isConstant else { return nil }
@@ -72,8 +75,8 @@ struct Term: Sendable {
         case power = "^"
     }
 
-    /// Returns `self operation other`, such as `max / median`. Throws a `ValidationError` if the
-    /// units do not allow the operation.
+    /// Returns the term with `self` on the left of `operation` and `other` on its right. Throws a
+    /// `ValidationError` if the units do not allow the operation.
     func joined(by operation: Operator, with other: Term) throws -> Term {
         let resultUnit =
             if isTime || other.isTime {

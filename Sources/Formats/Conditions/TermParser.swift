@@ -10,18 +10,23 @@ import Text
 ///     factor    -factor, operand, or operand ^ factor
 ///     operand   (sum), a value, function(sum), or a quantity
 ///
-/// Names contain operators, too. A hyphen before a letter belongs to the name, as do the slash of
-/// `msgs/op` and the whole name of a cluster.
+/// A *value* is a literal such as `800ms`, and a *metric* is the name of a number that describes a
+/// run, such as `rounds`. A *quantity* is a metric with an optional cluster and time:
+/// `reached of pull at 1.5`. The result, a `Term`, has a unit; `.decimal` is a plain number.
+///
+/// Names may contain the characters of operators. A hyphen before a letter belongs to the name, as
+/// do the slash of `msgs/op` and the whole name of a cluster, such as `push-pull`.
 struct TermParser {
     /// The limit on the bytes of a term with parentheses or operators, which bounds its nesting.
     private static let maxLength = 300
+    /// The ASCII spelling of each typographic operator.
     private static let asciiOperators: [Character: Character] = [
         "×": "*", "·": "*", "÷": "/", "−": "-",
     ]
 
     /// The whole text, for error messages.
     private let text: String
-    /// The names of the *scenes*: the clusters that a lesson runs side by side.
+    /// The names of the clusters. A lesson may run several side by side, and calls them *scenes*.
     private let scenes: [String]
     private let suggestsNames: Bool
     /// The text that is not read yet.
@@ -138,6 +143,7 @@ struct TermParser {
     private mutating func readFunctionCall(named name: Substring) throws -> Term? {
         let afterName = rest[name.endIndex...]
         guard let function = Term.functions.first(where: { $0.key == name })?.value else {
+            // A bare `log` is no function here, but the error lists `ln`, `log2` and `log10`.
             let looksLikeFunction = name == "log" || afterName.first == "("
             guard looksLikeFunction else { return nil }
             throw ValidationError(
@@ -182,7 +188,8 @@ struct TermParser {
         skipRestOfQuantity(from: start)
         let source = text[start..<rest.startIndex]
 
-        // An unknown name must not reach `Quantity`, whose error looks for the nearest name.
+        // Without suggestions, fail here at an unknown name, before `Quantity` searches for the
+        // nearest name. The name ends before ` of pull`, ` at 1.5` or `@1.5`.
         if !suggestsNames {
             let name = source.prefix { $0 != " " && $0 != "@" }
             guard Metric.find(name) != nil else { throw error(missing: "a metric") }
@@ -190,8 +197,9 @@ struct TermParser {
         return try Quantity(singleMetric: String(source), sceneNames: scenes)
     }
 
-    /// Skips `word`, the first of a name, and the operators there that belong to the name, as in
-    /// `--latency`, `mark.*` and `msgs/op`.
+    /// Skips the start of a name, up to and including any operators that belong to it: the `--` of
+    /// `--latency`, all of `mark.*`, or the `msgs/` of `msgs/op`. `word` is the name's leading
+    /// letters and digits.
     private mutating func skipStartOfName(_ word: Substring) {
         rest = isAtSetting ? rest.dropFirst("--".count) : rest[word.endIndex...]
 
@@ -200,7 +208,8 @@ struct TermParser {
         if word == "mark", rest.first == "." { rest = rest.dropFirst(2) }
 
         if rest.first == "/" {
-            // `bytes/op` is one name, although `bytes` is one too.
+            // The slash divides only if a metric precedes it, as in `max/median`, and the whole is
+            // not itself a metric, as `bytes/op` is.
             let nameWithSlash = "\(word)/\(rest.dropFirst().prefix(while: \.isLetter))"
             let isSlashInName = Metric.find(word) == nil || Metric.find(nameWithSlash) != nil
             if isSlashInName { rest.removeFirst() }

@@ -7,19 +7,22 @@ import Text
 ///
 ///     --fault 'kill n9 at 2s' names n9, which does not exist: with '--node-count 5' nodes are n0
 ///     to n4.
+///
+/// A fault affects either nodes, as `kill n9` does, or the links between two sets of nodes, as
+/// `cut n1|n2` does. An *end* is a command that undoes faults: `heal`, `restart` or `resume`.
 struct FaultBounds {
     /// The number of nodes in the cluster; 1 or more.
     let nodeCount: Int
     /// The time at which clients stop; nil for never.
     let timeLimit: TimeSpan?
-    /// The names of the nodes in errors.
+    /// The user's own names for the nodes, which replace `n0`, `n1` … in errors.
     var nodeNames = NodeNames()
-    /// True if one end of the links is a percentage, as in `cut 4%|n3`. The seed chooses its nodes,
-    /// so it is no mistake if that end is empty, or equal to the other end.
+    /// True if one side of the links is a percentage, as in `cut 4%|n3`. Its nodes are drawn at
+    /// random, so it is no mistake if that side is empty, or equal to the other side.
     var hasPercentageEnd = false
 
-    /// Throws a `ValidationError` with advice if the `change` that `line` makes at once is outside
-    /// the limits.
+    /// Throws a `ValidationError` with advice if `change` is outside the limits. A change has no
+    /// time to check. `line` is its text, such as `kill n9`.
     func check(_ change: FaultChange, of line: String) throws {
         do {
             switch change {
@@ -45,10 +48,12 @@ struct FaultBounds {
         }
     }
 
-    // The methods below throw the rest of a sentence that begins with the wrong statement.
+    // The errors below lack their subject: `names n9, which …`. The two methods above put the
+    // fault's text in front.
 
     private func check(_ scheduled: ScheduledFault) throws {
         var bounds = self
+        // A fault's `share` is the percentage that chooses its nodes, if it has one.
         bounds.hasPercentageEnd = scheduled.share != nil
         try bounds.check(scheduled.fault)
 
@@ -81,7 +86,8 @@ struct FaultBounds {
             }
         case .cut(let links), .loss(let links, _), .duplication(let links, _), .clog(let links, _):
             try check(links)
-            if links.destinations == .nodes(NodeSet()), !hasPercentageEnd {
+            let hasNoDestination = links.destinations == .nodes(NodeSet())
+            if hasNoDestination, !hasPercentageEnd {
                 throw ValidationError("leaves no node on the other side: name fewer nodes.")
             }
         case .kill(let target), .pause(let target):
@@ -94,6 +100,7 @@ struct FaultBounds {
         switch end {
         case .heal(let links?): try check(links)
         case .restart(.nodes(let group)?), .resume(.nodes(let group)?): try check(group)
+        // These name no particular nodes.
         case .heal(nil), .restart, .resume: break
         }
     }
@@ -105,6 +112,7 @@ struct FaultBounds {
         guard nodeCount > 1 else {
             throw ValidationError("needs links, and one node has none: raise '--node-count'.")
         }
+        // `n3|n3` has the same single node on both sides.
         if links.isSelfLoop, !hasPercentageEnd {
             throw ValidationError(
                 "names no link between two nodes: write '\(links.sources)|*' for "
@@ -112,6 +120,7 @@ struct FaultBounds {
         }
     }
 
+    /// Throws if `group` lists a node that the cluster lacks.
     private func check(_ group: NodeGroup) throws {
         guard case .nodes(let nodes) = group,
             let missing = nodes.first(where: { $0.index >= nodeCount })

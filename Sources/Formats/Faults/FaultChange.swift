@@ -4,23 +4,22 @@ import Engine
 /// The beginning or the end of a fault, such as `kill n3` or `heal`.
 ///
 /// A `FaultCommand` has the nodes as the user wrote them, by name, group or percentage. A change
-/// has them *resolved*, that is, looked up in the cluster. `--fault` makes a `FaultStatement` of
-/// it, and `--do` a `ScriptCommand`.
+/// has them *resolved*, that is, looked up in the cluster by a `NodeResolver`.
 ///
 /// A `FaultShare` is a percentage of the nodes, as in `kill 20%`. The change has only the nodes
-/// that one seed has drawn for it, so the share is passed beside the change.
+/// that one random seed has drawn for it, so the share is passed beside the change.
 enum FaultChange: Hashable {
     case begin(Fault)
     case end(FaultEnd)
 
-    /// Returns the command that makes the change at once. `share` is the percentage that has
-    /// chosen its nodes; nil if they were named.
+    /// Returns the command with which a script, given by `--do`, makes the change. `share` is the
+    /// percentage that has chosen its nodes; nil if they were named.
     ///
     /// A `.fixed` command is the same in every run. A command with a share draws its nodes again
-    /// with each run's seed.
+    /// with each run's seed. To *strike* is to begin a fault.
     ///
-    /// Throws a `ValidationError` for a `restart` or `resume` of a random target such as
-    /// `minority`. A percentage is allowed.
+    /// Throws a `ValidationError` for a `restart` or `resume` whose target is a word such as
+    /// `minority`, and not nodes or a percentage.
     func scriptCommand(share: FaultShare?) throws -> ScriptCommand {
         switch self {
         case .begin(.partition(let kind)): return .fixed(.partition(kind))
@@ -56,7 +55,7 @@ extension FaultCommand {
     }
 
     /// Returns the percentage among the command's nodes, as in `kill 20%` or `cut n3>20%`; nil if
-    /// it has none.
+    /// it has none. `isDestination` is true if the percentage is on the receiving side of links.
     func faultShare(_ resolver: NodeResolver) throws -> FaultShare? {
         switch self {
         case .kill(let target), .pause(let target), .restart(let target?), .resume(let target?):
@@ -74,7 +73,8 @@ extension FaultCommand {
         }
     }
 
-    /// Returns the command of a script for a cluster of `nodeCount`. Errors quote `line`.
+    /// Returns the command of a script for a cluster of `nodeCount`. Errors quote `line`, the
+    /// command's text.
     ///
     /// Throws a `ValidationError` if it does not fit the cluster.
     func checkedCommand(line: String, _ resolver: NodeResolver, nodeCount: Int) throws
@@ -82,6 +82,7 @@ extension FaultCommand {
     {
         let change = try resolvedChange(resolver)
         let nodeShare = try faultShare(resolver)
+        // `kill 0%` is refused, whereas `restart 0%` is allowed.
         if let nodeShare, nodeShare.isEmpty, !endsFaults {
             throw ValidationError("\(line) affects no node: give a share above 0%")
         }
@@ -97,8 +98,10 @@ extension FaultCommand {
     func resolvedChange(_ resolver: NodeResolver) throws -> FaultChange {
         switch self {
         case .cut(let links): .begin(.cut(try resolver.links(links)))
+        // `partition n3,n4` cuts the links between these nodes and all others.
         case .partitionNodes(let side): .begin(.cut(try resolver.links(around: side)))
         case .partition(let kind): .begin(.partition(kind))
+        // Here, `share` is the fraction of the messages that are lost or duplicated.
         case .loss(let links, let messageShare):
             .begin(.loss(try resolver.links(links), share: messageShare))
         case .duplicate(let links, let messageShare):

@@ -1,10 +1,10 @@
 import Engine
 
-/// A command that ends faults which have no end of their own. With a target, as in `restart n3`, it
+/// A command that ends faults which were given no duration. With a target, as in `restart n3`, it
 /// ends the faults with exactly that target. Without one, it ends all that its verb can undo.
 enum FaultEnd: Hashable {
-    /// Undoes cuts, losses, duplication and clogs of exactly these links; nil for all links,
-    /// partitions included.
+    /// Undoes cuts, losses, duplication and clogs (delays) of exactly these links; nil for all
+    /// links, partitions included.
     case heal(LinkGroup?)
     /// Undoes the kills that have exactly this target; nil for all kills.
     case restart(NodeTarget?)
@@ -24,8 +24,10 @@ enum FaultEnd: Hashable {
 
     /// Returns true if this end undoes `fault`.
     func undoes(_ fault: Fault) -> Bool {
-        switch (self, FaultEnd(of: fault)) {
+        let exactEnd = FaultEnd(of: fault)
+        return switch (self, exactEnd) {
         case (.heal(nil), .heal): true
+        // Unlike `==`, `isSame` equates `n1|n2` with `n2|n1`.
         case (.heal(let links?), .heal(let others?)): links.isSame(as: others)
         case (.restart(let target), .restart(let other)): target == nil || target == other
         case (.resume(let target), .resume(let other)): target == nil || target == other

@@ -5,7 +5,7 @@ import Text
 /// The faults that several `--fault` options describe together, each with its end.
 ///
 /// For example, `kill n3 at 2s` and `restart at 6s` become one fault that lasts from 2 s to 6 s. A
-/// fault is *open* while it has begun and has no end yet.
+/// fault is *open* while it has begun and has no end yet. A *statement* is one `--fault` option.
 struct FaultSchedule {
     /// A statement that ends faults, such as `restart at 6s`.
     private struct TimedEnd {
@@ -55,13 +55,15 @@ struct FaultSchedule {
         let time = timed.time
         let open = indicesOfOpenFaults(at: time).map { faults[$0] }
 
-        // The verb fits an open fault, so only the target is wrong.
+        // If the verb alone would end an open fault, only its target is wrong: `restart n4` after
+        // `kill n3`.
         let ofSameKind = open.filter { timed.end.withoutTarget.undoes($0.fault) }
         if !ofSameKind.isEmpty {
             let advice = Self.advice(toEnd: ofSameKind, at: time)
             return ValidationError("\(timed.optionText) ends nothing: \(advice).")
         }
 
+        // Otherwise the verb is wrong, as in `resume` after `kill n3`, or no fault is open.
         let advice =
             open.isEmpty
             ? "leave it out, or begin such a fault earlier, without 'for' or 'until'"
@@ -75,8 +77,9 @@ struct FaultSchedule {
     private static func advice(toEnd faults: [ScheduledFault], at time: TimeSpan) -> String {
         let statements = faults.map { scheduled in
             let end = FaultEnd(of: scheduled.fault)
-            // The seed chooses the nodes of a share, as in `kill 30%`, so an end cannot name them.
-            let suggestedEnd = scheduled.share == nil ? end : end.withoutTarget
+            // The nodes of a percentage, as in `kill 30%`, are random, so an end cannot name them.
+            let hasPercentage = scheduled.share != nil
+            let suggestedEnd = hasPercentage ? end.withoutTarget : end
             return "'\(suggestedEnd) at \(time)'"
         }
         let shown = statements.listed(atMost: 3, separator: " or ")

@@ -4,7 +4,7 @@ import Engine
 /// One `--fault` option, with its nodes looked up in the cluster. It either begins a fault, as
 /// `cut n3|* at 2s for 4s` does, or ends earlier faults, as `heal at 6s` does.
 ///
-/// `FaultSchedule` combines several statements.
+/// The first word, such as `cut`, is the *verb*. `FaultSchedule` combines several statements.
 struct FaultStatement: Hashable {
     /// The effect of a statement.
     enum Meaning: Hashable {
@@ -27,7 +27,8 @@ extension FaultStatement {
     /// Creates the statement that describes `fault`, including its end.
     init(_ fault: ScheduledFault) { self.init(text: "\(fault)", meaning: .fault(fault)) }
 
-    /// Parses text such as `kill n3 at 2s`, and looks up its `nodes`. Throws a `ValidationError`.
+    /// Parses text such as `kill n3 at 2s`, and looks up its nodes with the resolver `nodes`.
+    /// Throws a `ValidationError`.
     init(_ text: String, nodes: NodeResolver) throws {
         let (command, time) = try Self.parse(text)
         switch try command.resolvedChange(nodes) {
@@ -47,10 +48,12 @@ extension FaultStatement {
     /// Throws a `ValidationError` unless `text` begins or ends a fault at a given time.
     static func parse(_ text: String) throws -> (command: FaultCommand, time: TimedCommandText.Time)
     {
+        // Split the text into the command, `loss 0.3 n0>n1`, and its time, `at 2s until 9s`.
         let timed = try TimedCommandText(text)
         var reader = CommandReader(timed.command)
         let verb = try faultVerb(called: reader.readWord())
 
+        // Errors show an example of the same verb, with the user's time if there is one.
         let example = "--fault '\(verb.example) at \(timed.time?.start ?? .seconds(2))'"
         guard let time = timed.time else {
             throw ValidationError("expected 'at' or '@' and a time; an example is \(example)")
@@ -81,6 +84,7 @@ extension FaultStatement {
         let rule = "it must begin with one of \(names.joined(separator: ", "))"
         guard let name else { throw ValidationError("it is empty: \(rule)") }
 
+        // The word may be the verb of a command that is not a fault.
         let isOtherCommand = CommandSyntax.named(name) != nil || (try? Command(name)) != nil
         let advice =
             isOtherCommand

@@ -1,7 +1,7 @@
 import Engine
 import Text
 
-/// The latency from each group of a latency map to each group, with the gaps filled.
+/// The latency from each *group* of nodes, such as a data centre, to each group, without gaps.
 ///
 /// A *gap* is a pair of groups for which the file gives no latency. Published tables have gaps, so
 /// such a pair takes the fastest path through other groups: with `a b 40` and `b c 25`, the latency
@@ -17,20 +17,22 @@ struct GaplessLatencies {
     private(set) var means: [[Int]] = []
 
     private let groups: [Substring]
-    /// The gaps that were filled, for the warning. Only those with `from < to` are listed.
+    /// The gaps that were filled, for the warning. Each pair is listed once, with `from < to`.
     private var gaps: [Gap] = []
 
     /// Fills the gaps in `given`, which has a row and a column for each group, and nil for a gap.
     ///
     /// Throws if a latency within a group is missing, or if no path joins two groups. The advice in
-    /// the error depends on whether the file `hasTable`.
+    /// the error depends on `hasTable`: true if the file has a table, and not lines like `a b 40`.
     init(_ given: [[Int?]], groups: [Substring], hasTable: Bool) throws {
         self.groups = groups
+
+        // For the search, the groups are the nodes of a graph, and the given latencies its arcs.
         let arcs = given.map(Self.arcs(inRow:))
 
         for from in groups.indices {
             // Only a row with a gap needs Dijkstra's search, which gives the time of the fastest
-            // path to each group, or `.max` if there is no path.
+            // path to each group, or `.max` if there is no path. The closure lists a group's arcs.
             var pathTimes: [Int64] = []
             if given[from].contains(nil) {
                 pathTimes = RouteCache.times(from: NodeID(from), nodeCount: groups.count) {
@@ -43,6 +45,7 @@ struct GaplessLatencies {
                 if let mean = given[from][to] { return mean }
 
                 let gap = Gap(from: from, to: to)
+                // A latency within a group cannot come from a path.
                 let hasPath = from != to && pathTimes[to] < .max
                 guard hasPath else { throw missingLatency(gap, hasTable: hasTable) }
                 if from < to { gaps.append(gap) }

@@ -1,7 +1,7 @@
 import JSON
 
-/// Latencies in JSON, converted to CSV with two groups and a latency per row, so that the reader of
-/// tables can read them.
+/// Latencies in JSON, converted to CSV so that the reader of tables can read them. Each row has two
+/// *groups* of nodes, such as the data centres `fra` and `iad`, and the latency between them.
 ///
 /// There are three forms. cloudping.co publishes the first, and used to publish the second:
 ///
@@ -33,6 +33,7 @@ enum LatencyJSON {
         }
         let headings = firstRow.map(\.heading)
 
+        // Each row is written in the columns of the first. A cell that it lacks stays empty.
         var lines = [headings.csvRow]
         for row in rows {
             let texts = headings.map { heading in row.first { $0.heading == heading }?.text ?? "" }

@@ -1,6 +1,7 @@
 import Text
 
-/// A line of a latency map, both as words and as spreadsheet cells.
+/// A line of a *latency map*, a file with groups of nodes and the latencies between them, both as
+/// words and as spreadsheet cells.
 ///
 /// The parser needs both views. A list of nodes is read word by word, whereas a table depends on
 /// its empty cells, and may have spaces in a name:
@@ -12,8 +13,9 @@ import Text
 /// A number such as `1 160` or `80,2` may have to stay one word. Its space or comma is then
 /// replaced by a *stand-in*, a private-use character that `LatencyNumber` understands.
 struct LatencyMapLine {
-    /// The syntax of the file. Lines for nodes and the rows of a table may have different
-    /// separators.
+    /// The syntax of the file. Each line has its own separator, since lines for nodes and the rows
+    /// of a table may differ. `#` begins a comment anywhere, and quoted text is rewritten by
+    /// `replacement(forQuoted:)`.
     static let dialect = TableDialect(
         separators: [";", "\t", "|", ","], hasSeparatorPerRow: true, comments: .anywhere,
         expectsStrayQuotes: true, inlineQuoteTransform: { replacement(forQuoted: $0) })
@@ -41,10 +43,12 @@ struct LatencyMapLine {
 
             // Strip Markdown's emphasis and code marks.
             let text = String(field.unicodeScalars.filter { $0 != "*" && $0 != "`" })[...]
+            // Where semicolons separate the cells, a comma in a number is a decimal comma.
             words += Self.words(of: text, hasDecimalComma: row.separator == ";")
             cells.append(Self.asOneWord(text))
         }
 
+        // A line with only white space between its parts has no cells besides its words.
         if row.separator == nil {
             words = Self.compactLatency(in: words) ?? words
             cells = words
@@ -64,7 +68,8 @@ struct LatencyMapLine {
     static func originalSpelling(
         of word: Substring, inLine number: Int, of text: [UInt8]
     ) -> String {
-        // Read the file again, and this time leave quoted text as it is.
+        // Read the file again, and this time leave quoted text as it is. If the cell is not found,
+        // as for JSON, the word itself serves.
         var verbatimDialect = dialect
         verbatimDialect.inlineQuoteTransform = { $0 }
         let rows = TableReader(text, dialect: verbatimDialect).rows(separatedBy: nil)
@@ -78,6 +83,7 @@ struct LatencyMapLine {
 
     /// Returns true for the ASCII range from `-` to `_`, without `;`. It has the digits, capitals
     /// and the signs `-./:<=>?@[\]^_`, none of which separates words or is stripped as Markdown.
+    /// A field with only such bytes needs no splitting or cleaning.
     private static func isPlain(_ byte: UInt8) -> Bool {
         byte.ascii >= "-" && byte.ascii <= "_" && byte.ascii != ";"
     }
@@ -159,7 +165,7 @@ struct LatencyMapLine {
 
         var number = first
         for (previous, part) in zip(parts, parts.dropFirst()) {
-            // `LatencyNumber` needs the separators between digits, but not the space before a unit.
+            // Keep a gap before digits, as stand-ins. Drop a gap before a unit.
             if part.beginsWithNumeral {
                 let gap = cell.unicodeScalars[previous.endIndex..<part.startIndex]
                 number += gap.map { scalar in

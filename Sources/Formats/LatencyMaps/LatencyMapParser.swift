@@ -1,6 +1,5 @@
 import ArgumentParser
 import Engine
-import Files
 import Text
 
 /// A parser for files with the latencies between groups of nodes:
@@ -42,7 +41,7 @@ struct LatencyMapParser {
         let line: Int
     }
 
-    /// A latency such as `1,160`, which only the notation of the whole file can resolve.
+    /// A latency such as `1,160`, which may be 1160 or 1.16. The file's other numbers decide.
     private struct AmbiguousLatency {
         let direction: Direction
         let word: Substring
@@ -51,9 +50,9 @@ struct LatencyMapParser {
 
     static var maximumGroupCount: Int { 1_000 }
 
-    /// The file, or the table that its JSON has become.
+    /// The text of the file. A file in JSON has been converted to a table in CSV.
     private let text: [UInt8]
-    /// False for JSON, in which the table's line numbers mean nothing.
+    /// False for JSON, whose lines are not those of `text`. Throughout, line 0 means no line.
     private let hasLineNumbers: Bool
 
     /// The names of the groups that have a line with nodes. If there is no such line, `makeMap`
@@ -68,6 +67,7 @@ struct LatencyMapParser {
     /// The keys of `means` in the order of their lines, so that the first mistake is reported.
     private var directions: [Direction] = []
     private var ambiguousLatencies: [AmbiguousLatency] = []
+    /// The way in which the file writes numbers, as far as they have been seen.
     private var notation: LatencyNotation
 
     /// The lines of the table, starting at the first line that is neither a group nor a latency.
@@ -84,21 +84,6 @@ struct LatencyMapParser {
         text.split(separator: UInt8.lineFeed).contains { line in
             let semicolonOrComment = line.first { $0.ascii == ";" || $0.ascii == "#" }
             return semicolonOrComment?.ascii == ";"
-        }
-    }
-
-    /// Reads the latency map in the file at `path`, which may also be an `InlineFile`.
-    static func readMap(fromFileAt path: String) throws -> LatencyMap {
-        guard !path.isEmpty else { throw ValidationError("it must be the path of a file") }
-        if let file = InlineFile(word: path) {
-            return try parseMap(from: file.contents, fileName: file.name)
-        }
-
-        do {
-            let text = try TextFile(path: FileScope.current.path(of: path)).text
-            return try parseMap(from: text, fileName: path)
-        } catch let failure as SystemFailure {
-            throw ValidationError("\(path): \(failure)")
         }
     }
 
@@ -143,7 +128,7 @@ struct LatencyMapParser {
     private func makeLine(from row: TableRow) throws -> LatencyMapLine {
         let number = hasLineNumbers ? row.line : 0
 
-        // Any other '#' has begun a comment.
+        // Any other '#' has begun a comment, which the reader has removed.
         for field in row.fields where field.utf8.contains(UInt8(ascii: "#")) {
             if let error = TableRow.spreadsheetErrors.first(where: field.contains) {
                 throw LatencyMapError(
@@ -160,7 +145,7 @@ struct LatencyMapParser {
     /// 2. No table has begun, and it looks like `eu us 80`: it is a latency.
     /// 3. No latency has been read: it belongs to a table, like `ms,eu,us`.
     /// 4. It has a latency's three cells, as in `eu,us,about 80`: it is read as a latency, so that
-    ///    an error can name the wrong cell.
+    ///    an error can name the wrong cell. Any other line is an error.
     private mutating func read(_ line: LatencyMapLine) throws {
         // A pasted sheet may name its separator in any line, as in 'sep=;'.
         guard let firstWord = line.words.first, firstWord != "sep=" else { return }
@@ -303,10 +288,11 @@ struct LatencyMapParser {
     // MARK: Tables
 
     private mutating func appendToTable(_ line: LatencyMapLine) throws {
-        // Reject an oversized table early, by the width of its first lines, which may begin with a
-        // title. A row may have two columns of names besides its latencies.
+        // Reject an oversized table early, by its width. Several lines are checked, since the first
+        // may be a title.
         let isNearTop = tableLines.count < 10
-        if isNearTop && line.filledCells.count > Self.maximumGroupCount + 2 {
+        let nameColumnCount = 2
+        if isNearTop && line.filledCells.count > Self.maximumGroupCount + nameColumnCount {
             throw tooManyGroups(line: line.number)
         }
         tableLines.append(line)
@@ -336,7 +322,8 @@ struct LatencyMapParser {
         let groupOfNode = try groupOfEachNode()
 
         let hasTable = !tableLines.isEmpty
-        if hasTable || groupOfNode.isEmpty { defaultToZeroWithinGroups() }
+        let hasLinesForNodes = !groupOfNode.isEmpty
+        if hasTable || !hasLinesForNodes { defaultToZeroWithinGroups() }
         let latencies = try GaplessLatencies(givenMeans(), groups: groups, hasTable: hasTable)
 
         var map = LatencyMap(

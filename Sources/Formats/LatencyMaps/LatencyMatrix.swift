@@ -14,6 +14,9 @@
 /// A group may have two names. If the first two columns both name the groups, as in
 /// `Tokyo,nrt,116,78,1`, the name that also occurs in the header is used. An *alias row*, such as
 /// `,Frankfurt,Virginia,Tokyo`, gives other names by which a row may call its sender.
+///
+/// A *name cell* has text, such as `fra`. `isEmptyCell` also accepts a placeholder such as `-`,
+/// whereas `isEmpty` and `countToLastFilledCell` take only a blank cell for empty.
 struct LatencyMatrix {
     /// A row with the latencies from one group.
     private struct Sender {
@@ -25,6 +28,7 @@ struct LatencyMatrix {
 
     /// The groups in the header.
     let groups: [Substring]
+    /// One entry for each latency, with its sender and its receiver.
     private(set) var entries: [LatencyTable.Entry] = []
 
     private let header: LatencyTableRow
@@ -39,11 +43,12 @@ struct LatencyMatrix {
         _ rows: [LatencyTableRow], topRows: [LatencyTableRow], unitRows: [LatencyTableRow],
         nameColumnCount: Int
     ) throws {
-        // The header has more names than a title.
+        // The header is the top row with the most names, since a title has few.
         guard let header = topRows.max(by: { $0.nameCount < $1.nameCount }) else {
             throw LatencyMapError.unrecognizedLine(line: rows[0].line)
         }
-        // Any other top row is a title, unless it has more names than there are name columns.
+        // Another top row is an alias row if it has more names than the senders' columns could
+        // hold. Otherwise it is a title.
         let aliasRows = topRows.filter { $0.line != header.line && $0.nameCount > nameColumnCount }
         let body = rows.filter { row in
             row.line > header.line && !aliasRows.contains { $0.line == row.line }
@@ -76,7 +81,7 @@ struct LatencyMatrix {
     ///     header         a row of the body      result
     ///     fra,iad        fra,1,45               0, because the header begins with a sender
     ///     ms,fra,iad     fra,1,45               1, the number of columns with names
-    ///     ms,fra,iad     Frankfurt,fra,1,45     1, two such columns less one missing cell
+    ///     ms,fra,iad     Frankfurt,fra,1,45     1: 2 name columns, but the header lacks a cell
     private static func firstReceiverColumn(
         of header: LatencyTableRow, above body: [LatencyTableRow], nameColumnCount: Int
     ) -> Int {
@@ -111,7 +116,8 @@ struct LatencyMatrix {
     ///
     /// 1. A title or header names a unit: `Latency (s),fra,iad`.
     /// 2. A row has a unit for each column: `unit,s,ms`.
-    /// 3. A row has a single unit, and says so: `unit,s`. In `Source,us`, the `us` is no unit.
+    /// 3. A row has a single unit after the word `unit`: `unit,s`. The word is required, because
+    ///    the `us` in a row such as `Source,us` does not mean microseconds.
     /// 4. The latencies are in milliseconds.
     private func columnUnits(
         topRows: [LatencyTableRow], unitRows: [LatencyTableRow]
@@ -143,7 +149,8 @@ struct LatencyMatrix {
 
     // MARK: Rows
 
-    /// Reads a row such as `fra,1,45,116`; nil if it has units or a note in place of latencies.
+    /// Reads a row such as `fra,1,45,116`; nil for a row that has neither a known group nor a
+    /// latency, such as a row of units or a note.
     private func sender(in row: LatencyTableRow) throws -> Sender? {
         let names = row.cells.prefix(nameColumnCount)
         guard let index = names.lazy.compactMap(index(ofGroup:)).first else {
@@ -198,7 +205,8 @@ struct LatencyMatrix {
         let fitsLower = shortRows.allSatisfy { row in
             row.latencies.count == row.index || row.latencies.count == row.index + 1
         }
-        guard fitsUpper != fitsLower else { throw incompleteRow(line: firstShortRow.line) }
+        let fitsExactlyOne = fitsUpper != fitsLower
+        guard fitsExactlyOne else { throw incompleteRow(line: firstShortRow.line) }
         return fitsUpper
     }
 
@@ -210,13 +218,16 @@ struct LatencyMatrix {
 
         // A triangle without a diagonal may lack one row, which would be empty: `ms,fra,iad` with
         // the single row `iad,45` needs no row for `fra`.
-        let mayLackRow = missing.count == 1 && !entries.contains { $0.from == $0.to }
+        let mayLackRow = missing.count == 1 && !hasDiagonal
         guard mayLackRow else {
             throw LatencyMapError(
                 "'\(groups[firstMissing])' needs a line of its own with latencies: add it below, "
                     + "or delete the column", line: header.line)
         }
     }
+
+    /// True if some entry is a latency within a group.
+    private var hasDiagonal: Bool { entries.contains { $0.from == $0.to } }
 
     /// Returns an error such as
     /// `the line below 'ms eu us' must have a group and a latency for each of these`.

@@ -1,6 +1,6 @@
 import Engine
 
-/// The number format of a file, inferred from its cells.
+/// The number format of a file with latencies in milliseconds, inferred from its cells.
 ///
 /// A number such as `1,160` or `1.160` is *ambiguous*: its *mark*, the comma or point before three
 /// digits, may be a decimal mark or separate thousands. The other numbers decide. For example,
@@ -15,11 +15,12 @@ struct LatencyNotation {
     /// True if there is a whole number other than 0.
     private var hasWholeNumbers = false
     private var ambiguousCount = 0
-    /// True if some ambiguous number is plausible only as a decimal.
+    /// True if some ambiguous number is plausible only as a decimal: `80.125` is not 80125 ms.
     private var hasEvidentDecimal = false
 
     init(hasSemicolons: Bool) { self.hasSemicolons = hasSemicolons }
 
+    /// Takes note of what `number` shows about the file's format.
     mutating func observe(_ number: LatencyNumber) {
         if number.isAmbiguous {
             ambiguousCount += 1
@@ -52,19 +53,21 @@ struct LatencyNotation {
         if decimalMarks.count == 1, let decimalMark = decimalMarks.first {
             if decimalMark == number.decimalMark { return latencyIfDecimal }
 
-            // Without semicolons, a decimal comma is unusual, and proves nothing about points.
+            // The number has the other mark. But without semicolons, a decimal comma is unusual, so
+            // `45,5` does not prove that `1.160` is 1160.
             let isConclusive = hasSemicolons || decimalMark == "."
             return isConclusive ? number.latencyIfThousands : nil
         }
 
-        // Rule 3.
-        guard hasSemicolons else { return number.decimalMark == "." ? latencyIfDecimal : nil }
+        // Rule 3. A comma stays unresolved.
+        if !hasSemicolons { return number.decimalMark == "." ? latencyIfDecimal : nil }
 
         // Rule 4.
         return isFormattedWithThreeDecimals ? latencyIfDecimal : nil
     }
 
     private var isFormattedWithThreeDecimals: Bool {
+        // An unambiguous decimal, such as `45,5`, speaks against it.
         guard decimalMarks.isEmpty else { return false }
 
         // A column that is formatted with three decimals has no whole numbers.

@@ -1,15 +1,15 @@
 import ArgumentParser
 import Engine
 
-/// A latency in a cell, written as a `CellNumber`: `45`, `45,5`, `1 160 ms` or `0.08s`.
+/// A latency in a cell of a table: `45`, `45,5`, `1 160 ms` or `0.08s`.
 ///
 /// A *mark* is a point or a comma. In `1,160` and `1.160`, it may be a decimal mark or separate
 /// thousands, so both readings are kept. Only the rest of the file can resolve such an ambiguous
 /// number; see `LatencyNotation`. If it does not, the number is an error, because a guess could be
 /// wrong by a factor of a thousand.
 struct LatencyNumber {
-    /// Private-use characters that stand in for a comma and a space within a number, at which a
-    /// line must not be split.
+    /// Private-use characters that replace the comma in `45,5` and the space in `1 160`, so that
+    /// the number stays whole when its line is split into words.
     static var commaStandIn: Character { "\u{E000}" }
     static var spaceStandIn: Character { "\u{E001}" }
 
@@ -25,15 +25,16 @@ struct LatencyNumber {
     /// The latency in whole milliseconds.
     var milliseconds: Int { Int(latency.microseconds / 1_000) }
 
-    /// Creates the readings of `number`. `parse` converts a number with a decimal point.
+    /// Creates the readings of `number`, a cell whose separators have been analysed. `parse`
+    /// converts the plain text of a reading, such as `1.160` or `1160`.
     init(_ number: CellNumber, parse: (String) throws -> TimeSpan) rethrows {
         latency = try parse(number.normalizedText)
         decimalMark = number.decimalMark
         if let text = number.textIfMarkIsThousands { latencyIfThousands = try? parse(text) }
     }
 
-    /// Parses a word of a latency map, such as `45.5` or `0.08s`, and rounds it to milliseconds.
-    /// Throws a `ValidationError` that says what is expected.
+    /// Parses a word such as `45.5`, which is in milliseconds, or `0.08s`, and rounds it to
+    /// milliseconds. Throws a `ValidationError` that says what is expected.
     init(_ word: Substring) throws {
         // Most latencies are whole numbers, and a map may have a million of them.
         if Int(digits: word) != nil {

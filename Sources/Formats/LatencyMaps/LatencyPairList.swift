@@ -7,6 +7,9 @@
 ///
 /// One column has the latencies. Their unit may be in its heading, in a row below that, or in the
 /// cell after each latency. A row with an empty cell in that column is skipped.
+///
+/// A *latency cell* has a number that is not a percentage. A row's `leadingNames` are its cells of
+/// text before the first number or empty cell, and its width is `countToLastFilledCell`.
 struct LatencyPairList {
     private struct LatencyColumn {
         let index: Int
@@ -21,8 +24,11 @@ struct LatencyPairList {
     init(
         _ rows: ArraySlice<LatencyTableRow>, topRows: [LatencyTableRow], unitRows: [LatencyTableRow]
     ) throws {
+        // One row, if possible with a latency, shows which column has the latencies.
         guard let sample = rows.first(where: \.hasLatency) ?? rows.first else { return }
         var column = try Self.latencyColumn(in: sample, topRows: topRows)
+
+        // If no heading names a unit, the first unit row with one in that column does.
         for row in unitRows where column.unit == nil && row.cells.count > column.index {
             column.unit = OptionText.Unit(ofLatency: row.cells[column.index])
         }
@@ -34,7 +40,8 @@ struct LatencyPairList {
             throw LatencyMapError.unrecognizedLine(line: malformed.line)
         }
 
-        // A top row that ends before the latencies says nothing about the table's width.
+        // The table is as wide as its widest header, or else as the sample. A top row that ends
+        // before the column of latencies, such as a title, is no header.
         let headerWidths = topRows.map(\.cells.countToLastFilledCell).filter { $0 > column.index }
         let tableWidth = headerWidths.max() ?? sample.cells.countToLastFilledCell
 

@@ -1,4 +1,5 @@
-/// A table with latencies, as cloud providers and spreadsheets write it.
+/// A table with latencies, as cloud providers and spreadsheets write it. The latencies are between
+/// *groups* of nodes, such as the data centres `fra` and `iad`.
 ///
 /// It may be a `LatencyMatrix`, with receivers in its first row and a sender at the start of every
 /// other row, or a `LatencyPairList`, with two groups and a latency in each row. This type guesses
@@ -16,6 +17,9 @@
 ///     site,fra,iad            a top row: the header
 ///     unit,s,s                a unit row
 ///     fra,0.001,0.045         the body
+///
+/// A *name* is a cell with text. A row's `leadingNames` are those before its first number or empty
+/// cell: `fra` and `iad` in `fra,iad,45`.
 struct LatencyTable {
     /// A latency from one group to another, with the line that gives it.
     struct Entry {
@@ -25,7 +29,7 @@ struct LatencyTable {
         let line: Int
     }
 
-    /// The groups in the order of the table; empty if it only has pairs of them.
+    /// The groups in the order of a matrix's header; empty for a list of pairs.
     private(set) var groups: [Substring] = []
     let entries: [Entry]
 
@@ -60,7 +64,7 @@ struct LatencyTable {
     }
 
     /// Returns the titles and headers in `rows`. The first row always counts. Below it, unit rows
-    /// are left out, and so are names with only empty cells after them, such as `fra,fra,`.
+    /// are left out, and so is a row such as `fra,fra,`, which is a pair with an empty latency.
     private static func topRows(among rows: ArraySlice<LatencyTableRow>) -> [LatencyTableRow] {
         guard let first = rows.first else { return [] }
         return [first] + rows.dropFirst().filter { !$0.hasOnlyUnits && !$0.hasNamesThenBlanks }
@@ -70,7 +74,8 @@ struct LatencyTable {
     /// first row with a latency.
     ///
     /// A row of a list begins with two names, as in `fra,iad,45`. So does a row of a matrix with
-    /// two columns of names, as in `Tokyo,nrt,116,78,1`, but then a top row has one of the names.
+    /// two columns of names, as in `Tokyo,nrt,116,78,1`, but the matrix has one of the two names,
+    /// here `nrt`, in its header too.
     private static func pairList(
         in rows: [LatencyTableRow], bodyStart: Int, topRows: [LatencyTableRow],
         unitRows: [LatencyTableRow]
@@ -104,7 +109,7 @@ struct LatencyTable {
             let width = cells.countToLastFilledCell
             guard width >= 3, cells[0].isNameCell, cells[1].isNameCell else { return false }
 
-            // The first row of a matrix would have another group in place of the latency.
+            // A third group, as in `fra,iad,nrt`, would make the row the header of a matrix.
             let latency = cells[2]
             guard !latency.isEmptyCell, !isGroup(latency) else { return false }
 
@@ -117,8 +122,9 @@ struct LatencyTable {
         }
     }
 
-    /// Moves the columns that a header calls source and target to the front, in this order, and
-    /// drops the rows above that header. Returns `rows` if there is nothing to move.
+    /// Moves the columns that a header calls source and target, or `from` and `to`, to the front,
+    /// in this order, and drops the rows above that header. Returns `rows` if there is nothing to
+    /// move.
     ///
     ///     ms,to,from     becomes     from,to,ms
     ///     45,iad,fra                 fra,iad,45
@@ -150,7 +156,7 @@ struct LatencyTable {
 }
 
 extension LatencyTableRow {
-    /// The columns that this row, as a header, calls source and target; nil if there are none.
+    /// The columns with headings such as `from` and `to` in this row; nil unless it has both.
     fileprivate var linkColumns: (source: Int, target: Int)? {
         TableRow(fields: cells.map { String($0) }, line: line).linkColumns
     }

@@ -1,7 +1,8 @@
 /// A row of a table with latencies, such as `fra,1,45,-`.
 ///
 /// The shape of a table is guessed from the kinds of its cells: a *name* such as `fra`, a *latency*
-/// such as `45`, or an *empty* cell such as `-`. The extension of `Substring` below defines them.
+/// such as `45`, or an *empty* cell such as `-` or `n/a` (`isEmptyCell`). A *blank* cell is an
+/// empty cell without any character (`isEmpty`).
 struct LatencyTableRow {
     /// All cells, which may be empty.
     let cells: [Substring]
@@ -33,10 +34,10 @@ struct LatencyTableRow {
 
     // MARK: Rows from lines
 
-    /// Returns the rows of the table in `lines`, without empty rows and columns.
+    /// Returns the rows of the table in `lines`, without empty rows and blank columns.
     static func rows(in lines: [LatencyMapLine]) -> [LatencyTableRow] {
         var grid = grid(of: lines)
-        removeEmptyColumns(from: &grid)
+        removeBlankColumns(from: &grid)
 
         let rows = zip(lines, grid).map { line, cells in
             LatencyTableRow(cells: cells, line: line.number)
@@ -44,10 +45,12 @@ struct LatencyTableRow {
         return rows.filter { row in !row.cells.allSatisfy(\.isEmptyCell) }
     }
 
-    /// Returns the cells of each line, as the table as a whole suggests.
+    /// Returns the cells of each line. They are the line's own cells, except for titles, and for
+    /// tables whose tabs only align the columns.
     private static func grid(of lines: [LatencyMapLine]) -> [[Substring]] {
         // Among rows with separators, a line without one is a title: `Latency of our regions`.
-        // It becomes a single cell, with hyphens for spaces as in any other cell.
+        // It becomes a single cell, `Latency-of-our-regions`, since `LatencyMapLine` also joins the
+        // words of any other cell with hyphens.
         let hasSeparators = lines.contains { $0.separator != nil }
         let grid = lines.map { line in
             let isTitle = hasSeparators && line.separator == nil
@@ -62,13 +65,13 @@ struct LatencyTableRow {
         return tabsOnlyAlign ? lines.map(\.words) : grid
     }
 
-    private static func removeEmptyColumns(from grid: inout [[Substring]]) {
+    private static func removeBlankColumns(from grid: inout [[Substring]]) {
         let width = grid.map(\.count).max() ?? 0
-        let emptyColumns = (0..<width).filter { column in
+        let blankColumns = (0..<width).filter { column in
             grid.allSatisfy { cells in cells.count <= column || cells[column].isEmpty }
         }
 
-        for column in emptyColumns.reversed() {
+        for column in blankColumns.reversed() {
             for row in grid.indices where grid[row].count > column {
                 grid[row].remove(at: column)
             }
@@ -77,77 +80,9 @@ struct LatencyTableRow {
 }
 
 extension [Substring] {
-    /// The number of cells up to the last one that is not empty: 3 for `a,,c,,`.
+    /// The number of cells up to the last one that is not blank: 3 for `a,,c,,`.
     var countToLastFilledCell: Int {
         guard let lastFilled = lastIndex(where: { !$0.isEmpty }) else { return 0 }
         return lastFilled + 1
-    }
-}
-
-/// The kinds of cells in a table with latencies, and the units that cells name.
-extension Substring {
-    /// True for a cell without content: a dash, Markdown's `:---:`, `n/a`, or nothing at all.
-    var isEmptyCell: Bool {
-        if beginsWithDigit { return false }
-        return allSatisfy { "-–—:".contains($0) } || lowercased() == "n/a"
-    }
-
-    /// True for a cell with a number that is not a percentage. The number may be invalid, like `-1`
-    /// or `NaN`.
-    var isLatencyCell: Bool {
-        guard utf8.last != UInt8(ascii: "%") else { return false }
-        return beginsWithDigit || looksNumeric || isFailedNumber
-    }
-
-    /// True for a cell with text, such as `fra` or `Dallas-1`.
-    var isNameCell: Bool { beginsWithLetter && lowercased() != "n/a" && !isFailedNumber }
-
-    /// True for text with a digit that does not begin with a letter: `45ms` or `.5`, but not `x2`.
-    var looksNumeric: Bool { !beginsWithLetter && contains(where: \.isNumber) }
-
-    var beginsWithLetter: Bool { first?.isLetter ?? false }
-
-    /// A shortcut for plain numbers, of which a table may have a million.
-    private var beginsWithDigit: Bool {
-        guard let byte = utf8.first else { return false }
-        return byte >= UInt8(ascii: "0") && byte <= UInt8(ascii: "9")
-    }
-
-    /// True for NaN or infinity. In capitals, `NAN` and `INF` are airport codes.
-    private var isFailedNumber: Bool { ["NaN", "nan", "Inf", "inf", "Infinity"].contains(self) }
-
-    /// The unit that the cell names; nil for none. The unit may be:
-    ///
-    /// - The whole cell: `seconds`.
-    /// - A word after a bracket or an underscore: `Latency (ms)`, `rtt_ms`.
-    /// - A word of more than two bytes after a hyphen, which also stands for a space in a cell:
-    ///   `Latency-in-seconds`. A shorter word may be part of a name, like the `us` in `east-us`.
-    var latencyUnit: OptionText.Unit? {
-        if let unit = OptionText.Unit(ofLatency: self) { return unit }
-
-        let words = split { !$0.isLetter }
-        for word in words.dropFirst() {
-            let preceding = self[index(before: word.startIndex)]
-            let mayBeUnit = "([_".contains(preceding) || (preceding == "-" && word.utf8.count > 2)
-            if mayBeUnit, let unit = OptionText.Unit(ofLatency: word) { return unit }
-        }
-        return nil
-    }
-
-    /// Returns the latency with `unit` appended, unless it already has a unit: `0.045s` for
-    /// `0.045`. Milliseconds are the default, and are left out.
-    func appendingUnit(_ unit: OptionText.Unit?) -> Substring {
-        guard let unit, unit != .milliseconds else { return self }
-        guard let last, last.isNumber else { return self }
-        return self + unit.rawValue
-    }
-}
-
-extension OptionText.Unit {
-    /// Creates the unit that is written as `name`, up to seconds: in a table, `min` is a minimum.
-    init?(ofLatency name: Substring) {
-        guard let unit = Self(name: name), unit.nanosecondCount <= Self.seconds.nanosecondCount
-        else { return nil }
-        self = unit
     }
 }

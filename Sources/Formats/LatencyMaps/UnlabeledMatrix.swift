@@ -1,5 +1,5 @@
-/// A matrix of latencies without the names of the groups, as programs print it. It is given labels,
-/// so that it can be read like any other table:
+/// A matrix of latencies between groups of nodes, without the groups' names, as programs print it.
+/// It is given labels, so that it can be read like any other table:
 ///
 ///                                ms;group-1;group-2;group-3
 ///     0   45  116     becomes    group-1;0;45;116
@@ -20,6 +20,7 @@ enum UnlabeledMatrix {
         guard let firstRow = rows.first, isMatrix(rows) else { return nil }
 
         let labels = rows.indices.map { "group-\($0 + 1)" }
+        // The new header gets the number of the line above the first row.
         var labeledLines = [makeLine(["ms"] + labels, number: firstRow.line - 1)]
         for (label, row) in zip(labels, rows) {
             labeledLines.append(makeLine([label] + row.cells.map(String.init), number: row.line))
@@ -47,6 +48,7 @@ enum UnlabeledMatrix {
     /// Returns true if the diagonal entry is the lowest in its row, or is empty. This rejects pairs
     /// of numbered groups, such as `1 2 80` above `1 3 90`.
     private static func isDiagonalLowest(in cells: [Substring], at index: Int) -> Bool {
+        // A row that ends before the diagonal has an empty cell there.
         guard index < cells.count else { return true }
 
         let latencies = cells.map { try? LatencyNumber($0).milliseconds }

@@ -146,9 +146,8 @@ struct GraphJSONParser {
 
             if candidate["nodes", "vertices"] != nil { return true }
 
-            // Without 'nodes', the child may be a node with its neighbours: {"a": {"links":
-            // ["b"]}}. It counts as a graph only if it is the sole candidate, and its links have
-            // two ends.
+            // Without 'nodes', the child may be a node, as in {"a": {"links": ["b"]}}. It counts as
+            // a graph only if it is the sole candidate, and its first link has two ends.
             return candidates.count == 1 && beginsWithLink(links)
         }
     }

@@ -1,0 +1,22 @@
+import ArgumentParser
+import Engine
+import Files
+
+/// Loads the text of a *latency map*, a file with the latencies between groups of nodes.
+extension LatencyMapParser {
+    /// Reads the latency map in the file at `path`, which may also be the file's contents as one
+    /// word: `inline:dc.map:eu%20us%2080`. Throws a `ValidationError`.
+    static func readMap(fromFileAt path: String) throws -> LatencyMap {
+        guard !path.isEmpty else { throw ValidationError("it must be the path of a file") }
+        if let file = InlineFile(word: path) {
+            return try parseMap(from: file.contents, fileName: file.name)
+        }
+
+        do {
+            let text = try TextFile(path: FileScope.current.path(of: path)).text
+            return try parseMap(from: text, fileName: path)
+        } catch let failure as SystemFailure {
+            throw ValidationError("\(path): \(failure)")
+        }
+    }
+}
