@@ -3,7 +3,8 @@ import Text
 
 /// The answers of the subcommands `list` and `help`.
 ///
-/// `list presets` prints the names of one kind. `help star` describes one name:
+/// The built-in names are of four *kinds*: topologies, protocols, presets (ready-made scenarios)
+/// and courses. `list presets` prints the names of one kind. `help star` describes one name:
 ///
 ///     star: a topology that links n0 to all other nodes
 ///
@@ -25,10 +26,12 @@ extension BuiltInNames {
         let isListCommand = ["list", "ls"].contains(first)
         guard isListCommand || Kind(rawValue: first) != nil else { return nil }
 
-        // A file called 'presets' is meant as a scenario or a topology.
+        // If a file is called 'presets' or 'list', the user means to run that file. `option(for:)`
+        // then returns the option for which the word stands, such as '--scenario'.
         let namesSomethingToRun = BareWord.option(for: first) != nil
         guard !namesSomethingToRun else { return nil }
 
+        // The subjects end at the first option.
         let subjects = words.dropFirst(isListCommand ? 1 : 0).prefix { !$0.hasPrefix("-") }
         if subjects.isEmpty { return wrapped(allLists) }
         return subjects.map { helpText(for: $0) ?? missingListText(of: $0) }.joined(separator: "\n")
@@ -44,6 +47,7 @@ extension BuiltInNames {
     /// Returns a text such as "There is no list of 'preests'; did you mean 'presets'?"
     private static func missingListText(of word: String) -> String {
         let kinds = Kind.allCases.map(\.rawValue)
+        // This is "; did you mean 'presets'?", or just a full stop.
         let advice = word.didYouMeanSuffix(among: kinds + allNames, or: ".")
         return wrapped(
             "There is no list of '\(word)'\(advice)\n"
@@ -54,6 +58,7 @@ extension BuiltInNames {
     /// For example, `gossipsub` is both a protocol and a course.
     private static func description(of name: String) -> String? {
         // A topology with wrong parameters or edits, such as `grid+x`, is answered with its error.
+        // `isFilelessTopology` checks only the name, `grid`, and `parse` checks the rest.
         do {
             if Overlay.isFilelessTopology(name) { _ = try Overlay.parse(name) }
         } catch {
@@ -74,14 +79,15 @@ extension BuiltInNames {
         return parts.isEmpty ? nil : parts.joined(separator: "\n\n")
     }
 
-    /// Returns what the preset, topology or protocol called `name` is, in any spelling that a bare
-    /// word may have; nil if there is none.
+    /// Returns what the preset, topology or protocol called `name` is, such as "a topology that
+    /// links n0 to all other nodes"; nil if there is none.
     private static func summary(of name: String) -> String? {
         if let preset = NamedScenario.all.first(where: { $0.name == name }) {
             return preset.summary
         }
         if let overlay = try? Overlay.parse(name) { return overlay.summary }
 
+        // A protocol may be spelled loosely, or be called by a name that the list does not show.
         let listed = Setting.builtInProtocols.first {
             $0.name.normalizedName == name.normalizedName
         }
@@ -92,6 +98,7 @@ extension BuiltInNames {
         return nil
     }
 
+    /// Returns `text` wrapped to the width of the help.
     private static func wrapped(_ text: String) -> String {
         text.helpLines().joined(separator: "\n")
     }

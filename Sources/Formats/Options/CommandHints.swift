@@ -6,12 +6,15 @@ import Text
 /// The argument parser suggests by spelling alone, and would offer `--do` for `--json`. These hints
 /// also go by meaning: `gossip-lab compare star line` gets "Try: gossip-lab race star line".
 ///
-/// This file is about commands, and `CommandHints+Options.swift` about options.
+/// This file is about commands; its extensions are about options and their values. A *bare word* is
+/// a name or a file that needs no option: `BareWord.option(for: "star")` is `--topology`. For a
+/// word that names nothing, it is nil.
 enum CommandHints {
     /// Pairs of a suggestion and the words that people try in its place, separated by spaces.
     typealias SynonymTable = KeyValuePairs<String, String>
 
-    /// Our commands. `PROGRAM` stands for the program that the user has started.
+    /// Our commands, each with the words that people try for it. `PROGRAM` stands for the program
+    /// that the user has started.
     private static let commandSynonyms: SynonymTable = [
         "PROGRAM race": "compare diff vs versus race",
         "gossip-tui lesson": "tutorial learn course teach",
@@ -54,7 +57,8 @@ enum CommandHints {
     {
         guard let word = words.first else { return nil }
 
-        // The name of a program such as 'consul', or of a course, has advice of its own.
+        // A course gets the command that plays it. A program that is built on the library
+        // memberlist, such as 'consul', gets the preset that simulates it.
         if MemberlistNames.isMemberlistProgram(word) || BuiltInNames.courseNames.contains(word) {
             return BareWord.advice(for: word)
         }
@@ -78,8 +82,11 @@ enum CommandHints {
         let arguments = words.dropFirst(hasSubcommand ? 1 : 0)
         let bareWords = arguments.prefix { !$0.hasPrefix("-") }
 
+        // 'vs' needs a word on each side.
         let innerWords = bareWords.dropFirst().dropLast()
         guard let versus = innerWords.first(where: isVersus) else { return nil }
+
+        // The line must begin with something that can race, such as a topology.
         guard let firstRival = bareWords.first, BareWord.option(for: firstRival) != nil else {
             return nil
         }
@@ -88,7 +95,7 @@ enum CommandHints {
         return "'\(versus)' is not a name: 'race' compares clusters. Try: \(race)"
     }
 
-    /// Returns true if `word` stands between two rivals, and is not the name of a file.
+    /// Returns true for a word such as `vs`, unless a file has that name.
     private static func isVersus(_ word: String) -> Bool {
         ["vs", "vs.", "versus"].contains(word) && BareWord.option(for: word) == nil
     }
@@ -102,7 +109,8 @@ enum CommandHints {
         // For 'maelstrom test', suggest 'gossip-lab test', and not 'gossip-lab test test'.
         if let first = arguments.first, command.hasSuffix(" \(first)") { arguments.removeFirst() }
 
-        // The help knows only built-in names, whereas 'topology' also describes a graph's file.
+        // For 'describe net.dot' or 'describe heap', suggest 'topology'. Unlike 'help', it can also
+        // describe a graph in a file.
         var command = command
         if command == "PROGRAM help", let subject = arguments.first, BareWord.isTopology(subject) {
             command = "gossip-lab topology"

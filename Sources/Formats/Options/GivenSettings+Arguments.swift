@@ -3,6 +3,9 @@ package import Engine
 
 /// The conversion between settings and the arguments of a command line, such as
 /// `--rate 5 --no-gossip-relay`, and the scenario that they give to an interactive run.
+///
+/// A `Setting` describes an option, such as `--rate`. A `GivenSetting` is that option with a value,
+/// and `GivenSettings` are all those of one command line.
 extension GivenSettings {
     /// Creates the settings from options such as `--rate 5`. Throws a `ValidationError`.
     package init(arguments: [String]) throws {
@@ -11,7 +14,7 @@ extension GivenSettings {
             return
         }
 
-        // The parser would answer one of its own options with a whole text, such as the help.
+        // The argument parser would answer its own options, such as `--help`, with a whole page.
         let parserOptions = ["-h", "--help", "--generate-completion", "--experimental"]
         let isParserOption = { (word: String) in parserOptions.contains(where: word.hasPrefix) }
         if let word = arguments.first(where: isParserOption) {
@@ -34,7 +37,8 @@ extension GivenSettings {
         let settings = Setting.allOptions.compactMap { settingsByName[$0.name] }
         var arguments = settings.flatMap(\.arguments)
 
-        // `--fault` and `--set` may be repeated, so their values are kept apart from the others.
+        // Two options may be repeated, so their values are kept in arrays: `faultTexts` for
+        // `--fault 'kill n3 at 2s'`, and `assignments` for `--set fanout=4`.
         arguments += SettingValue.texts(faultTexts).arguments(of: Setting.fault.name)
         arguments += SettingValue.texts(assignments).arguments(of: Setting.assignments.name)
         return arguments
@@ -43,7 +47,8 @@ extension GivenSettings {
     /// Returns the scenario for a run that is watched or controlled with keys.
     ///
     /// A preset with a failure detector runs without its time limit, which would end every fault
-    /// before the detector has dealt with it. Stored sessions and `--do` lines keep the limit.
+    /// before the detector has dealt with it. The limit stays if the user has chosen it, with
+    /// `--time-limit` or `--challenge`. Stored sessions and `--do` lines keep the limit too.
     package func interactiveScenario(base: Scenario) throws -> Scenario {
         var scenario = try scenario(base: base)
         let isDetectorPreset = contains("preset") && scenario.detectsFailures
@@ -54,7 +59,7 @@ extension GivenSettings {
 }
 
 extension GivenSetting {
-    /// Creates the setting `--preset`.
+    /// Creates the setting `--preset`, which replaces the whole scenario with that of `preset`.
     package init(preset: NamedScenario) {
         self.init(name: Setting.preset.name, text: preset.name) { $0 = preset.scenario }
     }

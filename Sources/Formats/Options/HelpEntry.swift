@@ -26,7 +26,8 @@ package struct HelpEntry: Sendable {
     /// True if the label ends with a value, as `--runs <n>` does.
     var takesValue: Bool { label.hasSuffix(">") }
 
-    /// Returns true if this is the option `--format`, and its summary names the value `format`.
+    /// Returns true if this is the option `--format`, and it takes the value `format`. The values
+    /// are known only from the summary, as in "(values: text, csv)".
     func isFormatOption(offering format: String) -> Bool {
         optionNames.contains("--format") && summary.contains(" " + format)
     }
@@ -46,11 +47,14 @@ package struct HelpEntry: Sendable {
         let margin = "".padded(to: column)
         var lines = summary.wrapped(to: Self.pageWidth - column).map { margin + $0 }
 
-        // The label replaces the margin of the first line. It needs two spaces before it, and at
-        // least one after it. Otherwise it replaces that of an empty line above the summary.
+        // The label needs two spaces before it, and at least one after it.
+        let indentedLabel = ("  " + label).padded(to: column)
         let fitsInMargin = label.displayWidth + 3 <= column
-        if !fitsInMargin || lines.isEmpty { lines.insert(margin, at: 0) }
-        lines[0] = ("  " + label).padded(to: column) + lines[0].dropFirst(column)
+        if fitsInMargin && !lines.isEmpty {
+            lines[0] = indentedLabel + lines[0].dropFirst(column)
+        } else {
+            lines.insert(indentedLabel, at: 0)
+        }
         lines = lines.map(\.trimmingTrailingBlanks)
 
         if hasDetails, !details.isEmpty { lines += details.helpLines(indent: Self.detailsColumn) }
@@ -93,6 +97,7 @@ extension HelpEntry {
             summary: Self.summary(ofArgument: json, isFlag: isFlag),
             details: json.text(at: "discussion"), isShown: json.isTrue(at: "shouldDisplay"))
 
+        // A positional argument appears in the usage line, as `<file>` or `[<file> ...]`.
         let isPositional = names.isEmpty
         if isPositional {
             let words = json.isTrue(at: "isRepeating") ? "\(self.label) ..." : self.label
@@ -109,6 +114,7 @@ extension HelpEntry {
         }
         if !choices.isEmpty { summary += " (values: \(choices.joined(separator: ", ")))" }
 
+        // The abstract may already state the default in its own words.
         let defaultValue = json.text(at: "defaultValue")
         if !isFlag, !defaultValue.isEmpty, !summary.contains("(default") {
             summary += " (default: \(defaultValue))"

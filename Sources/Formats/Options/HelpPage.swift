@@ -2,48 +2,14 @@ package import ArgumentParser
 import JSON
 import Text
 
-/// The part of a command's help that the argument parser does not know: its examples, the
-/// options that are worth showing first, and its own wording for shared options.
-package struct ShortHelp: Sendable {
-    /// Whole commands, which must work as they stand.
-    package let examples: [String]
-    /// The options that `--help` shows, without their dashes; nil for all.
-    let shownOptionNames: [String]?
-    /// True if the command takes the options of a scenario.
-    let takesScenario: Bool
-    /// The summaries of shared options whose meaning differs here, by name.
-    let summaryOverrides: [String: String]
-    /// The defaults of shared options that differ here, by name.
-    let defaultOverrides: [String: String]
-
-    /// The most common options of a scenario.
-    package static let commonScenarioOptions = [
-        "topology", "protocol", "fanout", "batch-interval", "node-count", "latency", "rate", "loss",
-        "nemesis",
-    ]
-
-    package init(
-        _ examples: [String], options: [String]? = nil, takesScenario: Bool = false,
-        summaries: [String: String] = [:], defaults: [String: String] = [:]
-    ) {
-        self.examples = examples
-        self.shownOptionNames = options
-        self.takesScenario = takesScenario
-        self.summaryOverrides = summaries
-        self.defaultOverrides = defaults
-    }
-}
-
-/// A command whose `--help` begins with examples.
-package protocol DocumentedCommand: ParsableCommand {
-    static var shortHelp: ShortHelp { get }
-}
-
 /// The help of a command: a short page for `--help`, and all options by subject for `--help-all`.
 ///
 /// It lays out the argument parser's description of the command, because that library has no short
 /// help. A page has the command's abstract, its examples, the usage line, and then sections of
 /// entries, such as "ARGUMENTS:" and "OPTIONS:".
+///
+/// Many commands share the *options of a scenario*, such as `--topology` and `--loss`. Their
+/// entries come from the table of all `Setting`s, and not from the parser.
 package struct HelpPage {
     /// The entries under one heading.
     package struct Section {
@@ -54,6 +20,7 @@ package struct HelpPage {
     /// The words that start the command, such as `gossip-lab run`.
     package let name: String
     package let configuration: CommandConfiguration
+    /// The command's examples, its choice of options for the short page, and its own wording.
     private let shortHelp: ShortHelp
     /// The command's own arguments and options, including hidden ones, but without the options of
     /// a scenario.
@@ -94,6 +61,7 @@ package struct HelpPage {
         let title = isPositional ? "Arguments" : optionsTitle
 
         guard let index = ownSections.firstIndex(where: { $0.title == title }) else {
+            // Begin a new section. "Arguments" comes before all options.
             let section = Section(title: title, entries: [entry])
             ownSections.insert(section, at: isPositional ? 0 : ownSections.count)
             return
@@ -118,7 +86,8 @@ package struct HelpPage {
         return ownSections.flatMap(\.entries) + scenarioEntries
     }
 
-    /// The subcommands, including those that `runAndExit` answers itself.
+    /// The subcommands. A program that has any also gets `list` and `help`, which the argument
+    /// parser does not describe.
     package var subcommands: Section {
         let shown = configuration.subcommands.map { $0.configuration }.filter(\.shouldDisplay)
         var entries = shown.map { HelpEntry(label: $0.commandName ?? "", summary: $0.abstract) }
@@ -174,6 +143,8 @@ package struct HelpPage {
 
     /// The last sentence of the short page.
     private var pointerToMoreHelp: String {
+        // The discussion is the text that `--help-all` adds. A command without one is taken for a
+        // program that only groups its subcommands.
         if configuration.discussion.isEmpty {
             return "'\(name) <subcommand> --help' introduces each subcommand."
         }
@@ -196,6 +167,7 @@ package struct HelpPage {
         return ([name, "[<options>]"] + arguments).joined(separator: " ")
     }
 
+    /// Returns a page with `sections`. `hasDetails` adds the longer texts of `--help-all`.
     private func text(with sections: [Section], hasDetails: Bool) -> String {
         var paragraphs = [configuration.abstract.helpLines()]
         if !shortHelp.examples.isEmpty {

@@ -20,12 +20,14 @@ struct MistakenOption {
         let parts = rest.remove(at: index).split(separator: "=", maxSplits: 1).map(String.init)
         option = parts[0]
 
-        let isFollowedByBareWord = index < rest.count && !rest[index].hasPrefix("-")
-        // `--csv` takes no value, so the word after it remains an argument.
+        // After the removal, `index` is that of the next word.
+        let mayValueFollow = index < rest.count && !rest[index].hasPrefix("-")
+        // `--csv` takes no value: in `run --csv heap`, the word
+        // `heap` remains an argument.
         let isFlag = option == "--csv"
         if parts.count > 1 {
             value = parts[1]
-        } else if isFollowedByBareWord, !isFlag {
+        } else if mayValueFollow, !isFlag {
             value = rest.remove(at: index)
         } else {
             value = nil
@@ -47,16 +49,20 @@ struct MistakenOption {
     private var faultAdvice: String? {
         guard entries.hasOption("--fault") else { return nil }
         if word == "loss" {
+            // `*|*` stands for all links.
             let fault = "loss \(value ?? "0.1") *|* at 0s"
             return "Write it as a fault: --fault \(fault.shellQuoted), or use '--nemesis loss'."
         }
 
+        // If the user has named no nodes, n3 serves as an example.
         let nodes = typedNodes ?? "n3"
         let fault: String
         switch word {
         case "kill", "crash", "fail": fault = "kill \(nodes) at 5s"
         case "pause": fault = "pause \(nodes) at 5s for 3s"
-        case "partition" where typedNodes == nil: return nil
+        case "partition" where typedNodes == nil:
+            // `OptionNameGuesser` then suggests `--nemesis partition`, which needs no nodes.
+            return nil
         case "partition", "cut", "isolate":
             fault = "\(Self.cut(around: nodes)) at 5s for 3s"
         default: return nil
@@ -72,14 +78,17 @@ struct MistakenOption {
         return value
     }
 
-    /// Returns the fault that cuts `nodes` off, which may also be links or a share of the nodes.
+    /// Returns the fault that cuts `nodes` off. In a fault, `a|b` is the links between a and b,
+    /// `a>b` is one direction of them, and `*` is all nodes.
+    ///
+    ///     n1|n2    cut n1|n2
+    ///     n3       cut n3|*
+    ///     20%      cut 20%|*          `partition` takes no share of the nodes
+    ///     n3,n4    partition n3,n4    `cut n3,n4|*` would also separate n3 from n4
     private static func cut(around nodes: String) -> String {
-        // 'n1|n2' or 'n1>n2'.
         let isLink = nodes.contains(/[|>]/)
         if isLink { return "cut \(nodes)" }
 
-        // 'cut n3,n4|*' would also separate n3 from n4, so several nodes need 'partition n3,n4'.
-        // A share, such as '20%', still gets 'cut', because 'partition' takes none.
         let hasSeveralNodes = nodes.contains(/[-,]/)
         return hasSeveralNodes ? "partition \(nodes)" : "cut \(nodes)|*"
     }
@@ -89,9 +98,12 @@ struct MistakenOption {
     /// The advice for `--csv` or `--output result.json`, if the command has only `--format`.
     private var outputAdvice: String? {
         guard entries.hasOption("--format"), !entries.hasOption("--output") else { return nil }
-        let asksForFile = ["output", "o", "out", "save"].contains(word)
-        guard asksForFile else { return word == "csv" ? sweepAdvice(redirection: "") : nil }
+        if word == "csv" { return sweepAdvice(redirection: "") }
 
+        let asksForFile = ["output", "o", "out", "save"].contains(word)
+        guard asksForFile else { return nil }
+
+        // The file's extension shows the format: `json` for `result.json`.
         let file = value ?? "FILE"
         let format = file.split(separator: ".").last.map(String.init) ?? word
         let redirection = " > \(file.shellQuoted)"
@@ -102,15 +114,16 @@ struct MistakenOption {
         return "To keep the text, add '> FILE'."
     }
 
-    /// Returns the advice to get CSV from a sweep; nil unless the command is `race` or `run`.
+    /// Returns the advice to get CSV from `sweep`, the subcommand that runs a series of scenarios;
+    /// nil unless the command is `race` or `run`. `redirection` is like ` > out.csv`, or empty.
     private func sweepAdvice(redirection: String) -> String? {
         if otherArguments.first == "race" {
             return "A sweep writes CSV, as in: gossip-lab sweep grid heap --format csv"
         }
         guard otherArguments.first == "run" else { return nil }
 
-        // A sweep takes a bare word, such as 'heap', only before its options. A later word
-        // therefore gets its option: '--topology heap'.
+        // A sweep takes a name without an option, such as 'heap', only before its options. So
+        // 'run --rate 5 heap' becomes 'sweep --rate 5 --topology heap'.
         let leadingWords = otherArguments.dropFirst().prefix { !$0.hasPrefix("-") }
         let rest = Array(otherArguments[leadingWords.endIndex...])
         var command = ["gossip-lab", "sweep"] + Array(leadingWords)
@@ -122,13 +135,15 @@ struct MistakenOption {
     // MARK: Real nodes
 
     /// The advice for an option of the protocol, such as `--batch-interval 50ms`, if it is given to
-    /// a command that starts real nodes.
+    /// a command that starts real nodes. Such a command has the option `--bin` for their program.
     private var nodeAdvice: String? {
         guard entries.hasOption("--bin"), let setting = Setting(option: option) else { return nil }
+        // A node takes a preset, and the settings for how it spreads values and repairs losses.
         let isForNode =
             [.spreading, .repair].contains(setting.group) || setting.name == Setting.preset.name
         guard isForNode else { return nil }
 
+        // If the line names no program for the nodes, the advice adds ours.
         let hasNode = otherArguments.contains {
             $0.hasPrefix("--bin") || $0.hasPrefix("--protocol")
         }

@@ -53,6 +53,7 @@ struct OptionNameGuesser {
     private let option: String
     /// The option without its dashes: `count`.
     private let word: String
+    /// The whole command line.
     private let arguments: [String]
     private let entries: [HelpEntry]
     /// The long options that the command's help shows, without their dashes.
@@ -72,7 +73,7 @@ struct OptionNameGuesser {
     ///
     /// 1. The command has an option with the same meaning.
     /// 2. The word is a common wish that has an answer of its own.
-    /// 3. The option belongs to one of the `otherPages`.
+    /// 3. The option belongs to another subcommand, whose help is among the `otherPages`.
     /// 4. The command has an option with a similar spelling.
     func hint(otherPages: () -> [HelpPage]) -> String? {
         if let meant = suggestionsByMeaning.first(where: isAccepted) {
@@ -88,17 +89,19 @@ struct OptionNameGuesser {
     /// The options that mean the same as `word`, whether or not the command has them.
     private var suggestionsByMeaning: [String] {
         var suggestions = CommandHints.suggestions(for: word, in: Self.optionSynonyms)
-        // Beside a protocol, '--retry' means one of its settings, and not another protocol.
+        // If the line already names a protocol, do not suggest another one: in 'plumtree --retry',
+        // the user means a setting of plumtree, and not '--protocol acked-flood'.
         if arguments.contains(where: BareWord.protocolNames.contains) {
             suggestions.removeAll { $0.hasPrefix("--protocol ") }
         }
 
-        // memberlist's '--gossip_interval' is our '--batch-interval'.
+        // People may use the names of the library memberlist: its '--gossip_interval' is our
+        // '--batch-interval'.
         if let name = MemberlistNames.settingName(of: word) {
             suggestions.append("--" + Setting.usualName(of: name))
         }
 
-        // '--heap' means '--topology heap'.
+        // A built-in name may have been written as an option: '--heap' means '--topology heap'.
         if BareWord.allNames.contains(word), let rightOption = BareWord.option(for: word) {
             suggestions.append("\(rightOption) \(word)")
         }
@@ -117,6 +120,7 @@ struct OptionNameGuesser {
     /// The answer to a word that no single option replaces. The command is recognized by its
     /// options.
     private var answerToCommonWish: String? {
+        // '--file' for a command that takes the argument '<file>'.
         let isPositionalArgument = entries.contains { $0.label == "<\(word)>" }
         if isPositionalArgument {
             return "Give the \(word) without an option."
@@ -124,11 +128,16 @@ struct OptionNameGuesser {
         if word == "size", shownNames.contains("value-size") {
             return "Did you mean '--node-count' or '--value-size'?"
         }
-        if word == "trace", shownNames.contains("do") {
+
+        // '--do' takes the commands for a simulated cluster, such as 'kill n3'.
+        let runsSimulation = shownNames.contains("do")
+        if word == "trace", runsSimulation {
             return "To record the events, use 'gossip-lab trace --output FILE'."
         }
         if word.hasPrefix("list") { return requestedList }
-        if ["paused", "start-paused"].contains(word), shownNames.contains("speed") {
+
+        let hasDashboard = shownNames.contains("speed")
+        if ["paused", "start-paused"].contains(word), hasDashboard {
             return
                 "Space pauses the dashboard, and '--speed 0.01' starts it in extreme slow motion."
         }
@@ -140,6 +149,7 @@ struct OptionNameGuesser {
         let isLessonCommand = shownNames.contains("solution") || shownNames.contains("grade")
         if isLessonCommand { return BuiltInNames.Kind.courses.namesSentence }
 
+        // Without a known subject, list the topologies, the protocols and the presets.
         let subject = String(word.dropFirst("list-".count))
         return BuiltInNames.Kind(word: subject)?.namesSentence ?? BuiltInNames.scenarioLists
     }

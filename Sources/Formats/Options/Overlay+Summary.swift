@@ -2,8 +2,11 @@ import Engine
 
 /// The description that `help` prints for a topology, such as "a topology that links n0 to all
 /// other nodes" for `star`.
+///
+/// An `Overlay` is a `base` topology, such as `grid`, with any `edits` that add or remove links and
+/// nodes. The description covers only the base.
 extension Overlay {
-    /// The links of each topology that has a name, apart from the trees.
+    /// The words after "a topology that links", for each named topology apart from the trees.
     private static let linksByFamily = [
         "grid": "each node to the nodes above, below and beside it",
         "line": "each node to the one before and the one after it",

@@ -29,6 +29,7 @@ extension ParsableCommand {
             return
         }
 
+        // A wrong subcommand or option gets our own message, with advice on what was meant.
         try checkCommandWord(in: arguments)
         var command: any ParsableCommand
         do {
@@ -51,10 +52,12 @@ extension ParsableCommand {
         } catch let code as ExitCode {
             exit(withError: code)
         } catch let failure as InputFailure {
+            // The user's mistake, such as a missing file. Its text is printed without the usage.
             StandardError.writeLine("Error: \(failure)")
             exit(withError: usageError)
         } catch {
-            // The argument parser also throws its answer to '--version'.
+            // The argument parser also throws its answer to '--version', with a code of success.
+            // `exit(withError:)` prints that answer.
             let code = exitCode(for: error)
             if code.isSuccess { exit(withError: error) }
 

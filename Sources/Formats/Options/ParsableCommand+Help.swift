@@ -21,8 +21,8 @@ extension ParsableCommand {
         return HelpPage(configuration.subcommands[index], called: "\(programName) \(word)")
     }
 
-    /// True if the program does nothing without a subcommand. `gossip-lab` needs `run` to run a
-    /// scenario, whereas `gossip-tui` has no such subcommand and starts at once.
+    /// True if the program does nothing without a subcommand. The subcommand `run` shows this:
+    /// `gossip-lab` needs it to run a scenario, whereas `gossip-tui` has none and starts at once.
     static var needsSubcommand: Bool { subcommandNames.contains("run") }
 
     /// Returns the help that `arguments` ask for; nil if they ask for none.
@@ -36,6 +36,7 @@ extension ParsableCommand {
         let hasNothingToDo = arguments.isEmpty && needsSubcommand
         guard isHelpCommand || hasHelpOption || hasNothingToDo else { return nil }
 
+        // The subject is the first word that is no option: 'run' in 'run --rate 5 --help'.
         let otherWords = words.dropFirst(isHelpCommand ? 1 : 0).filter { !helpOptions.contains($0) }
         var subject = otherWords.first { !$0.hasPrefix("-") }
         // After 'help', even an option can be the subject: 'help --fault'.
@@ -67,12 +68,17 @@ extension ParsableCommand {
     /// Returns the answer of `help` to a `word` that names nothing: what may have been meant, and
     /// all choices. It begins like "There is no help on 'haep'; did you mean 'heap'?"
     private static func help(onUnknown word: String) -> String {
+        // The label 'list [<kind>]' gives the name 'list'.
         let commandNames = helpPage().subcommands.entries.map { entry in
             String(entry.label.prefix { $0 != " " })
         }
 
-        // The first of two equally near words is suggested, and 'heep' hardly means 'help'.
+        // Of two equally similar names, the earlier one is suggested. The built-in names come
+        // first, so that 'heep' gets 'heap', and not 'help'.
         let names = BuiltInNames.allNames + commandNames
+
+        // Advice begins with punctuation, as in "; did you mean 'heap'?". `BareWord` has advice for
+        // special words, such as the number 25, which may mean '--node-count 25'.
         let advice =
             BareWord.advice(for: word)
             ?? CommandHints.advice(forCommand: [word], program: programName, commandNames: names)

@@ -3,6 +3,9 @@ import Files
 
 /// The errors for a wrong command line. They replace the argument parser's own where `CommandHints`
 /// knows what was meant: "there is no command 'tets'; did you mean 'test'?"
+///
+/// Two programs use this. `gossip-lab` `needsSubcommand`, as in `gossip-lab run heap`. `gossip-tui`
+/// has subcommands too, but also runs without one: `gossip-tui heap`.
 extension ParsableCommand {
     /// Throws an `InputFailure` if the first word was meant as a subcommand but is none, or if the
     /// line lacks the subcommand that it needs.
@@ -15,8 +18,9 @@ extension ParsableCommand {
         }
         guard !subcommandNames.contains(word) else { return }
 
-        // 'gossip-tui heap' is complete, but 'gossip-lab heap' lacks 'run'. There, 'heap' is a bare
-        // word, which stands for '--topology heap'.
+        // A line that begins with a scenario lacks 'run', if the program needs a subcommand. A
+        // scenario begins with one of its options ('--loss'), or with a name that stands for an
+        // option ('heap' for '--topology heap').
         let isOption = word.hasPrefix("-")
         let beginsScenario =
             isOption ? Setting(option: word) != nil : BareWord.option(for: word) != nil
@@ -24,6 +28,8 @@ extension ParsableCommand {
             let command = [programName, "run"] + arguments
             throw InputFailure("the subcommand is missing. Try: \(command.shellCommand)")
         }
+
+        // Any other line with a scenario or an option first is left to the parser.
         if beginsScenario || isOption { return }
 
         let mistake = "there is no command '\(word)'"
@@ -38,8 +44,8 @@ extension ParsableCommand {
     /// Returns the text for `arguments` that the parser has refused with `error`.
     ///
     /// It explains the first of these: an unknown option, a misplaced value, a request for CSV,
-    /// and `error` itself. The unknown option goes before `error` because its value causes other
-    /// errors first.
+    /// and `error` itself. An unknown option takes priority, because the parser may first complain
+    /// about the word after it, which was meant as its value.
     static func usageErrorText(for error: any Error, in arguments: [String]) -> String {
         let page = helpPage(for: arguments.first)
         let parserMessage = message(for: error)
@@ -52,12 +58,14 @@ extension ParsableCommand {
     }
 
     private static func unknownOptionError(in arguments: [String], on page: HelpPage) -> String? {
-        // 'gossip-tui --speed 2 race grid heap' has an error of its own, about the order.
+        // 'gossip-tui --speed 2 race grid heap' gets an error of its own, about the order of its
+        // words. The test is for a subcommand's name anywhere in the line.
         let hasMisplacedSubcommand =
             !needsSubcommand && arguments.contains(where: subcommandNames.contains)
         guard !hasMisplacedSubcommand else { return nil }
 
-        // 'advise' has its own errors for memberlist's options, and for configuration files.
+        // The subcommand 'advise' finds settings for the gossip library memberlist. It has its own
+        // errors for that library's options, and for configuration files.
         var checked = arguments
         if arguments.first == "advise" { checked.removeAll(where: isMemberlistWord) }
 
@@ -81,6 +89,7 @@ extension ParsableCommand {
         }
     }
 
+    /// Returns the advice for a value such as `--protocol heap` or `--node-count 10,100`.
     private static func misplacedValueAdvice(in arguments: [String], on page: HelpPage) -> String? {
         guard page.takesScenario else { return nil }
         return CommandHints.misplacedNameAdvice(in: arguments)
@@ -91,7 +100,7 @@ extension ParsableCommand {
     private static func csvAdvice(in arguments: [String], on page: HelpPage) -> String? {
         guard let range = arguments.firstRange(of: ["--format", "csv"]) else { return nil }
 
-        // `MistakenOption` advises on unknown options, so the request is given to it as `--csv`.
+        // The unknown option `--csv` needs the same advice, so reuse it by rewriting the line.
         let words = arguments.replacing(arguments[range], with: ["--csv"])
         return MistakenOption(at: range.lowerBound, in: words, among: page.entries).advice
     }

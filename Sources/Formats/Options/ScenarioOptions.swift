@@ -2,7 +2,8 @@ import ArgumentParser
 package import Engine
 
 /// The options that describe a scenario, such as `--topology heap --loss 0.1`, the same for all
-/// programs.
+/// programs. A *scenario* is everything that determines a simulated run, and a `Setting` describes
+/// one of its options.
 ///
 /// This is the entry to the module `Formats`, which turns what people type and store into the
 /// engine's values, and those values back into text. Here, arguments go in, and `scenario` returns
@@ -22,7 +23,7 @@ package import Engine
 /// - `Compatibility`: the behaviour of earlier releases, for their files (`LegacyModel`).
 /// - `Text`: quoting, escaping, and the parsing of option values (`OptionText`).
 package struct ScenarioOptions: ParsableArguments, CustomReflectable {
-    /// The name of a setting, as the label of its option.
+    /// The name of a setting, as the key under which the argument parser delivers its value.
     private struct Label: CodingKey {
         let stringValue: String
         var intValue: Int? { nil }
@@ -53,6 +54,7 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         Mirror(self, children: Self.declarations.map { (label: $0.name, value: $0.wrapper as Any) })
     }
 
+    /// The name of each setting, with the `Option` or `Flag` that declares it to the parser.
     private static let declarations: [(name: String, wrapper: any Sendable)] =
         Setting.bySubject.flatMap(\.settings).map { ($0.name, $0.declaration) }
 
@@ -61,9 +63,12 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         let values = try decoder.container(keyedBy: Label.self)
         let settings = try Setting.allOptions.flatMap { try Self.decode($0, from: values) }
 
-        // A built-in protocol is parsed as the setting `dissemination`, whichever option names it.
+        // Refuse two built-in protocols, as in `--protocol flood --dissemination plumtree`. Both
+        // options give a setting with the name `dissemination`.
         let protocolCount = settings.count { $0.name == "dissemination" }
         guard protocolCount < 2 else { throw GivenSettings.twoProtocolsError }
+
+        // The user has typed these options, so a protocol file among them may run its code.
         given = GivenSettings(settings).markedAsTyped(true)
     }
 
@@ -91,8 +96,9 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         return [value]
     }
 
-    /// Returns the values of several `--nemesis` options as one list. They add up, from the last
-    /// `none` on: `kill`, `none`, `pause` and `loss,pause` give `pause,loss`.
+    /// Returns the values of several `--nemesis` options, which choose kinds of random faults, as
+    /// one list. They add up, from the last `none` on: `kill`, `none`, `pause` and `loss,pause`
+    /// give `pause,loss`.
     private static func mergedNemesisList(_ lists: [String]) -> String {
         var kinds: [Substring] = []
         for kind in lists.joined(separator: ",").split(separator: ",") {
@@ -127,6 +133,7 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         between earlier: GivenSetting, and word: String, raceCommand: String
     ) -> ValidationError {
         let words = [earlier.text, word]
+        // If one of the words is also the name of a challenge, the user may have meant that.
         let advice =
             if let challenge = words.first(where: Setting.challenge.choices.contains) {
                 "for the challenge, write '--challenge \(challenge)'"
@@ -150,7 +157,7 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     /// options applied to it. Throws the errors of `GivenSettings.scenario`.
     ///
     /// `knowsNodeCount` is false if the options do not determine the size of the cluster, as for a
-    /// node under Maelstrom. The checks that need the size are then skipped.
+    /// node that the test harness Maelstrom starts. The checks that need the size are then skipped.
     package func scenario(
         base: Scenario = Scenario(), knowsNodeCount: Bool = true
     ) throws -> Scenario {
@@ -185,6 +192,7 @@ extension Setting {
 
     /// The `Flag` or `Option` property wrapper for this setting.
     fileprivate var declaration: any Sendable {
+        // The help hides a second name of an option, such as `--nodes` for `--node-count`.
         let hasUsualName = Self.usualName(of: name) == name
         let help = ArgumentHelp(
             "\(help)", discussion: discussion, valueName: placeholder,
@@ -198,7 +206,9 @@ extension Setting {
                 wrappedValue: [], name: .customLong(name), parsing: .unconditionalSingleValue,
                 help: help, completion: shellCompletion, transform: parse)
         }
-        // `.unconditional` takes the next argument as the value even if it begins with a dash.
+
+        // `.unconditional` takes the next argument as the value even if it begins with a dash. A
+        // setting with fixed `choices` uses `.next`, which does not.
         return Option<GivenSetting?>(
             name: .customLong(name), parsing: choices.isEmpty ? .unconditional : .next, help: help,
             completion: shellCompletion, transform: { try parse($0) })

@@ -17,43 +17,45 @@ package struct Contenders: Hashable, Sendable {
     package static let maxCount = 4
 
     package let scenarios: [Scenario]
-    /// The names of the presets, topologies or kinds of gossip; nil for contenders given by options
-    /// or a file.
+    /// The name of each contender's preset, topology or protocol, such as `heap`; nil for options
+    /// in quotes, or for a file with a scenario.
     package let names: [String?]
     /// For each contender, true if the command line gives it a topology: as its name, among its own
     /// options, or among the options for all.
     package let hasChosenTopology: [Bool]
-    /// A note that the commands in the files are ignored; nil if there are none.
+    /// A note that the commands in a contender's file, such as `kill n3` in a stored session, are
+    /// ignored; nil if there are none.
     package let ignoredCommandsNote: String?
     /// The warnings about options without an effect on any contender, and about ambiguous values.
     package let warnings: [String]
-    /// The challenge that was named for all contenders; nil for none.
+    /// The challenge that was named for all contenders, as with `--challenge 3b`; nil for none.
     package let challenge: BroadcastChallenge?
 
     /// Creates from two to `maxCount` contenders from the `arguments` of `program`, such as
     /// `gossip-lab race`.
     ///
-    /// `commands` is the text of `--do`, for all contenders; nil if there is none. Throws a
-    /// `ValidationError` about the first mistake. A run without an end is a mistake unless
-    /// `allowsNoTimeLimit` is true.
+    /// `commands` is the text of `--do`: commands such as `kill n3` for the clusters of all
+    /// contenders; nil if there is none. Throws a `ValidationError` about the first mistake. A run
+    /// without an end is a mistake unless `allowsNoTimeLimit` is true.
     package init(
         _ arguments: [String], program: String, commands: String? = nil,
         allowsNoTimeLimit: Bool = false
     ) throws {
         let arguments = try RaceArguments(arguments, program: program)
-        // A run with `--do` begins with the dashboard's defaults.
+        // Any run with `--do` begins with the defaults of the interactive dashboard, such as a low
+        // rate and no time limit. Other runs begin with the plain defaults.
         let base = commands == nil ? Scenario() : .dashboardBase
-        let readers = try Self.readContenders(in: arguments, base: base)
-        try Self.checkCommonOptionsApply(in: arguments, to: readers)
+        let contenders = try Self.readContenders(in: arguments, base: base)
+        try Self.checkCommonOptionsApply(in: arguments, to: contenders)
 
-        scenarios = try Self.scenarios(of: readers, in: arguments, commands: commands)
-        names = readers.map(\.name)
+        scenarios = try Self.scenarios(of: contenders, in: arguments, commands: commands)
+        names = contenders.map(\.name)
         let isTopologyForAll = arguments.commonOptions.contains { $0.name == "--topology" }
-        hasChosenTopology = readers.map {
+        hasChosenTopology = contenders.map {
             isTopologyForAll || $0.ownOptionNames.contains("--topology")
         }
         challenge = arguments.commonSettings.challenge
-        ignoredCommandsNote = Self.noteOnIgnoredCommands(of: readers)
+        ignoredCommandsNote = Self.noteOnIgnoredCommands(of: contenders)
 
         // A command of `--do` may yet give any option an effect. So with commands, only ambiguous
         // values get a warning, such as a duration that seems to be meant in another unit.
@@ -61,7 +63,7 @@ package struct Contenders: Hashable, Sendable {
         let commonWarnings =
             commands == nil
             ? common.warnings(in: scenarios) : common.ambiguityWarnings(in: scenarios)
-        let ownWarnings = readers.flatMap { $0.ownSettings.ambiguityWarnings(in: [$0.scenario]) }
+        let ownWarnings = contenders.flatMap { $0.ownSettings.ambiguityWarnings(in: [$0.scenario]) }
         warnings = commonWarnings + Set(ownWarnings).sorted()
 
         let words = arguments.contenders
@@ -75,33 +77,35 @@ package struct Contenders: Hashable, Sendable {
 
     // MARK: Reading
 
-    /// Reads each contender. A graph of a fixed size sets the node count of the contenders that are
-    /// given by name.
+    /// Reads each contender. A graph of a fixed size sets the node count of the other contenders
+    /// that have a name: in `race net.dot heap`, the heap gets as many nodes as `net.dot` has.
     private static func readContenders(in arguments: RaceArguments, base: Scenario) throws
         -> [ParsedContender]
     {
         let common = arguments.commonOptions
-        let readers = try arguments.contenders.map {
+        let contenders = try arguments.contenders.map {
             try ParsedContender.read($0, common: common, base: base)
         }
 
-        let possibleSizes = readers.filter { $0.name != nil }.map(\.scenario.overlay.nodeCounts)
+        // `nodeCounts` is the range of sizes that a topology can have.
+        let possibleSizes = contenders.filter { $0.name != nil }.map(\.scenario.overlay.nodeCounts)
         let fixedSize = possibleSizes.first { $0.lowerBound == $0.upperBound }
-        guard let size = fixedSize?.lowerBound else { return readers }
+        guard let size = fixedSize?.lowerBound else { return contenders }
 
         // The option comes first, so that the user's own '--node-count' overrides it.
         let sizeOption = RaceArguments.Option(words: ["--node-count", "\(size)"])
-        return try readers.map { reader in
-            let scenario = reader.scenario
-            let canTakeSize = reader.name != nil && scenario.overlay.nodeCounts.contains(size)
-            guard canTakeSize, scenario.nodeCount != size else { return reader }
-            return try ParsedContender.read(reader.word, common: [sizeOption] + common, base: base)
+        return try contenders.map { contender in
+            let scenario = contender.scenario
+            let canTakeSize = contender.name != nil && scenario.overlay.nodeCounts.contains(size)
+            guard canTakeSize, scenario.nodeCount != size else { return contender }
+            return try ParsedContender.read(
+                contender.word, common: [sizeOption] + common, base: base)
         }
     }
 
     /// Throws a `ValidationError` if every contender overrides one of the common options.
     private static func checkCommonOptionsApply(
-        in arguments: RaceArguments, to readers: [ParsedContender]
+        in arguments: RaceArguments, to contenders: [ParsedContender]
     ) throws {
         func isOverridden(_ option: String) -> Bool {
             switch option {
@@ -111,33 +115,34 @@ package struct Contenders: Hashable, Sendable {
             case "--set":
                 // `--set a=1` overrides `--set a=2`, but not `--set b=2`.
                 return arguments.commonSettings.assignedNames.contains { name in
-                    readers.allSatisfy { $0.ownSettings.assignedNames.contains(name) }
+                    contenders.allSatisfy { $0.ownSettings.assignedNames.contains(name) }
                 }
             default:
-                return readers.allSatisfy { $0.ownOptionNames.contains(option) }
+                return contenders.allSatisfy { $0.ownOptionNames.contains(option) }
             }
         }
 
         for option in arguments.commonOptions.map(\.name) where isOverridden(option) {
-            let all = readers.count == 2 ? "both" : "all"
+            let all = contenders.count == 2 ? "both" : "all"
             throw ValidationError(
                 "'\(option)' is for \(all) contenders, but each has its own: leave it out.")
         }
     }
 
-    /// Returns the scenario of each contender, with the common seed and with `commands` as its
-    /// script.
+    /// Returns the scenario of each contender, with the common seed. Any `commands` become part of
+    /// the scenario, so that its run carries them out.
     private static func scenarios(
-        of readers: [ParsedContender], in arguments: RaceArguments, commands: String?
+        of contenders: [ParsedContender], in arguments: RaceArguments, commands: String?
     ) throws -> [Scenario] {
+        // The seed is that of the common `--seed`, or else the default.
         let seedOptions = arguments.commonOptions.filter { $0.name == "--seed" }.flatMap(\.words)
         let seed = try ScenarioOptions.parse(reading: seedOptions).scenario().seed
 
-        return try readers.map { reader in
-            let scenario = reader.scenario.seeded(seed)
+        return try contenders.map { contender in
+            let scenario = contender.scenario.seeded(seed)
             guard let commands else { return scenario }
 
-            let settings = arguments.commonSettings.adding(reader.ownSettings)
+            let settings = arguments.commonSettings.adding(contender.ownSettings)
             return try settings.session(commandText: commands, in: scenario)
                 .scenarioWithCommandsAsScript()
         }
@@ -145,10 +150,11 @@ package struct Contenders: Hashable, Sendable {
 
     /// Returns a note such as "a race uses only scenarios, without the 3 commands in 'a.json'"; nil
     /// if no contender has commands.
-    private static func noteOnIgnoredCommands(of readers: [ParsedContender]) -> String? {
-        let omissions = readers.filter { $0.commandCount > 0 }.map { reader in
-            let commands = reader.commandCount == 1 ? "command" : "\(reader.commandCount) commands"
-            return "the \(commands) in '\(reader.word)'"
+    private static func noteOnIgnoredCommands(of contenders: [ParsedContender]) -> String? {
+        let omissions = contenders.filter { $0.commandCount > 0 }.map { contender in
+            let commands =
+                contender.commandCount == 1 ? "command" : "\(contender.commandCount) commands"
+            return "the \(commands) in '\(contender.word)'"
         }
         guard !omissions.isEmpty else { return nil }
         return "a race uses only scenarios, without " + omissions.joined(separator: " and ")
@@ -185,6 +191,7 @@ package struct Contenders: Hashable, Sendable {
             differences.append(
                 "'--\(name)' \(text(of: ofFirst.value)) and \(text(of: ofSecond.value))")
 
+            // Suggest the first contender's value, unless it has none.
             let suggested = ofFirst.value == .absent ? ofSecond.value : ofFirst.value
             suggestions.append("--\(name) \(text(of: suggested))")
         }

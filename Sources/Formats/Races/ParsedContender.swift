@@ -17,10 +17,11 @@ struct ParsedContender {
     /// The options that the word gives or stands for, such as `--topology` for `heap`. They show
     /// if a common option has no effect, because every contender overrides it.
     private(set) var ownOptionNames: Set<String> = []
-    /// The settings in its quotes, or its named topology, with their values. They are checked for
-    /// ambiguous values, and join the common settings when the commands of `--do` are parsed.
+    /// The settings, with their values, that the word gives in quotes or as a topology's name.
+    /// Empty for any other word.
     private(set) var ownSettings = GivenSettings()
-    /// The number of commands in the file, which are ignored; 0 if it is not a session.
+    /// The number of commands, such as `kill n3`, in a file with a stored session; otherwise 0. A
+    /// race ignores them.
     private(set) var commandCount = 0
 
     /// Returns the contender that `word` stands for. Throws a `ValidationError` if there is none.
@@ -40,8 +41,10 @@ struct ParsedContender {
 
         switch WordKind(of: word) {
         case .arguments:
+            // `tree4 --fanout 3` becomes `--topology tree4 --fanout 3`.
             let ownWords = try BareWord.insertingOptions(word.shellWords())
-            // The set also gets the values, but only names of options are looked up in it.
+            // This also collects values such as `tree4`. They do no harm, because only the names of
+            // options are looked up in the set.
             ownOptionNames = Set(ownWords.map { RaceArguments.Option(words: [$0]).name })
             ownSettings = try Self.settings(inQuotes: ownWords)
             scenario = try base.applying(commonWords + ownWords)
@@ -51,7 +54,8 @@ struct ParsedContender {
         case .textbookGossip(let defaults):
             name = word
             ownOptionNames = ["--gossip-mode"]
-            // Options for all contenders override the fan-out and the timing.
+            // The later of two options wins. So the common options override the `defaults`, such as
+            // the fan-out and the timing, but not the mode.
             let sharedWords = defaults + commonWords
             scenario = try base.applying(sharedWords + ["--gossip-mode", word])
         case .builtInProtocol:
@@ -66,6 +70,7 @@ struct ParsedContender {
         case .topology:
             ownOptionNames = ["--topology"]
             scenario = try base.applying(commonWords + ["--topology", word])
+            // `heap` is its own name. A file with a graph goes by the title of its topology.
             let isNamed = Overlay.named(word) != nil
             name = isNamed ? word : scenario.overlay.title
             if isNamed { ownSettings = try GivenSettings(arguments: ["--topology", word]) }
@@ -76,6 +81,7 @@ struct ParsedContender {
         }
     }
 
+    /// Returns the settings of a contender's own options. Throws if they include `--seed`.
     private static func settings(inQuotes words: [String]) throws -> GivenSettings {
         let settings = try ScenarioOptions.parse(reading: words).given
         guard !settings.contains("seed") else {
@@ -101,6 +107,7 @@ struct ParsedContender {
     private static func notAContenderError(for word: String, readFailure: SystemFailure)
         -> ValidationError
     {
+        // Some words have advice of their own: `25` may mean `--node-count 25`.
         if let advice = BareWord.advice(for: word) {
             return ValidationError("'\(word)' is not a contender\(advice)")
         }
@@ -124,9 +131,10 @@ struct ParsedContender {
         -> Scenario
     {
         let stored = try Scenario(storedIn: json, allowsNoTimeLimit: true)
-        // The file replaces the preset.
+        // A common `--preset` would replace the whole stored scenario, so it is left out.
         let options = common.filter { $0.name != "--preset" }
 
+        // `--latency` sets one mean for all links, whereas the file may give links their own.
         let setsLatency = options.contains { $0.name == "--latency" }
         if setsLatency, !stored.network.hasSingleMeanLatency {
             let source = stored.network.latencyMap == nil ? "latencies of the links" : "latency map"
@@ -143,7 +151,8 @@ private enum WordKind {
     case arguments
     /// `blog-heap`
     case preset
-    /// `push`, `pull` or `push-pull`, with the options for which it stands.
+    /// `push`, `pull` or `push-pull`, with the options for which it stands: gossip in rounds, with
+    /// one random peer in each.
     case textbookGossip(defaults: [String])
     /// `plumtree`, unless a file has that name.
     case builtInProtocol
@@ -181,7 +190,10 @@ private enum WordKind {
         guard parts.count > 1 else { return false }
 
         let isOneName = LineFile.exists(at: word) || (try? Overlay.read(word)) != nil
-        return !isOneName && BareWord.option(for: String(parts[0])) != nil
+        if isOneName { return false }
+
+        // The first part must name something, such as a topology, and so stand for an option.
+        return BareWord.option(for: String(parts[0])) != nil
     }
 
     private static func isFile(_ path: String) -> Bool {

@@ -1,7 +1,8 @@
 import ArgumentParser
 import Text
 
-/// The arguments of a race: contenders, and options for all of them.
+/// The arguments of a race: its *contenders*, which are the clusters to compare, and the *common*
+/// options, which apply to all of them.
 ///
 /// In `grid '--topology tree4 --rate 50' --loss 0.1`, the contenders are `grid` and the text in
 /// quotes, and `--loss 0.1` is a common option.
@@ -24,11 +25,11 @@ struct RaceArguments {
     /// Separates contenders from options in `words`, the arguments of `program`, such as
     /// `gossip-lab race`.
     ///
-    /// An option includes the next word if it needs a value. Contenders are words without dashes,
-    /// and words with several options.
+    /// An option includes the next word if it needs a value. A contender is a word that does not
+    /// begin with `--`, or options in quotes.
     ///
-    /// Throws a `ValidationError` unless there are from two to `maxCount` contenders and all
-    /// options exist.
+    /// Throws a `ValidationError` unless there are from two to `Contenders.maxCount` contenders
+    /// and all options exist.
     init(_ words: [String], program: String) throws {
         var contenders: [String] = []
         var common: [Option] = []
@@ -45,7 +46,7 @@ struct RaceArguments {
 
         // A flag in both states, as in '--idontwant --no-idontwant', makes two contenders.
         if contenders.isEmpty, let states = Self.bothStatesOfAFlag(in: common) {
-            // The blank makes each a contender, as if it stood in quotes with other options.
+            // With a space after it, a flag counts as options in quotes, and thus as a contender.
             contenders = states.map { $0 + " " }
             common.removeAll { states.contains($0.name) }
         }
@@ -58,12 +59,17 @@ struct RaceArguments {
         self.commonOptions = common
     }
 
-    /// Returns true for a word such as `grid` or `--topology=heap --loss=0.1`.
+    /// Returns true if `word`, one argument as the shell has passed it, is a contender:
+    ///
+    ///     grid                          true
+    ///     --topology heap               true: options in quotes
+    ///     --topology=heap --loss=0.1    true: options in quotes
+    ///     --topology=heap               false: a common option
+    ///     --fault=kill n3 at 2s         false: a common option, whose value has spaces
     private static func isContender(_ word: String) throws -> Bool {
         guard word.hasPrefix("--") else { return true }
         guard word.contains(where: \.isWhitespace) else { return false }
 
-        // A single option with its value, such as '--fault=kill n3 at 2s', is not a contender.
         let parts = try word.shellWords()
         let hasJoinedValue = parts.first?.contains("=") ?? false
         let hasSecondOption = parts.dropFirst().contains { $0.hasPrefix("--") }
@@ -71,15 +77,16 @@ struct RaceArguments {
         return !isSingleOption
     }
 
-    /// Returns false for a flag, and for an option with its value, such as `--seed=4`.
+    /// Returns true if the value of `option` is the next word, as for `--seed`. Returns false for a
+    /// flag, and for `--seed=4`.
     private static func needsNextWord(_ option: String) -> Bool {
-        // Only a flag parses without a value.
+        // To recognize a flag, parse the option alone: any other option then fails.
         let isComplete = option.contains("=") || (try? ScenarioOptions.parse([option])) != nil
         return !isComplete
     }
 
-    /// Returns the first name that `options` also have with `no-`, followed by that inverse; nil if
-    /// there is none.
+    /// Returns the first flag that `options` have in both states, such as `--idontwant` and
+    /// `--no-idontwant`; nil if there is none.
     private static func bothStatesOfAFlag(in options: [Option]) -> [String]? {
         let names = options.map(\.name)
         for name in names {
