@@ -7,8 +7,16 @@ import Text
 ///
 /// For example, if a chapter has the line `check: messages = 50` and its run sends 56 messages, the
 /// author gets a `LessonError` for that line.
+///
+/// A *quantity* is something that a run measures, such as `messages`, or `max`, the longest time
+/// until all nodes have a value. *Readings* are the measured values. A *condition* compares a
+/// quantity with a limit, and a *placeholder* such as `{max}` shows its reading in a text.
+///
+/// A chapter may have a multiple-choice *question*, whose right answer the author has *marked*. Or
+/// it may have a *puzzle*, in which the learner makes *moves*, such as adding a link, to meet a
+/// goal. The author's moves are the *sample solution*, and a `Grade` judges a set of moves.
 extension Chapter {
-    /// The room for a title.
+    /// The maximum width of a title.
     private static let titleColumns = 64
 
     /// Returns the claims that `result` contradicts, and the texts that do not fit a screen of
@@ -61,16 +69,21 @@ extension Chapter {
         }
     }
 
-    /// Returns the reason why `quantity` has no value, with advice if there is any. If the quantity
-    /// is an expression, such as `max of a / max of b`, one of its operands may be to blame.
+    /// Returns the reason why `quantity` has no value, with advice if there is any.
+    ///
+    /// The *operands* of an expression such as `max / median` are `max` and `median`. A plain
+    /// quantity is its own only operand.
     private func explainAbsence(of quantity: Quantity, in readings: Readings) -> String {
         guard let operand = quantity.operands.first(where: { readings[$0] == nil }) else {
+            // All operands have values, so the arithmetic has failed.
             return "'\(quantity.text)' is undefined in this run, as 0 / 0 is, or too large"
         }
 
-        if operand.metric.subject == .settings {
+        let isSetting = operand.metric.subject == .settings  // Such as `batch-interval`.
+        if isSetting {
             return "the setting '\(operand.text)' has no number in this scenario: give it one"
         }
+        // A quantity may name its time, as in `reached at 1.5`. The line `until` sets `end`.
         if let instant = operand.instant, instant > end {
             return "'\(operand.text)' is after the end at \(Self.text(of: end)): raise 'until'"
         }
@@ -102,6 +115,7 @@ extension Chapter {
             mistakes += failures(of: undecided, in: readings)
         }
 
+        // Playback stops for the question at the time in the line `ask`.
         if question.instant >= result.end {
             let advice = "give an earlier 'ask', or a later 'until'"
             let message = "the run is over at \(Self.text(of: result.end)): \(advice)"
@@ -120,12 +134,13 @@ extension Chapter {
             mistakes.append(LessonError(line: puzzle.solutionLine, message))
         }
 
+        // If the puzzle ranks solutions by a quantity, the sample solution needs a value for it.
         if let score = puzzle.score, solution.score == nil {
             let message = explainAbsence(of: score.quantity, in: solution.readings)
             mistakes.append(LessonError(line: puzzle.solutionLine, message))
         }
 
-        // The untouched cluster is the puzzle without any move.
+        // If the untouched cluster, without any move, meets the goal, the solution must beat it.
         if let untouched = result.untouchedGrade, untouched.isSolved,
             !solution.beats(untouched, in: puzzle)
         {
@@ -172,7 +187,8 @@ extension Chapter {
 
     // MARK: Times
 
-    /// Returns the mistake of a run that ends by itself before playback begins.
+    /// Returns a mistake if the run is over before playback begins. Playback begins at `start`,
+    /// which the line `from` sets, and which is zero without that line.
     private func lateStart(in result: ChapterResult) -> LessonError? {
         guard start > .zero, start >= result.end else { return nil }
         return LessonError(

@@ -6,8 +6,14 @@ import Search
 ///
 /// A chapter is run before it is shown, so that its numbers are known from the start. The dashboard
 /// and the checker both get them from here.
+///
+/// A chapter simulates one or more clusters, its *scenes*. A *quantity* is something that a run
+/// measures, such as `messages`; `{messages}` in a text is a *placeholder* for its value. In a
+/// chapter with a *puzzle*, the learner makes *moves*, such as adding a link, to meet a goal. A
+/// `Grade` judges a set of moves, such as the author's *sample solution*.
 package struct ChapterResult: Hashable, Sendable {
-    /// The values of the chapter's placeholders and conditions.
+    /// The value of each quantity in the chapter's placeholders and conditions. For a puzzle, these
+    /// are the values without any move.
     package let readings: Readings
     /// The time at which the last scene ended.
     package let end: Instant
@@ -18,6 +24,7 @@ package struct ChapterResult: Hashable, Sendable {
     @Indirect package private(set) var untouchedGrade: Grade?
 
     /// Runs all scenes of `chapter`; for a puzzle, the untouched cluster and the sample solution.
+    /// Throws if that takes more work than `budget` allows, or if a command cannot take effect.
     package init(_ chapter: Chapter, within budget: WorkBudget = WorkBudget()) throws(LessonError) {
         if let puzzle = chapter.puzzle {
             try self.init(grading: puzzle, in: chapter, within: budget)
@@ -31,7 +38,8 @@ package struct ChapterResult: Hashable, Sendable {
     {
         let quantities = chapter.quantitiesToMeasure
 
-        // The first attempt has no moves. The second is the sample solution, if there is one.
+        // An attempt is the text of its moves. The first has none. The second is the sample
+        // solution, if there is one.
         var attempts = [""]
         if let solution = puzzle.solution { attempts.append(solution) }
         let grades = attempts.concurrentMap(chunkSize: 1) { moves in
@@ -41,6 +49,7 @@ package struct ChapterResult: Hashable, Sendable {
             }
         }
 
+        // Report an error at the line of the chapter's heading, or of the sample solution.
         let untouched = try LessonError.attributingToLine(chapter.line) { try grades[0].get() }
         let solution = try LessonError.attributingToLine(puzzle.solutionLine) {
             try grades.dropFirst().first?.get()
@@ -53,8 +62,9 @@ package struct ChapterResult: Hashable, Sendable {
     }
 
     private init(runningScenesOf chapter: Chapter, within budget: WorkBudget) throws(LessonError) {
-        // An expression such as `max of a / max of b` spans scenes. So each scene measures only its
-        // own operands, and the expressions are computed afterwards.
+        // An expression such as `max of a / max of b` has one operand from scene a, and one from
+        // scene b. So each scene measures only its own operands, and `deriving` computes the
+        // expressions afterwards.
         let quantities = chapter.quantitiesToMeasure
         let operands = quantities.flatMap(\.operands)
         let outcomes = try LessonError.attributingToLine(chapter.line) {
@@ -74,7 +84,7 @@ package struct ChapterResult: Hashable, Sendable {
         solutionGrade = nil
     }
 
-    /// Returns true if an answer is marked as right, and the run shows it.
+    /// Returns true if the author has marked an answer as right, and its conditions hold.
     package func confirms(_ question: Chapter.Question) -> Bool {
         guard let answer = question.correctChoiceIndex else { return false }
         return question.choices[answer].conditions.allSatisfy { $0.holds(in: readings) }

@@ -4,6 +4,10 @@ import Text
 
 /// A condition of a puzzle's goal and its measured value in words: as a sentence or a summary for
 /// the learner, and as a shortfall for the lesson's author.
+///
+/// The condition `diameter <= 4` has the *quantity* `diameter`, the *relation* `<=` and the *limit*
+/// 4. A quantity is a *metric*, a kind of measurement with a title and a unit, perhaps at a given
+/// time; or it is an expression such as `max / median`. `readings` has the measured values.
 extension Grade.Finding {
     /// The finding for a learner: `The diameter is 6, but must be at most 4.`
     package var sentence: String {
@@ -47,6 +51,7 @@ extension Grade.Finding {
     /// True if the quantity is the time until nodes have a value, and they never do.
     private var isNeverReached: Bool {
         let metric = condition.quantity.metric
+        // The section of the JSON report tells what a metric is about.
         let isPropagationTime = metric.isTime && metric.jsonPath.first == "propagation"
         return isPropagationTime && readings[condition.quantity] == .infinity
     }
@@ -74,12 +79,14 @@ extension Quantity {
         if metric.isTime { return title }
         if title.hasPrefix("mean ") { return "mean number of " + title.dropFirst("mean ".count) }
 
+        // A plural needs a singular noun before it: "share of" for a percentage, else "number of".
         let hasPluralWord = metric.title.split(separator: " ").contains { $0.last == "s" }
         guard hasPluralWord else { return title }
         return metric.unit == .share ? "share of \(title)" : "number of \(title)"
     }
 
-    /// Returns `value` as it follows "is", with enough digits to tell it from `other`.
+    /// Returns `value` with its unit, such as `800 ms`, to follow "The … is". It has enough digits
+    /// to tell it from `other`.
     package func valuePhrase(for value: Double?, distinctFrom other: Double? = nil) -> String {
         guard let value else { return "unknown" }
         guard value.isFinite else { return "infinite" }
@@ -87,7 +94,8 @@ extension Quantity {
         let text = metric.text(of: value, distinctFrom: other)
         guard metric.unit == .bytes else { return text }
 
-        // A size with an SI prefix is rounded, so two different sizes may look the same.
+        // Prefer a size with an SI prefix. But that is rounded, so if two different sizes would
+        // look the same, give the number of bytes.
         guard let size = Self.roundedSize(value) else { return "\(text) bytes" }
         let isAmbiguous = other != value && other.flatMap(Self.roundedSize) == size
         return isAmbiguous ? "\(text) bytes" : size

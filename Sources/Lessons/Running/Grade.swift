@@ -5,10 +5,13 @@ import Text
 
 /// The result of an attempt at a puzzle, over all runs that the puzzle demands.
 ///
-/// A puzzle may demand a run for each seed, fault and origin of the value, and the worst run
-/// counts. For example, the goal `unreached = 0` with `survive: any crash` is missed if the crash
-/// of just one particular node cuts other nodes off. There is a `Finding` for each condition of the
-/// goal.
+/// An *attempt* is the learner's *moves*, such as `link n0 n24`. The puzzle's *goal* is a list of
+/// conditions, each of which compares a measured *quantity* with a limit. Attempts that meet the
+/// goal may be ranked by another quantity, the *score*. There is a `Finding` for each condition.
+///
+/// A puzzle may demand a run for each seed, each fault, and each node at which the broadcast value
+/// may start. The worst run counts. For example, the goal `unreached = 0` with `survive: any crash`
+/// is missed if the crash of just one particular node cuts other nodes off.
 package struct Grade: Hashable, Sendable {
     /// A condition of the goal in the run that is worst for it.
     package struct Finding: Hashable, Sendable {
@@ -28,6 +31,7 @@ package struct Grade: Hashable, Sendable {
                 let limit = condition.limit(in: readings)
             else { return 0 }
 
+            // A value of 6 and a limit of 4 give 4 / 6, whichever side of the limit is required.
             let smaller = min(value, limit)
             let larger = max(value, limit)
             if smaller <= 0 || !larger.isFinite { return 0 }
@@ -39,8 +43,8 @@ package struct Grade: Hashable, Sendable {
     package let findings: [Finding]
     /// The worst score of all runs; nil if the puzzle has none, or a run gives none.
     package let score: Double?
-    /// The run to show: the worst for the first condition that a run misses, or else the slowest.
-    /// Its name describes it.
+    /// The run to show: the worst for the first missed condition that depends on the run, or
+    /// else the slowest. A `Scene` has the scenario and the commands that repeat a run.
     @Indirect package private(set) var sceneToShow: Chapter.Scene
     /// The values and the end of that run.
     package let readings: Readings
@@ -53,6 +57,7 @@ package struct Grade: Hashable, Sendable {
     /// (n3 crashes)`.
     package var shortfall: String {
         let parts = findings.filter { !$0.isMet }.map { finding in
+            // A condition such as `diameter <= 4` needs no run to show it.
             let namesRun = finding.condition.dependsOnRun && !finding.runName.isEmpty
             return namesRun ? "\(finding.shortfall) (\(finding.runName))" : finding.shortfall
         }
@@ -77,10 +82,11 @@ package struct Grade: Hashable, Sendable {
 ///
 /// 1. One of the first two initializers gets the attempt, as a value or as the text of its moves.
 /// 2. `init(screening:…)` tries it with one seed, to decide whether to try all of them.
-/// 3. `init(inAllRuns:…)` carries out each of those tries: it simulates the runs, and finds the
-///    worst.
+/// 3. `init(inAllRuns:…)` grades it with a given number of seeds, for step 2: it simulates the
+///    runs, and finds the worst.
 ///
 /// They measure the quantities that the puzzle needs, and any `extraQuantities` of the caller.
+/// A `WorkBudget` limits the simulated events, both for a whole lesson and for each chapter.
 extension Grade {
     /// A scene that has been run.
     private struct Run {
@@ -114,8 +120,9 @@ extension Grade {
 
     /// Screens `attempt` with the puzzle's first seed, and then grades it with all seeds.
     ///
-    /// If it fails with the first seed and the others would take long, that grade stands. A
-    /// wasteful attempt is thus not solved, instead of exceeding the budget.
+    /// If the attempt fails with the first seed, and all seeds would take over a tenth of a
+    /// chapter's budget, the first grade stands. So the learner is told that a wasteful attempt
+    /// misses the goal, and gets no error about the budget.
     private init(
         screening attempt: Attempt, at puzzle: Puzzle, until end: Instant,
         measuring extraQuantities: [Quantity], within budget: WorkBudget
@@ -147,8 +154,9 @@ extension Grade {
         inAllRuns attempt: Attempt, at puzzle: Puzzle, until end: Instant,
         measuring extraQuantities: [Quantity], within budget: WorkBudget
     ) throws {
-        // The latency decides which run is shown if none fails.
-        let latency = Quantity(.timeToAllNodes(1))
+        // The longest time until all nodes have a value decides which run is shown if none fails.
+        let maximumQuantile = 1.0
+        let latency = Quantity(.timeToAllNodes(maximumQuantile))
         var quantities = puzzle.goal.flatMap(\.quantities) + extraQuantities
         quantities.append(latency)
         if let ranking = puzzle.score { quantities.append(ranking.quantity) }
@@ -175,10 +183,11 @@ extension Grade {
         measuring quantities: [Quantity], within budget: WorkBudget
     ) throws -> [Run] {
         let scenes = try puzzle.scenes(for: attempt, within: budget)
+        // Each measurement counts as one unit of work.
         try budget.spend(scenes.count * quantities.count)
 
         // The graph and the moves are the same in all runs with one seed. So only the first of
-        // these runs measures quantities such as the diameter.
+        // these runs measures quantities such as the diameter. The scenes are ordered by seed.
         let seeds = scenes.map(\.scenario.seed)
         let isFirstOfSeed = seeds.indices.map { $0 == 0 || seeds[$0] != seeds[$0 - 1] }
         let perRunQuantities = quantities.filter(\.metric.dependsOnRun)
@@ -186,7 +195,7 @@ extension Grade {
             scenes, until: end, moves: attempt.counts, within: budget,
             measuring: { isFirstOfSeed[$0] ? quantities : perRunQuantities })
 
-        // The other runs copy those readings.
+        // The other runs with that seed copy those readings from the first.
         var runs: [Run] = []
         var readingsOfSeed = Readings()
         for (index, outcome) in outcomes.enumerated() {

@@ -6,9 +6,13 @@ import Text
 
 /// Runs a scene of a lesson without a screen, and measures quantities in it.
 ///
-/// A *scene* is a scenario with timed commands, its *cues*, such as `broadcast n0@0.3`. The runner
-/// stops the clock at each cue, and at each time that a quantity names, as in `reached at 1.5`. It
-/// charges its work to a `WorkBudget` as it goes, so that a costly run ends early with an error.
+/// A *scene* is a scenario with timed commands, its *cues*, such as `broadcast n0@0.3`. A
+/// *quantity* is a *metric* such as `reached`, perhaps with a time, as in `reached at 1.5`. It may
+/// also be an expression such as `max / median`, whose *operands* are `max` and `median`.
+///
+/// The runner stops the clock at each cue, and at each time that a quantity names. It charges its
+/// *work*, counted in simulated events, to a `WorkBudget` as it goes, so that a costly run ends
+/// early with an error.
 struct SceneRunner {
     /// The values of quantities, and the time at which the run ended.
     struct Outcome {
@@ -16,15 +20,16 @@ struct SceneRunner {
         let end: Instant
     }
 
-    /// The work between two looks at the budget.
+    /// The work in one *slice* of a run. The budget is checked between slices.
     private static var workPerSlice: Int { 2_000 }
 
     private let scene: Chapter.Scene
-    /// The quantities to measure. An expression, such as `2 * max`, is not among them: it is
-    /// derived from its operands after the run.
+    /// The quantities to measure. Expressions are not among them: `deriving` computes those from
+    /// their operands after the run.
     private let operands: [Quantity]
     private let budget: WorkBudget
 
+    /// The simulated cluster, with the counters that the metrics need.
     private var run: MeteredRun
     /// The cues that have not been applied yet, in order of time.
     private var pendingCues: ArraySlice<Chapter.Cue>
@@ -52,8 +57,8 @@ struct SceneRunner {
             }
         }
 
-        // Which runs notice an exhausted budget depends on timing. So that error is thrown here,
-        // before the errors of single runs.
+        // The runs share the budget, so thread timing decides which of them finds it exhausted. To
+        // get the same error every time, throw that error here, before the errors of single runs.
         try budget.spend(0)
         return try results.map { try $0.get() }
     }
@@ -69,7 +74,7 @@ struct SceneRunner {
             firstCommand: scene.cues.first?.instant ?? .zero,
             recordsMessages: scene.refersToMessageByNumber)
 
-        // The budget is in events. The run's other work, its steps, counts less by this factor.
+        // A run also does work other than events. The budget discounts that work by this factor.
         run.stepCostDivisor = budget.otherWorkFactor
     }
 
@@ -77,7 +82,10 @@ struct SceneRunner {
     private mutating func finish(at end: Instant, moves: MoveCounts) throws -> Outcome {
         try budget.spend(operands.count)
 
+        // Metrics of failure detection need regular samples of each node's list of members.
         let samplingInterval = run.needsMemberSampling ? scene.memberSamplingInterval : nil
+
+        // A quantity without a time is measured at the end.
         let operandsByTime = Dictionary(grouping: operands) { $0.instant ?? end }
         let stops = operandsByTime.keys.filter { $0 < end }.sorted() + [end]
 
@@ -123,7 +131,8 @@ struct SceneRunner {
 
     private mutating func applyDueCues() throws {
         while let cue = pendingCues.first, cue.instant <= run.now {
-            // There is a `watchedRun` only if the messages are recorded.
+            // Refuse `drop message 17` if that message is no longer in flight. A scene with such
+            // a command records its messages, and so has a `watchedRun`.
             try run.watchedRun?.check(cue.command)
             run.apply(cue.command)
 
@@ -161,7 +170,8 @@ extension Chapter.Scene {
         }
     }
 
-    /// The time between two samples of the member lists, at the highest rate of the scene.
+    /// The time between two samples of the member lists. It shrinks as the clients' rate of
+    /// operations grows, so the highest rate that the scene ever has decides.
     fileprivate var memberSamplingInterval: TimeSpan {
         var highestRate = scenario.workload.rate
         for case .change(.rate(let rate)) in cues.map(\.command) {

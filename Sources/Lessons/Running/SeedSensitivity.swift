@@ -8,6 +8,9 @@ import Text
 /// A claim such as `check: unreached = 3` may hold only by the luck of one seed. It is a mistake if
 /// it holds with fewer than 95 % of the seeds, unless the text has a *qualifier* such as "in this
 /// run".
+///
+/// A *quantity* is something that a run measures, such as `unreached`, and *readings* are the
+/// values in one run. A *placeholder* such as `{unreached}` shows a reading in a text.
 package struct SeedSensitivity: Sendable {
     /// A statement of the chapter that a run confirms or refutes, or a number in its text.
     package struct Claim: Sendable {
@@ -16,9 +19,9 @@ package struct SeedSensitivity: Sendable {
             case run
             /// The condition of a `check:` line holds.
             case check
-            /// The marked answer is right, and no other answer is.
+            /// The answer that the author has marked in a question is right, and no other is.
             case answer
-            /// The sample solution of a puzzle meets the goal.
+            /// The author's sample solution of a puzzle meets the goal.
             case solution
             /// A placeholder. It shows the value of the run on the screen, so it is never wrong.
             case number
@@ -32,7 +35,7 @@ package struct SeedSensitivity: Sendable {
         /// The quantity that the claim is about, and its values with all seeds.
         package let quantity: Quantity?
         package fileprivate(set) var valueRange: ClosedRange<Double>?
-        /// True if the text limits the claim to the run on the screen.
+        /// True if the text has a qualifier, which limits the claim to the run on the screen.
         package let isLimitedToShownRun: Bool
     }
 
@@ -46,7 +49,8 @@ package struct SeedSensitivity: Sendable {
     /// The claims in the order of their lines.
     package let claims: [Claim]
 
-    /// Runs `chapter` with `seedCount` seeds, on all cores.
+    /// Runs `chapter` with `seedCount` seeds, on all cores. `ownSeedResult` is the result that the
+    /// learner sees. It only supplies the numbers for quoting an answer.
     package init(_ chapter: Chapter, ownSeedResult: ChapterResult, seedCount: Int) {
         let outcomes = Array(0..<seedCount).concurrentMap(chunkSize: 1) { offset in
             Result { () throws(LessonError) in
@@ -193,7 +197,8 @@ extension SeedSensitivity {
 
     private static func hasQualifier(_ texts: [Prose]) -> Bool {
         texts.contains { text in
-            let words = text.singleLineText([:]).lowercased()
+            let noReadings = Readings()  // The placeholders' values do not matter here.
+            let words = text.singleLineText(noReadings).lowercased()
             return qualifiers.contains { words.contains($0) }
         }
     }
@@ -211,7 +216,8 @@ extension SeedSensitivity.Claim {
 }
 
 extension Chapter {
-    /// Returns the chapter with `offset` added to all seeds. A puzzle has only that one seed.
+    /// Returns the chapter with `offset` added to all seeds. A puzzle that demands several seeds is
+    /// reduced to its first, so that each result is that of a single seed.
     fileprivate func shiftingSeed(by offset: UInt64) -> Chapter {
         var chapter = self
         for index in scenes.indices { chapter.scenes[index].scenario.seed &+= offset }
@@ -227,7 +233,8 @@ extension Condition {
         let boundText =
             switch bound {
             case .quantity(let other): other.text
-            // Telling the limit from an almost equal number keeps it from being rounded as usual.
+            // Print the limit with extra digits. `text` adds them if they are needed to tell two
+            // numbers apart, so it is given an almost equal second number.
             case .number(let limit): quantity.metric.text(of: limit, distinctFrom: limit + 1e-8)
             }
         return "\(quantity.text) \(relation.rawValue) \(boundText)"
