@@ -6,6 +6,8 @@ import Engine
 ///
 /// For example, the arguments of `loss 3 % n0>n1` are a value, `3 %`, and links, `n0>n1`. The
 /// methods throw a `ValidationError` that says what is expected: `expected a node, found ','`.
+///
+/// The separators `|`, `>` and `,` are words of their own, so `n0>n1` is three words.
 struct CommandReader {
     /// A kind of value that may take several words, such as `3 %` or `1 min 30 s`.
     struct ValueSyntax<Value> {
@@ -29,9 +31,10 @@ struct CommandReader {
 
     // The next two flags only choose the advice for words that are left over.
 
-    /// True if a node has been read that may be the first word of a longer name.
+    /// True if a node has been read that may be the first word of a longer name, as `New` in
+    /// `kill New York`.
     private var hasReadName = false
-    /// True if nodes have been read in a place that takes several.
+    /// True if nodes have been read in a place that takes several, as `n1` in `kill n1 n2`.
     private var hasReadList = false
 
     init(_ words: ArraySlice<CommandWord>) { self.remainingWords = words }
@@ -105,16 +108,18 @@ struct CommandReader {
     mutating func readNode(_ expectation: String = "a node") throws -> NodeReference {
         let separators = ["|", ">", ","]
         let firstWord = try readValue(expectation) { separators.contains($0) ? nil : $0 }
-        let word = readRestOfShare(after: firstWord)
+        let word = readRestOfPercentage(after: firstWord)
 
+        // A name begins with a letter, but not with `n` and a digit as `n3` does.
         let beginsWithLetter = word.first?.isLetter ?? false
         if beginsWithLetter, !NodeRangeText.looksLikeNodes(word[...]) { hasReadName = true }
         return NodeReference(word)
     }
 
-    /// Reads the other words of a share that is spelled out: `random 20%`, `20 percent`, or
-    /// `20 % of the nodes`. Returns the share as one word, `20%`, or else `firstWord` unchanged.
-    private mutating func readRestOfShare(after firstWord: String) -> String {
+    /// Reads the rest of a percentage of the nodes that takes several words: `random 20%`,
+    /// `20 percent`, or `20 % of the nodes`. Returns it as one word, `20%`. If `firstWord` begins
+    /// no percentage, it is returned unchanged.
+    private mutating func readRestOfPercentage(after firstWord: String) -> String {
         var word = firstWord
         if word == "random", let nextWord, nextWord.hasSuffix("%") {
             word = nextWord
@@ -139,11 +144,12 @@ struct CommandReader {
         return nodes
     }
 
-    /// Reads all remaining words as nodes, between which there may be spaces or any of `signs`:
-    /// `n3 n4`, or `n3,n4` if the comma is a sign.
-    mutating func readRemainingNodes(separatedBy signs: String...) -> [NodeReference] {
+    /// Reads all remaining words as nodes, between which there may be spaces or any of the
+    /// `separators`: `n3 n4`, or `n3,n4` if the comma is a separator.
+    mutating func readRemainingNodes(separatedBy separators: String...) -> [NodeReference] {
         defer { remainingWords = [] }
-        return remainingWords.map(\.text).filter { !signs.contains($0) }.map(NodeReference.init)
+        let nodeWords = remainingWords.map(\.text).filter { !separators.contains($0) }
+        return nodeWords.map(NodeReference.init)
     }
 
     /// Reads links in both directions, `n1,n2|n3` or `n1 n3`, or in one direction, `n1>n3`.
@@ -159,13 +165,13 @@ struct CommandReader {
 
     // MARK: Messages
 
-    /// True if `message` or `next` comes next, and is not the name of a sender.
+    /// True if `message` or `next` comes next as a keyword. In `next>n4`, it is a node's name.
     var isAtMessageReference: Bool { (nextWord == "message" || nextWord == "next") && !isAtSender }
 
     /// True if `>` follows the next word, as in `n1>n4`.
     private var isAtSender: Bool { remainingWords.dropFirst().first?.text == ">" }
 
-    /// Reads `message 17` or `next n1>n4`. The first word may be left out.
+    /// Reads `message 17` or `next n1>n4`. The keyword may be left out: `17`, `n1>n4`.
     mutating func readMessageReference() throws -> MessageReference {
         if isAtMessageReference { remainingWords.removeFirst() }
 
@@ -192,8 +198,11 @@ struct CommandReader {
         return longest.value
     }
 
-    /// Reads a value that another command may follow. No command begins with a number, so
-    /// `1 d 4` is the value `1` and the command `d 4`, and not one day followed by `4`.
+    /// Reads a value that another command may follow: the longest that leaves no number as the next
+    /// word, because no command begins with a number.
+    ///
+    /// In `kill n3@1 d 4@2`, the time is `1`, and the next command sets `d` to 4. The longer
+    /// candidate `1 d`, one day, would leave `4`. If all leave a number, the longest is read.
     mutating func read<Value>(beforeCommand syntax: ValueSyntax<Value>) throws -> Value {
         for candidate in candidates(for: syntax) {
             let isBeforeNumber = candidate.rest.nextWord?.first?.isNumber ?? false
@@ -205,8 +214,10 @@ struct CommandReader {
         return try read(syntax)
     }
 
-    /// Reads a value and the links after it. The value leaves the words that the links need: in
-    /// `500 us eu`, `us` is a group and not a unit.
+    /// Reads a value and the links after it. The value leaves the words that the links need.
+    ///
+    /// In `clog 500 us eu`, the longest value is 500 microseconds, but `eu` alone is no link. So
+    /// the value is `500`, and the links are those between the groups `us` and `eu`.
     mutating func readValueAndLinks<Value>(
         _ syntax: ValueSyntax<Value>
     ) throws -> (Value, LinkReference) {
@@ -218,7 +229,8 @@ struct CommandReader {
             return (candidate.value, links)
         }
 
-        // No candidate fits. Reading the longest leads to the error, here or in `expectEnd`.
+        // No candidate fits. Read the longest anyway, so that the usual error is thrown, either
+        // here or later by `expectEnd`.
         return (try read(syntax), try readLinks())
     }
 

@@ -6,10 +6,13 @@ package import Engine
 ///
 /// The parser, its errors, the help and completion all use the table `all`. A line that begins with
 /// no verb changes settings, whose table is `Setting.all`.
+///
+/// In the examples, `n3|n7` is the links between two nodes in both directions, `n1>n2` is one
+/// direction, `n0-n4` is a range of nodes, and `*` is all nodes.
 package struct CommandSyntax: Sendable {
     package let name: String
-    /// The arguments of a fault or its end in the help, such as `SHARE LINKS`; nil for a verb that
-    /// `--fault` does not take.
+    /// The arguments as the help of `--fault` shows them, such as `SHARE LINKS`; nil for a verb
+    /// that neither begins nor ends a fault.
     let faultArguments: String?
     /// Examples of the arguments, separated by a comma and a space. Errors show the first.
     package let examples: String
@@ -34,8 +37,11 @@ package struct CommandSyntax: Sendable {
 
     /// A whole command with this verb, such as `cut n3|n7`.
     package var example: String {
-        // `heal n3|n7` ends only a fault of these links, so as an example it would rarely work.
-        name == "heal" ? name : "\(name) \(examples.split(separator: ", ")[0])"
+        // `heal n3|n7` works only while these links have a fault, so show a bare `heal`.
+        if name == "heal" { return name }
+
+        let firstArguments = examples.split(separator: ", ")[0]
+        return "\(name) \(firstArguments)"
     }
 
     /// Returns the end of an error that shows `example`: `; an example is cut n3|n7`.
@@ -54,7 +60,8 @@ package struct CommandSyntax: Sendable {
             try reader.expectEnd()
             return command
         } catch {
-            let ending = example == name ? "" : Self.errorSuffix(showing: example)
+            let isBareVerb = example == name
+            let ending = isBareVerb ? "" : Self.errorSuffix(showing: example)
             throw ValidationError("\(error)\(ending)")
         }
     }
@@ -63,6 +70,8 @@ package struct CommandSyntax: Sendable {
 // MARK: - The grammar
 
 extension CommandSyntax {
+    /// All verbs. In each row, `fault:` gives the `faultArguments`, and the closure or `read:`
+    /// parses the words after the verb.
     package static let all: [CommandSyntax] = [
         // Beginning a fault.
         CommandSyntax("cut", fault: "LINKS", examples: "n3|n7, n0-n4|n5-n24, n1>n2") { reader in
@@ -129,8 +138,8 @@ extension CommandSyntax {
     /// Reads the arguments of `partition majority` or `partition n3,n4`.
     private static func readPartition(_ reader: inout CommandReader) throws -> Command {
         guard !reader.isAtEnd else { throw ValidationError("expected \(partitionArguments)") }
-        if let kind = PartitionKind.allCases.first(where: { reader.skip($0.rawValue) }) {
-            return .fault(.partition(kind))
+        for kind in PartitionKind.allCases {
+            if reader.skip(kind.rawValue) { return .fault(.partition(kind)) }
         }
         return .fault(.partitionNodes(try reader.readNodes()))
     }
@@ -164,7 +173,7 @@ extension CommandSyntax {
         return .message(.delay(delay), message)
     }
 
-    /// Reads the arguments of `link n0 n24` or `unlink n0>n1`.
+    /// Reads the arguments of `link n0 n24` or `unlink n0>n1`. `isPresent` is true for `link`.
     private static func readLink(_ reader: inout CommandReader, isPresent: Bool) -> Command {
         let isOneWay = reader.contains(">")
         let ends = reader.readRemainingNodes(separatedBy: ",", "|", ">")

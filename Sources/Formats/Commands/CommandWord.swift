@@ -1,9 +1,9 @@
-/// A word or a sign of a command: the token that the parsers of commands work with.
+/// A token of a command: a word, or a punctuation mark that counts as a word of its own.
 ///
-/// With `nodeSeparators` as its signs, `cut n3|"New York"` has the words `cut`, `n3`, `|` and
+/// With `nodeSeparators` as the punctuation, `cut n3|"New York"` has the words `cut`, `n3`, `|` and
 /// `"New York"`. A quotation is never split.
 package struct CommandWord: Hashable, Sendable {
-    /// The signs between nodes.
+    /// The punctuation between nodes.
     package static let nodeSeparators = "|>,"
 
     /// The word as it was written, with its quotes.
@@ -11,11 +11,11 @@ package struct CommandWord: Hashable, Sendable {
     /// True if whitespace comes before the word.
     let isAfterSpace: Bool
 
-    /// Splits `text` at whitespace. Each of the `signs` is a word of its own, with or without
-    /// spaces around it.
+    /// Splits `text` at whitespace. Each character of `punctuation` is a word of its own, with or
+    /// without spaces around it.
     ///
-    /// It splits by Unicode scalars, so that a combining accent cannot hide a quote or a sign.
-    package static func split(_ text: String, punctuation signs: String = "") -> [CommandWord] {
+    /// It splits by Unicode scalars, so that a combining accent cannot hide a quote or a comma.
+    package static func split(_ text: String, punctuation: String = "") -> [CommandWord] {
         let scalars = text.unicodeScalars
         var words: [CommandWord] = []
         var isAfterSpace = false
@@ -35,13 +35,13 @@ package struct CommandWord: Hashable, Sendable {
                 continue
             }
 
-            let isSign = signs.unicodeScalars.contains(scalar)
-            if isSign || !isInWord {
+            let isPunctuation = punctuation.unicodeScalars.contains(scalar)
+            if isPunctuation || !isInWord {
                 words.append(CommandWord(text: "", isAfterSpace: isAfterSpace))
             }
             words[words.count - 1].text.unicodeScalars.append(contentsOf: scalars[piece])
             isAfterSpace = false
-            isInWord = !isSign
+            isInWord = !isPunctuation
         }
         return words
     }

@@ -1,8 +1,9 @@
 package import Engine
 import Text
 
-/// A note for a user who writes `cut n0-n9|*` and may expect a partition in two. But `*` includes
-/// the listed nodes, so the cut also separates them from each other.
+/// A note for a user who writes `cut n0-n9|*` and may expect a partition in two. That command cuts
+/// the links between n0 to n9 and `*`, all nodes. But `*` includes the listed nodes, so the cut
+/// also separates them from each other.
 extension Fault {
     /// The length of the longest `partition` command that the note quotes.
     private static var maxQuotedLength: Int { 60 }
@@ -15,6 +16,7 @@ extension Fault {
         guard let nodes = nodesCutFromEveryone, nodes.count > 1, nodes.count < scenario.nodeCount
         else { return nil }
 
+        // The command is written with the nodes' names if `n0-n9` would be mistaken for names.
         let partition = scenario.disambiguatingNodeNames("partition \(NodeGroup.nodes(nodes))")
         let isShort = partition.count <= Self.maxQuotedLength
         let advice = isShort ? "write '\(partition)'" : "give the list to 'partition'"
@@ -35,6 +37,7 @@ extension Fault {
 extension [LiveCommand] {
     /// Returns the `isolationNote` of the first command that has one.
     package func isolationNote(in scenario: Scenario) -> String? {
+        // A `strike` is a command that begins a fault.
         for case .strike(let fault) in self {
             if let note = fault.isolationNote(in: scenario) { return note }
         }

@@ -5,15 +5,16 @@ import Text
 /// Looks up the nodes that the words of a command stand for in a cluster.
 ///
 ///     n3            a position: the node with index 3
-///     "New York"    a name, or a label if that is unique
+///     "New York"    a name from the graph file, or a node's label there if that is unique
 ///     n0-n4         a range between two positions or names
-///     eu            a group of the latency map
+///     eu            a group of nodes, such as a region, that the latency map defines
 ///     * or all      all nodes
 ///     minority      a keyword for a random choice
 ///     20%           a share of the nodes, which the scenario's seed chooses
 ///
-/// Keywords and groups come before names, unless the name is in quotes. If a name looks like the
-/// position of another node, positions are not accepted.
+/// Keywords and groups are *reserved* words: they take precedence over a node of the same name,
+/// unless the name is in quotes. If a name looks like the position of another node, positions are
+/// not accepted.
 ///
 /// The methods throw a `ValidationError` that lists the names if a word stands for no node.
 package struct NodeResolver: Sendable {
@@ -22,7 +23,7 @@ package struct NodeResolver: Sendable {
     ]
     private static let randomTargetWords = randomTargets.map { "\($0)" }
     private static let wordsForAllNodes = ["*", "all"]
-    /// Words that mean something else where a node may stand.
+    /// The words that are not taken for names. `at` begins a time, as in `kill n3 at 2s`.
     private static let keywords = wordsForAllNodes + ["at"] + randomTargetWords
 
     private let nodeCount: Int
@@ -34,13 +35,15 @@ package struct NodeResolver: Sendable {
     private let displayNames: [String]
     /// True if a name looks like the position of another node, as when the first node is `n1`.
     let hasMisleadingName: Bool
-    /// True if names come before keywords and groups, as those of real nodes do.
+    /// True if names take precedence over reserved words. That is so for *real nodes*, which are
+    /// running programs and not simulated.
     private var prefersNames = false
     /// The seed that chooses the nodes of a share.
     var seed = Scenario().seed
 
     /// Creates the resolver for the topology and the latency map of `scenario`.
     package init(_ scenario: Scenario) {
+        // The overlay is the graph of the nodes and their links.
         let names = scenario.overlay.names
         let displayNames = scenario.overlay.nodeNames.list
         // If a graph has labels but no names, its display names serve as both.
@@ -73,12 +76,13 @@ package struct NodeResolver: Sendable {
         }
     }
 
-    /// The names for messages, in place of positions.
+    /// The names that error messages show in place of positions.
     var nodeNames: NodeNames { NodeNames(displayNames) }
 
     // MARK: Single nodes
 
-    /// Returns true if `reference` names a node or a range of them, or has the form of positions.
+    /// Returns true if `reference` names a node or a range of them. Any word like `n3` or `n0-n4`
+    /// counts too, even if it cannot be looked up.
     package func isNode(_ reference: NodeReference) -> Bool {
         lookUp(reference) != nil || Self.isPositionOrRange(reference.text[...])
     }
@@ -101,13 +105,14 @@ package struct NodeResolver: Sendable {
 
     /// Returns the ends of a link. A hyphen that is not part of a name separates them: `n0 - n3`.
     func endpoints(ofLink references: [NodeReference]) throws -> [NodeID] {
-        // Positions contain no hyphens, so every hyphen separates: `n0-n3`, `n0 -n3`.
+        // Without names, there are only positions, so every hyphen separates: `n0-n3`, `n0 -n3`.
         if names.isEmpty {
             let words = references.flatMap { $0.text.split(separator: "-") }
             return try words.map { try node(NodeReference(String($0))) }
         }
 
-        // Names may contain hyphens. Drop a lone one, and leave `Bern-Genf` to `endpoints(of:)`.
+        // Names may contain hyphens, so leave `Bern-Genf` to `endpoints(of:)`. Drop the lone hyphen
+        // in `Bern - Genf`, unless a node is called `-`.
         let ends = references.filter { $0.text != "-" || isNode($0) }
         return try ends.flatMap(endpoints(of:))
     }
@@ -121,8 +126,8 @@ package struct NodeResolver: Sendable {
         let hasGroup: Bool
     }
 
-    /// Returns the nodes in a list, or a random choice such as `minority`. The caller checks that
-    /// positions are in the cluster, whose size may be unknown.
+    /// Returns the nodes in a list, or a random choice such as `minority`. The cluster's size may
+    /// not be known yet, so the caller must check that positions such as `n30` are in the cluster.
     func target(_ references: [NodeReference]) throws -> NodeTarget {
         if references.count == 1, let choice = randomTarget(references[0]) { return choice }
         return .nodes(try list(references).nodes)
@@ -131,7 +136,8 @@ package struct NodeResolver: Sendable {
     /// Returns the random choice for a keyword such as `minority`; nil for any other word, or if
     /// a real node has that name.
     private func randomTarget(_ reference: NodeReference) -> NodeTarget? {
-        guard lookUp(reference) == nil else { return nil }
+        let isNodeName = lookUp(reference) != nil
+        if isNodeName { return nil }
         return Self.randomTargets.first { "\($0)" == reference.text }
     }
 
@@ -171,6 +177,7 @@ package struct NodeResolver: Sendable {
     /// Returns the share that `references` name, such as `20%`; nil if they name nodes in another
     /// way.
     func nodeShare(_ references: [NodeReference]) throws -> NodeShare? {
+        // A word that ends in `%` is a percentage, unless a node has that name.
         let percentage = references.first { $0.text.hasSuffix("%") && lookUp($0) == nil }
         guard let word = percentage?.text, let percent = Double(word.dropLast()) else { return nil }
 
@@ -189,6 +196,7 @@ package struct NodeResolver: Sendable {
     /// Returns the nodes at one end of links. Opposite a group, `*` stands for the other nodes, so
     /// that `cut eu|*` cuts no link within `eu`.
     private func nodes(of end: NodeList, opposite otherEnd: NodeList) -> NodeGroup {
+        // Only a `*` opposite a list with a group is changed.
         guard end.nodes == .everyone, otherEnd.hasGroup,
             case .nodes(let excluded) = otherEnd.nodes, let groups
         else { return end.nodes }
@@ -209,6 +217,7 @@ package struct NodeResolver: Sendable {
         var isEveryone = false
         var hasGroup = false
         for reference in references {
+            // A single node is a range whose first and last node are the same.
             if let ends = lookUp(reference), let first = ends.first, let last = ends.last {
                 guard first <= last else {
                     let forwards = nodeNames.naming("\(last)-\(first)")
@@ -265,6 +274,7 @@ package struct NodeResolver: Sendable {
     /// Returns the node with a name or label, which may be percent-encoded: `New%20York`.
     private func node(named word: Substring) -> NodeID? {
         guard !names.isEmpty else { return nil }
+        // Try the word as it is written too, since a name may itself contain `%20`.
         for name in [word.percentDecoded, String(word)] {
             if let index = names.firstIndex(of: name) ?? displayNames.firstIndex(of: name) {
                 return NodeID(index)
@@ -275,6 +285,7 @@ package struct NodeResolver: Sendable {
 
     /// Returns true if `name` has the form of positions, but is not the node's own position.
     private static func isMisleading(_ name: String, forNodeAt index: Int) -> Bool {
+        // A quick test, which spares most names the rest.
         guard name.utf8.first == UInt8(ascii: "n") else { return false }
         return name != "n\(index)" && isPositionOrRange(name[...])
     }
@@ -294,7 +305,7 @@ package struct NodeResolver: Sendable {
     // MARK: Errors
 
     /// Returns the error for a word that stands for no node, such as `there is no node 'n30': nodes
-    /// are n0 to n24`. A list may also contain groups, random choices and shares.
+    /// are n0 to n24`. `inList` is true where groups, random choices and shares are valid too.
     private func unknown(_ reference: NodeReference, inList: Bool = false) -> ValidationError {
         let name = reference.text.withQuotationsPercentEncoded.percentDecoded
         let escapedName = name.terminalEscaped
@@ -304,6 +315,7 @@ package struct NodeResolver: Sendable {
                 "'\(escapedName)' is a keyword or a group: for the node, write \"\(escapedName)\"")
         }
 
+        // Suggest a similar word or, if there is none, describe the valid words.
         let advice = name.didYouMeanSuffix(
             among: suggestions(for: name, inList: inList),
             or: describeValidWords(insteadOf: name, inList: inList))
@@ -312,7 +324,7 @@ package struct NodeResolver: Sendable {
 
     /// Returns the words of which `name` may be a misspelling.
     private func suggestions(for name: String, inList: Bool) -> [String] {
-        // Every position is similar to the others.
+        // All positions are spelled alike, so a suggestion of `n3` for `n30` would be arbitrary.
         if Self.isPositionOrRange(name[...]) { return [] }
 
         let maxComparedNames = 2_000
@@ -330,7 +342,7 @@ package struct NodeResolver: Sendable {
         if displayNames.isEmpty {
             text = ": nodes are n0 to n\(nodeCount - 1)"
         } else {
-            // One further name tells `listed` that the list goes on.
+            // `listed` marks a list as cut off only if it gets more names than it shows.
             let maxListedNames = 8
             let firstNames = displayNames.prefix(maxListedNames + 1)
             let quoted = firstNames.map { $0.contains(" ") ? "\"\($0)\"" : $0 }

@@ -22,16 +22,17 @@ package struct TimedCommandText: Hashable, Sendable {
     /// The time; nil if the text has none.
     package let time: Time?
 
-    private static let signs = "@,"
+    /// The characters that are words of their own, even without spaces around them.
+    private static let punctuation = "@,"
 
     /// Splits a single command from its time: `kill n3@2`. The last `at` begins the time, or else
-    /// the last `@`, so that names may contain either.
+    /// the last `@`, so that names may contain either: `kill db@eu at 2s` kills `db@eu`.
     ///
     /// Throws a `ValidationError` if the time is malformed.
     package init(_ text: String) throws {
-        let words = CommandWord.split(text, punctuation: Self.signs)[...]
-        let lastAt = words.indices.last(where: words.isTimeKeyword)
-        guard let timeIndex = lastAt ?? words.lastIndex(where: { $0.text == "@" }) else {
+        let words = CommandWord.split(text, punctuation: Self.punctuation)[...]
+        let lastAtKeyword = words.indices.last(where: words.isTimeKeyword)
+        guard let timeIndex = lastAtKeyword ?? words.lastIndex(where: { $0.text == "@" }) else {
             command = words.text
             time = nil
             return
@@ -48,12 +49,12 @@ package struct TimedCommandText: Hashable, Sendable {
         self.time = time
     }
 
-    /// Splits a series of commands such as `heap@2 kill n3 at 5s`. Each ends with its time, after
-    /// which a comma may follow; only the last can lack a time.
+    /// Splits a series of commands such as `pause n1@2 kill n3 at 5s`. Each ends with its time,
+    /// after which a comma may follow; only the last can lack a time.
     ///
     /// Throws a `ValidationError` if a time is malformed.
     package static func parseSeries(_ text: String) throws -> [TimedCommandText] {
-        var words = CommandWord.split(text, punctuation: signs)[...]
+        var words = CommandWord.split(text, punctuation: punctuation)[...]
         var series: [TimedCommandText] = []
         while let timeIndex = words.indices.first(where: words.beginsTime) {
             let command = words[..<timeIndex].text
@@ -77,7 +78,8 @@ extension TimedCommandText.Time {
     /// Reads `@2`, `at 2s for 4s` or `at 2s until 6s`. The first word must be the `@` or the `at`.
     fileprivate init(reading reader: inout CommandReader) throws {
         let words = reader.remainingWords
-        _ = reader.readWord()
+        _ = reader.readWord()  // The `@` or the `at`.
+
         // In a series, another command may follow the time, and must not be taken for its unit.
         start = try reader.read(beforeCommand: .time)
 
@@ -105,7 +107,7 @@ extension ArraySlice<CommandWord> {
         self[index].text == "@" || isTimeKeyword(index)
     }
 
-    /// Returns true if the word at `index` is `at` between spaces. Next to a sign, as in
+    /// Returns true if the word at `index` is `at` between spaces. Next to `,` or `@`, as in
     /// `kill n1,at@2`, it is a name.
     fileprivate func isTimeKeyword(_ index: Int) -> Bool {
         guard self[index].text == "at", index + 1 < endIndex else { return false }

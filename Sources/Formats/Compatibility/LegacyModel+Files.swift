@@ -7,9 +7,12 @@ package import JSON
 /// A new file states each flag that matters to its run, whereas an earlier file may *imply* a flag
 /// by lacking it. For example, a memberlist run of release 0.6.0 has no member `legacy-memberlist`,
 /// and is read as if that flag were set.
+///
+/// A `PlannedRun` is a scenario with its commands. These come from the scenario's own *script*, or
+/// from a *session*, in which a user gave them during the run.
 extension LegacyModel {
-    /// Returns the models under which the commands of the session in `file` were given: those that
-    /// its release still had.
+    /// Returns the models for reading the commands of the session in `file`: all behaviours that
+    /// the file's release still had. A model's `lastRelease` is the last that behaved in that way.
     static func models(forCommandsIn file: JSONValue) -> [LegacyModel] {
         let release = ReleaseNumber(of: file)
         return all.filter { release <= $0.lastRelease }
@@ -22,12 +25,16 @@ extension LegacyModel {
         return all.filter { model in
             guard let flag = model.flag else { return false }
 
+            // Files may lack the flag for some releases after the behaviour was corrected, so this
+            // limit may be later than `lastRelease`.
             let isOldEnough = release <= model.lastImplyingRelease
             guard isOldEnough else { return false }
 
             let statesFlag = file.value(at: "scenario", flag.setting.name) != nil
             guard !statesFlag else { return false }
 
+            // Both tests tell if the model would change the run. A model may have a narrower test
+            // for stored runs.
             let matters = model.affectsStoredRun ?? model.affects
             return matters(run)
         }
@@ -36,9 +43,10 @@ extension LegacyModel {
     /// Puts the flags that matter to `run` into `object`, its scenario as JSON.
     static func writeFlags(to object: inout JSONObject, for run: PlannedRun) {
         for model in all {
-            guard let setting = model.flag?.setting, model.affects(run),
-                case .flag(let isSet) = setting.value(run.scenario)
-            else { continue }
+            guard let setting = model.flag?.setting, model.affects(run) else { continue }
+
+            // Write the flag even if it is off, so that its absence cannot imply the model.
+            guard case .flag(let isSet) = setting.value(run.scenario) else { continue }
             object[setting.name] = .bool(isSet)
         }
     }

@@ -6,94 +6,27 @@ import Engine
 /// with a mark such as `version=0.7.0` gets the models of that release. For an *unmarked* line,
 /// `LegacyLineDetector` guesses whether an earlier release has printed it.
 extension LegacyModel {
-    /// Returns the models with which `release` would make the `run` of a line.
+    /// Returns the models that a line needs in order to give the same run as it did in `release`.
+    /// `run` is the line's scenario with its commands.
     ///
-    /// A model applies to lines if a flag such as `--legacy-memberlist` selects it, or if it may be
-    /// guessed for an unmarked line. The other models are only about sweeps.
+    /// A model is needed if all of these hold:
+    ///
+    /// 1. It applies to lines: a flag such as `--legacy-memberlist` selects it, or it may be
+    ///    assumed for an unmarked line. The other models are only about sweeps (series of runs).
+    /// 2. `release` still behaved in that way.
+    /// 3. It would make a difference to this run.
     static func modelsForLine(from release: ReleaseNumber, in run: PlannedRun) -> [LegacyModel] {
         all.filter { model in
             let appliesToLines = model.flag != nil || model.mayBeAssumedWithoutVersion
-            let isInRelease = release <= model.lastRelease
-            return appliesToLines && isInRelease && model.affects(run)
+            let wasStillUncorrected = release <= model.lastRelease
+            return appliesToLines && wasStillUncorrected && model.affects(run)
         }
     }
 }
 
 extension PlannedRun {
-    /// The models that may be guessed for an unmarked line of this run, and would change the run.
+    /// The models that may be assumed for an unmarked line of this run, and would change the run.
     var modelsAssumedWithoutVersion: [LegacyModel] {
         LegacyModel.all.filter { $0.mayBeAssumedWithoutVersion && $0.affects(self) }
-    }
-}
-
-/// The *vocabulary* of each release: the names of the options, presets, protocols and topologies
-/// that its lines could contain. It rules releases out in the guess about an unmarked line: one
-/// with the word `gossipsub` cannot come from 0.7.0.
-extension ReleaseNumber {
-    // These words of the vocabulary stand for features that have no name in a line.
-    static let singleMessagesFeature = "(single-messages)"
-    static let percentagesFeature = "(percentages)"
-    static let anyGraphFeature = "(any-graph)"
-
-    /// The words that each release has added to the lines that it prints. The first row also has
-    /// those of earlier releases.
-    private static let vocabulary = [
-        VocabularyRow(
-            ReleaseNumber(0, 6),
-            """
-            preset node-count topology rate time-limit latency latency-map latency-dist loss \
-            network nemesis nemesis-interval dissemination dissemination-fanout batch-interval \
-            send-empty-batches gossip-mode gossip-interval gossip-fanout gossip-clock gossip-relay \
-            recovery seed value-size round-trip bandwidth link-bandwidth retransmit-mult \
-            graft-after durable tcp rest probes probe-interval probe-timeout suspicion-mult \
-            indirect-checks lifeguard stall \
-            maelstrom-grid blog-fault-tolerant blog-heap blog-heap-batched frontier-3d frontier-3e \
-            low-latency memberlist-lan memberlist-wan memberlist-local \
-            flood infect-and-die direct none plumtree hub memberlist \
-            grid line total tree2 tree3 tree4 ring star heap chords
-            """
-        ),
-        VocabularyRow(
-            ReleaseNumber(0, 7),
-            """
-            legacy-memberlist rejoin-interval dead-gossip-time until-converged round-interval \
-            rumor-counter gossip-peers strict-rounds epidemic rumor push-sum \
-            \(singleMessagesFeature) \(anyGraphFeature)
-            """
-        ),
-        VocabularyRow(
-            ReleaseNumber(0, 8),
-            """
-            legacy-convergence topology-format link-latency protocol value-interval warm-up d \
-            d-low d-high d-out d-lazy heartbeat-interval prune-backoff gossip-factor mcache-len \
-            mcache-gossip idontwant idontwant-threshold validation flood-publish \
-            flood-publish-limit silent-nodes ethereum gossipsub \(percentagesFeature)
-            """
-        ),
-        VocabularyRow(
-            ReleaseNumber(0, 9),
-            "fanout push-pull-interval retry-interval acked-flood push pull push-pull"
-        ),
-    ]
-
-    /// Returns true if this release could print `word`. Releases after the last row of the
-    /// vocabulary count as having every word.
-    func couldPrint(_ word: String) -> Bool {
-        let isAfterLastRow = Self.vocabulary.allSatisfy { $0.release < self }
-        if isAfterLastRow { return true }
-
-        return Self.vocabulary.contains { $0.release <= self && $0.words.contains(word[...]) }
-    }
-}
-
-/// The words that one release has added to the vocabulary.
-private struct VocabularyRow {
-    let release: ReleaseNumber
-    let words: [Substring]
-
-    /// Creates the row from words that are separated by spaces.
-    init(_ release: ReleaseNumber, _ text: String) {
-        self.release = release
-        words = text.split(separator: " ")
     }
 }

@@ -22,15 +22,18 @@ extension LegacyModel {
     ) -> [LegacyModel] {
         let hasOneProtocol = Set(combinations.map(\.broadcastProtocol.rule.name)).count == 1
         return all.filter { model in
-            // Only sweeps over several protocols ran the hub without the given anti-entropy.
+            // The model `noAntiEntropy` runs the hub protocol without the periodic repair that was
+            // asked for. Earlier releases did that only in sweeps over several protocols.
             if case .noAntiEntropy = model.effect, hasOneProtocol { return false }
 
-            // The files of early releases have the model without saying so.
+            // Up to `lastImplyingRelease`, a file may have the model without saying so.
             let isImpliedByRelease = release <= model.lastImplyingRelease
             // Nobody wants a flaw in a new sweep. So even in a run of a later release, a flawed
             // model shows that an old sweep was continued.
             let isFlawed = model.flaw != nil
             let isPossible = isFlawed || isImpliedByRelease
+
+            // `isSelected` is true if the stored run shows the model's effect, such as its flag.
             return isPossible && model.isSelected(in: PlannedRun(stored))
         }
     }
@@ -42,8 +45,8 @@ extension [LegacyModel] {
     ///
     /// The flag of each flawed model is adjusted in two cases:
     ///
-    /// 1. The model has no effect on the run, as `--legacy-memberlist` without probes. Some
-    ///    releases stored the flag anyway, so it is cleared. The run stays the same.
+    /// 1. The model has no effect on the run, as `--legacy-memberlist` without a failure
+    ///    detector. Some releases stored the flag anyway, so it is cleared. The run stays the same.
     /// 2. `release` had corrected the flaw, but had no flag for it yet, so it continued the sweep
     ///    without the model. The flag is set, which makes a different run.
     package func counterpart(of stored: Scenario, by release: ReleaseNumber) -> (
@@ -76,6 +79,7 @@ extension [LegacyModel] {
     /// Returns the seed that picks the nodes of a command such as `kill 30%@1` for all runs; nil if
     /// each run picks them with its own seed.
     fileprivate func seedOfCommands(firstSeed: UInt64) -> UInt64? {
+        // A model without a fixed seed stands for the sweep's first seed.
         for case .commandsOfOneSeed(let seed) in map(\.effect) { return seed ?? firstSeed }
         return nil
     }
@@ -85,17 +89,18 @@ extension GivenSettings {
     /// Returns the first run of the combination that these settings describe in a sweep.
     ///
     /// `commands` is the text of `--do`, such as `kill 30%@1 end@9`; nil if there is none. If
-    /// `skipsInactive` is true, settings without an effect are left out. Throws a
-    /// `ValidationError`.
+    /// `skipsInactive` is true, a setting that has no effect in this combination is left out.
+    /// Throws a `ValidationError`.
     package func firstRun(
         seed: UInt64, commandText commands: String?, models: [LegacyModel], skipsInactive: Bool
     ) throws -> Scenario {
-        // 1. Apply the settings. With commands, the run is a session, so the settings apply to the
-        // dashboard's defaults.
+        // 1. Apply the settings. `--do` repeats a session of the dashboard, so with commands, the
+        // settings apply to the dashboard's defaults.
         let base: Scenario = commands == nil ? Scenario() : .dashboardBase
         var run = try scenario(base: base, skipsInactive: skipsInactive)
 
-        // 2. Add the commands. The seed decides which nodes a percentage in them stands for.
+        // 2. Add the commands, as the scenario's *script*. The seed decides which nodes a
+        // percentage in them stands for. `commonSeed` is nil unless a model fixes that seed.
         let commonSeed = models.seedOfCommands(firstSeed: seed)
         run.seed = commonSeed ?? seed
         if let commands {

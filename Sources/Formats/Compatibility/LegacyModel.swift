@@ -8,15 +8,20 @@ import Engine
 /// the flag `--legacy-memberlist` selects that *model*, and a file of 0.6.0 *implies* it: the file
 /// is read as if it had the flag. Most models are such a flag; `Effect` lists the other kinds.
 ///
+/// A `PlannedRun` is a scenario with its commands, and a scenario's own commands are its *script*.
+/// A *sweep* runs several scenarios, each with a series of seeds.
+///
 /// `all` is the only list of models. A correction that changes runs is one more row there.
 package struct LegacyModel: Sendable, Equatable {
     /// The difference from today's run.
     enum Effect {
         /// The setting, a flag, has this value.
         case flag(Setting, Bool)
-        /// An endless run begins at the middle node, even if that node is about to crash.
+        /// In a run without a time limit, the first value is broadcast at the middle node, even if
+        /// that node is about to crash.
         case firstBroadcastInTheMiddle
-        /// In a sweep over several protocols, one with its own repair has no anti-entropy.
+        /// In a sweep over several protocols, a protocol that repairs all losses itself, such as
+        /// the hub, gets no anti-entropy (periodic exchanges that repair losses).
         case noAntiEntropy
         /// In a sweep, a command such as `kill 30%@1` picks the same nodes in every run. They are
         /// picked with the given seed or, if it is nil, with the sweep's first seed.
@@ -31,19 +36,22 @@ package struct LegacyModel: Sendable, Equatable {
     /// The last release whose files can imply the model. It may be later than `lastRelease`: a
     /// memberlist run of 0.10.0 gets the model of 0.6.0 unless its file states the flag.
     var lastImplyingRelease = ReleaseNumber(0, 10)
-    /// True if a line that names no release may be taken for an old one with this model. To prevent
-    /// that, later releases put a mark such as `version=0.8.0` on the lines that it would affect.
+    /// True if the model may be assumed for a line that names no release. To prevent that, later
+    /// releases put a mark such as `version=0.8.0` on the lines that the model would affect.
     var mayBeAssumedWithoutVersion = false
     /// The settings, besides the flag, that rule the model out if the user gives them.
     var overrulingSettingNames: [String] = []
-    /// The mistake of which reports warn, as a clause; nil if the run is as sound as today's.
+    /// The mistake in this behaviour, as a clause for a report's warning; nil if the behaviour is
+    /// different from today's, but not wrong.
     package var flaw: String?
-    /// Returns true if the model would make a difference to the run, whether it is selected or not.
+    /// Returns true if the model would make a difference to the run, whether or not the run already
+    /// has the model's effect.
     let affects: @Sendable (PlannedRun) -> Bool
     /// Replaces `affects` when we decide whether an earlier file implies the model; usually nil.
     var affectsStoredRun: (@Sendable (PlannedRun) -> Bool)?
 
-    /// All models, sorted by `lastRelease`.
+    /// All models, sorted by `lastRelease`. *Probes* are the pings with which memberlist detects
+    /// failed nodes.
     package static let all = [
         LegacyModel(
             subject: "the failure detector", effect: .flag(.requireNamed("probes"), false),
@@ -86,7 +94,8 @@ package struct LegacyModel: Sendable, Equatable {
         LegacyModel(
             subject: "the commands of seed 42 in every run", effect: .commandsOfOneSeed(42),
             lastRelease: ReleaseNumber(0, 10), affects: { $0.scenario.script != nil }),
-        // The runs that later releases add to such a sweep have its commands, too.
+        // A later release that continues such a sweep keeps the commands of the first seed. So
+        // even files of the current release can imply this model.
         LegacyModel(
             subject: "the commands of its first seed in every run", effect: .commandsOfOneSeed(nil),
             lastRelease: ReleaseNumber(0, 11), lastImplyingRelease: .current,
@@ -128,6 +137,7 @@ package struct LegacyModel: Sendable, Equatable {
     func isSelected(in run: PlannedRun) -> Bool {
         switch effect {
         case .flag(let setting, let isSet):
+            // The flag counts at the start, and after each command that changes settings.
             run.successiveScenarios.contains { setting.value($0) == .flag(isSet) }
         case .firstBroadcastInTheMiddle:
             affects(run) && run.allCommands.first == run.scenarioWithoutScript.broadcastAtMiddleNode
@@ -148,9 +158,11 @@ package struct LegacyModel: Sendable, Equatable {
 }
 
 extension Scenario {
-    /// True if the scenario's script names the nodes of one run, as sweeps up to 0.11.0 stored it.
+    /// True if the script names the nodes of one run, such as `kill n1,n4` in place of `kill 30%`.
+    /// Sweeps up to 0.11.0 stored that form.
     fileprivate var hasScriptWithExplicitNodes: Bool {
         guard let script else { return false }
+        // The script has that form if writing out its nodes changes nothing.
         let explicit = try? session(scriptText: script.text).scenarioWithExplicitNodes()
         return explicit?.script == script
     }

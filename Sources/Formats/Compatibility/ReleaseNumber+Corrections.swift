@@ -14,7 +14,9 @@ import Engine
 ///            --do       faults that last beyond the script's last command
 ///     0.14   protocol   a hub that repairs with version vectors
 ///
-/// A *script* is the commands of `--do`. `self` is the release that stored the run.
+/// A *script* is the commands of `--do`. `self` is the release that stored the run. The hub,
+/// Plumtree and `acked-flood` are broadcast protocols. *Version vectors* summarize a node's values
+/// for repairs, and a *durable* node keeps its values when it restarts.
 extension ReleaseNumber {
     /// Returns a notice if `run` may have other events today, because of a correction after this
     /// release; otherwise nil.
@@ -37,14 +39,15 @@ extension ReleaseNumber {
         let spreading = scenario.broadcastProtocol
 
         // These runs differ if the hub makes large repairs, or if replies are lost or late.
-        let isHubWithVectors = spreading.rule == .hub && spreading.antiEntropy?.usesVectors == true
+        let repairsWithVectors = spreading.antiEntropy?.usesVectors ?? false
+        let isHubWithVectors = spreading.rule == .hub && repairsWithVectors
         if isHubWithVectors { return self < ReleaseNumber(0, 14) }
 
         // These differ if a durable node restarts more than once, or if `acked-flood` gets a new
         // value while a retry is due.
         let hasDurableVectors = spreading.keepsVersionVectors && scenario.hasDurableNodes
-        let retriesOnTimer = spreading.singleRetryInterval != nil
-        return (hasDurableVectors || retriesOnTimer) && self < ReleaseNumber(0, 12)
+        let retriesSingleValues = spreading.singleRetryInterval != nil
+        return (hasDurableVectors || retriesSingleValues) && self < ReleaseNumber(0, 12)
     }
 }
 
@@ -64,7 +67,8 @@ extension PlannedRun {
     /// all its runs before release 0.12. The seed decides:
     ///
     /// - the node that gets the first value, if random nodes crash at the start;
-    /// - whether an edit of a random topology and the opposite edit cancel each other.
+    /// - whether an *edit* of a random topology, such as `link n0 n3`, and the opposite edit cancel
+    ///   each other. This is assumed for any script that has both edits.
     fileprivate var hasScriptDecidedByFirstSeed: Bool {
         let commands = scenario.script?.steps.map(\.command) ?? []
         return commands.contains { command in

@@ -2,13 +2,13 @@ import Engine
 package import JSON
 import Text
 
-/// The version number of a release, such as 0.9.0. Stored runs and `--do` lines are read according
-/// to the release that wrote them.
+/// The version number of a release, such as 0.9.0. Stored runs, and command lines that repeat a
+/// run, are read according to the release that wrote them.
 package struct ReleaseNumber: Comparable, Hashable, Sendable, CustomStringConvertible {
     /// The major, the minor and the patch number.
     private let parts: [Int]
 
-    /// The version of these programs.
+    /// The version of these programs. If it cannot be parsed, it counts as later than any release.
     package static let current = ReleaseNumber(Release.version) ?? ReleaseNumber(.max, 0)
 
     /// The last release that wrote files which do not tell their release.
@@ -26,9 +26,10 @@ package struct ReleaseNumber: Comparable, Hashable, Sendable, CustomStringConver
         parts = lacksPatchNumber ? numbers + [0] : numbers
     }
 
-    /// Creates the only release that had `engine`; nil if several have it.
+    /// Creates the only release that had `engine`, a version of the simulator that stored files
+    /// name; nil if several releases have it.
     init?(having engine: EngineVersion) {
-        // Engines 1, 2 and 3 belong to 0.4.0, 0.5.0 and 0.6.0.
+        // Engines 1, 2 and 3 belong to 0.4.0, 0.5.0 and 0.6.0. All later releases have engine 4.
         guard engine.number <= 3 else { return nil }
         self.init(0, 3 + engine.number)
     }

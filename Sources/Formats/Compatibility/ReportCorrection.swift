@@ -6,12 +6,16 @@ import Text
 ///
 /// A replay compares the stored JSON report with a new one, and skips the members that a correction
 /// names. For example, 0.8.0 computed `duplicates-per-node` in another way if nodes were down.
+///
+/// A report's *verdict* says whether the run was valid. A run *converges* when all live nodes have
+/// the values. Its *script* is its timed commands, which may end it early, as `end@9` does.
 package struct ReportCorrection: Sendable {
     /// The releases that reported the other figures.
     private let releases: ClosedRange<ReleaseNumber>
     /// Returns the keys of the members that may differ between a stored report and a new one.
     private let keys: @Sendable (_ stored: JSONValue, _ new: JSONValue) -> [String]
 
+    /// The correction that `hidesEarlyEnd` needs too.
     private static let earlyEnds = ReportCorrection(
         releases: ReleaseNumber(0, 9)...ReleaseNumber(0, 10), keys: keysOfEarlyEnd)
 
@@ -46,7 +50,7 @@ package struct ReportCorrection: Sendable {
         // its stored ending is `limit`.
         if scenario.endsAtConvergence { return end < limit && endedAtLimit(stored) }
 
-        // Any other run is complete only after its recovery period.
+        // Any other run is complete only after its recovery period, the quiet time after the limit.
         return end < limit + scenario.recovery
     }
 
@@ -63,11 +67,12 @@ package struct ReportCorrection: Sendable {
     {
         var keys: [String] = []
 
+        // The stored report counts no node as down, although the new report does.
         let tookDownNodesForLive =
             Metric.down.value(inReport: stored) == 0 && Metric.down.value(inReport: new) != 0
         if tookDownNodesForLive {
             keys.append("reached-share")
-            // A protocol's own results stand under its name.
+            // A protocol's own results stand under its name, which is the setting `dissemination`.
             if case .string(let name)? = stored.value(at: "scenario", "dissemination") {
                 keys.append(name)
             }
@@ -81,14 +86,16 @@ package struct ReportCorrection: Sendable {
     @Sendable private static func keysOfDuplicates(_ stored: JSONValue, _ new: JSONValue)
         -> [String]
     {
-        Metric.down.value(inReport: new) == 0 ? [] : ["duplicates-per-node"]
+        let areAllNodesUp = Metric.down.value(inReport: new) == 0
+        return areAllNodesUp ? [] : ["duplicates-per-node"]
     }
 
-    /// Release 0.9 took the metrics of a protocol file from another set of nodes: it sometimes
-    /// skipped `on_stop`, and counted nodes that had restarted in the last instant.
+    /// Release 0.9 took the metrics of a *protocol file*, a protocol that a user has written, from
+    /// another set of nodes. It sometimes skipped the file's handler `on_stop`, and counted nodes
+    /// that had restarted in the last instant.
     ///
     /// These metrics stand under the file's name. `estimate.mean` is a statistic of a number that
-    /// the nodes record, and `mark.L` is the number of nodes with the mark `L`.
+    /// the nodes *record*, and `mark.L` is the number of nodes that have *marked* themselves `L`.
     @Sendable private static func keysOfRecords(_ stored: JSONValue, _ new: JSONValue) -> [String] {
         guard case .string(let path)? = stored.value(at: "scenario", "protocol") else { return [] }
         let fileName = path.pathParts.name

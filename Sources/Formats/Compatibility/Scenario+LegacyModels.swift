@@ -8,17 +8,21 @@ package import Engine
 ///
 /// A model *is selected* in a run that has its effect, such as its `--legacy-…` flag. It *affects*
 /// a run to which it would make a difference, whether it is selected or not.
+///
+/// A scenario's *script* is its timed commands, such as `kill n3@2`. A `PlannedRun` is a scenario
+/// together with all its commands.
 extension Scenario {
     /// A phrase for the oldest flawed model that the settings select, such as `model of 0.6.0`; nil
     /// if there is none.
     package var legacyPhrase: String? {
         let run = PlannedRun(self)
+        // `all` is sorted by release.
         let oldest = LegacyModel.all.first { $0.flaw != nil && $0.isSelected(in: run) }
         return oldest.map { "model of \($0.lastRelease)" }
     }
 
-    /// The same run without any flawed model. Its script must be parsed again for that, so the
-    /// result is nil if the script has no text.
+    /// The same run without any flawed model. The script must be parsed again for that, so the
+    /// result is nil if the script has kept no source text, or if parsing it fails.
     package var withoutLegacyModels: Scenario? {
         if let script, script.text.isEmpty { return nil }
         let flawedModels = PlannedRun(self).flawedLegacyModels
@@ -27,13 +31,14 @@ extension Scenario {
     }
 
     /// Returns the scenario with `models`. They also change its script's commands, unless
-    /// `keepsCommands` is true. Throws a `ValidationError` if the script does not fit.
+    /// `keepsCommands` is true. Throws a `ValidationError` if the script is invalid in the result.
     func adopting(_ models: [LegacyModel], keepsCommands: Bool = false) throws -> Scenario {
         guard !models.isEmpty else { return self }
 
         var start = PlannedRun(self).scenarioWithoutScript
         for model in models { model.apply(to: &start) }
 
+        // Parse the script again, on top of the changed settings.
         guard let script else { return start }
         return try start.withScript(script.text, with: keepsCommands ? [] : models)
     }
@@ -58,8 +63,11 @@ extension [LegacyModel] {
         return .change(.broadcastProtocol(switched.broadcastProtocol))
     }
 
-    /// Returns the settings that a command must name under these models: those in `typed`, and the
-    /// flags that the models turn on. A flag that a model turns off is left out.
+    /// Returns the names of the settings that count as typed in a command under these models: those
+    /// in `typed`, and the flags that the models turn on. A flag that a model turns off is removed.
+    ///
+    /// For example, under the model of `--legacy-memberlist`, `["probes"]` becomes
+    /// `["probes", "legacy-memberlist"]`.
     func settingNames(typedAs typed: [String]) -> [String] {
         let flags = compactMap(\.flag)
         let flagNames = flags.map(\.setting.name)
@@ -67,7 +75,8 @@ extension [LegacyModel] {
         return otherNames + flags.filter(\.isSet).map(\.setting.name)
     }
 
-    /// Returns the node at which a `--do` line begins under these models; nil for the usual node.
+    /// Returns the node that gets a run's first broadcast under these models: the middle node if a
+    /// model demands that. Nil leaves the choice to today's rule.
     func origin(in scenario: Scenario) -> NodeID? {
         let beginsInTheMiddle = contains { model in
             if case .firstBroadcastInTheMiddle = model.effect { true } else { false }
