@@ -1,10 +1,11 @@
 package import Engine
 import Text
 
-/// Explains why a run has exceeded a challenge's limit on messages or on latency, such as
+/// Explains why a run has exceeded a Gossip Glomers challenge's limit on messages or on latency:
 /// `The farthest nodes are 8 hops of 100 ms apart.`
 ///
-/// The explanation follows from the scenario's settings, and not from measurements.
+/// The explanation follows from the scenario's settings, and not from measurements. The
+/// protocol's `rule` says to whom a node passes a new value; a *flood* sends it to all neighbours.
 extension ChallengeLimits.Excess {
     /// Returns the cause of the excess in a run of `scenario`, or advice, in a sentence or two.
     package func cause(in scenario: Scenario) -> String {
@@ -25,6 +26,7 @@ extension ChallengeLimits.Excess {
 
         let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
         let linkCount = TopologyGraph(neighbors: neighbors).linkCount
+        // A two-way link counts as one link, although both of its ends may send the value.
         return scenario.overlay.isUndirected
             ? "Each value crosses each of the \(linkCount) links once or twice."
             : "Each value crosses up to \(linkCount) links, in messages of its own."
@@ -44,6 +46,7 @@ extension ChallengeLimits.Excess {
         let linkLatency = scenario.network.latencyPhrase
         var cause = "The farthest nodes are \(diameter) hops of \(linkLatency) apart"
         if let interval = broadcastProtocol.batching.interval {
+            // With exponentially distributed gaps between batches, the interval is no upper limit.
             let wait =
                 broadcastProtocol.hasPoissonBatches
                 ? "\(interval.spaced) on average" : "up to \(interval.spaced)"

@@ -3,6 +3,9 @@ package import JSON
 
 /// The verdict on the runs of a Gossip Glomers challenge, as reports give it in text and in JSON:
 /// `in 3 of 4 runs, not passed: 21.00 to 25.00 msgs/op, limit 20`.
+///
+/// Each run has one of the `verdicts`: passed, not passed or not judged. The `overallVerdict` is
+/// that of the run which decides the result, such as the first run that has failed.
 extension ChallengeResult {
     /// The words after "passed" if these runs cannot show all that the challenge asks for.
     /// Challenge 3d also asks for a second run, with partitions.
@@ -19,19 +22,19 @@ extension ChallengeResult {
 
     private var reasons: [String] { overallVerdict.reasons(in: agreeingVerdicts) }
 
-    /// The verdict with its proviso or its reasons: `passed without partitions`, or
+    /// The verdict with its `passQualifier` or its reasons: `passed without partitions`, or
     /// `not passed: 23.51 msgs/op, limit 20`.
     package var verdictText: String {
         var text = overallVerdict.text(with: reasons)
         if let passQualifier { text += " \(passQualifier)" }
 
-        // Some protocols get a longer recovery period by default. `--challenge` prevents that.
+        // The recovery period is the quiet time before the final reads. Some protocols get a longer
+        // one by default than the challenge allows, unless the user gives `--challenge`.
         if hasWrongRecoveryPeriod { text += " (try --challenge \(name), without --recovery)" }
         return text
     }
 
-    /// True if the quiet time before the final reads is among the verdict's `gaps`, the reasons why
-    /// a run cannot be judged.
+    /// True if the recovery period is among the `gaps`, the reasons why a run cannot be judged.
     private var hasWrongRecoveryPeriod: Bool {
         overallVerdict.gaps.contains { gap in
             if case .recovery = gap { true } else { false }
@@ -45,8 +48,8 @@ extension ChallengeResult {
         let agreeingCount = agreeingVerdicts.count
         var text = "in \(agreeingCount) of \(verdicts.count) runs, \(verdictText)"
 
-        // Partitions come at random, so a run may have none, and is then not judged. The overall
-        // verdict is "passed" only if all other runs have passed.
+        // A run under whose seed no random partition has separated nodes is not judged. Only such
+        // runs can differ from an overall verdict of "passed".
         if overallVerdict == .passed, agreeingCount < verdicts.count {
             text += "; in the rest, no lasting partition separated nodes"
         }

@@ -4,9 +4,13 @@ import Text
 /// A verdict in a Gossip Glomers challenge as text, which is a label and its reasons:
 /// `not passed: median 545 ms, limit 400; max 848 ms, limit 600`.
 ///
-/// A reason is a *failure*, a condition that the run has missed, or a *gap*, which has kept the run
-/// from checking a condition. A verdict with failures may also have a *doubt*: a gap about further
-/// limits, which a busy machine has left undecided.
+/// There are three kinds of reasons:
+///
+/// - A *failure* is a condition that the run has missed. It makes the verdict "not passed". An
+///   *excess* is the failure to keep a limit, as in the example.
+/// - A *gap*, such as a wrong number of nodes, has kept the run from checking a condition. Without
+///   a failure, it makes the verdict "not judged".
+/// - A *doubt* is a gap beside a failure: a busy machine has left further limits undecided.
 extension ChallengeVerdict {
     /// The verdict without its reasons.
     package var label: String {
@@ -117,6 +121,7 @@ extension ChallengeVerdict.Gap {
             "it needs --node-count \(required), and the run had \(count.groupedWithNoun("node"))"
         case .rate(let rate, let required):
             "it needs --rate \(required.compactText), not \(rate.compactText)"
+        // The duration is nil if the clients never stop.
         case .duration(nil, let required):
             "it needs --time-limit \(required.inSeconds.compactText)"
         case .duration(let duration?, let required):
@@ -149,13 +154,14 @@ extension Metric {
         case .messagesPerOperation: "msgs/op"
         // The quantile 1 is the maximum.
         case .stableLatency(1): "max"
+        // The third limit is on the quantile 0.5 of the same latency.
         default: "median"
         }
     }
 }
 
 extension MachineLateness {
-    /// The lost time as a clause.
+    /// The time that real nodes lost to other work on their machine, as a clause.
     package var text: String {
         "the machine was busy or suspended: the tester lost \(total.inSeconds.fixed(2)) s"
     }

@@ -1,35 +1,41 @@
 package import Engine
 package import JSON
 
-/// A change to a running cluster as a trace stores it: an object with the settings that the change
-/// covers, such as `{"rate":50}` or `{"topology":"ring"}`.
+/// A change to a running cluster as JSON, for a *trace*, the file with all events of a run.
+///
+/// A change replaces one part of the scenario, such as its topology (`overlay`), its network or its
+/// whole protocol. The JSON has the settings of that part: `{"rate":50}`, `{"topology":"ring"}`.
 extension LiveChange {
     /// The settings as a trace lists them. Settings newer than version 0.4.0 are omitted if they
-    /// are inactive.
+    /// are inactive, which means that they belong to a feature that is not in use.
     package var json: JSONValue {
+        // The `text` of a topology has the graph itself, where the setting would name a file.
         if let overlay {
             return JSONValue(members: [(Setting.topology.name, .string(overlay.text))])
         }
 
-        let written = loggedSettings.filter {
-            Scenario.firstOptions.contains($0.setting.name) || $0.value != .absent
+        let written = loggedSettings.filter { setting, value in
+            let isFromVersion040 = Scenario.firstOptions.contains(setting.name)
+            let isActive = value != .absent
+            return isFromVersion040 || isActive
         }
         return JSONValue(members: written.map { ($0.setting.name, $0.value.json) })
     }
 
-    /// Creates the change from its settings, as a trace lists them; nil if there are none. The
-    /// other settings stay as in `scenario`.
+    /// Creates the change from its settings, as a trace lists them. Other settings stay as in
+    /// `scenario`, and so does one with an invalid value. Returns nil if the settings describe no
+    /// change that the running cluster can adopt.
     package init?(_ settings: JSONObject, in scenario: Scenario) {
         if case .string(let text)? = settings[Setting.topology.name] {
-            guard let overlay = try? Overlay.parse(text),
-                overlay.nodeCounts.contains(scenario.nodeCount)
-            else { return nil }
+            guard let overlay = try? Overlay.parse(text) else { return nil }
+            let fitsCluster = overlay.nodeCounts.contains(scenario.nodeCount)
+            guard fitsCluster else { return nil }
             self = .overlay(overlay)
             return
         }
 
-        // A trace omits these settings when they have their defaults, so their absence resets
-        // them. See `Setting.defaultsOmittedFromLogs`.
+        // A trace omits three settings when they have their defaults (`defaultsOmittedFromLogs`),
+        // so start from those defaults, and not from the values in `scenario`.
         var changed = scenario
         changed.broadcastProtocol.gossipsWithNeighbors = false
         changed.broadcastProtocol.batchClock = .periodic
@@ -42,7 +48,8 @@ extension LiveChange {
             if let given = try? setting.read(json: member.value) { given.apply(&changed) }
         }
 
-        // The first setting decides which part of the scenario the change replaces.
+        // The first setting decides which part of `changed` becomes the change. For example,
+        // `latency` selects the whole network.
         guard let change = firstSetting?.change(to: changed) else { return nil }
         self = change
     }

@@ -1,15 +1,15 @@
 package import Engine
 package import JSON
 
-/// Finds a metric in the JSON report on a run. The metric's `jsonPath` has the keys that lead to
-/// its value, such as `["net", "servers", "msgs-per-op"]`.
+/// Finds a metric, such as the messages per operation, in the JSON report on a run. The metric's
+/// `jsonPath` has the keys that lead to its value: `["net", "servers", "msgs-per-op"]`.
 extension Metric {
     /// The metric's name in JSON and CSV, which is its `jsonPath` without `net`, joined by dots:
     /// `servers.msgs-per-op`.
     package var exportKey: String { jsonPath.drop { $0 == "net" }.joined(separator: ".") }
 
-    /// Returns the value in the JSON `report` on a run; nil if there is none, or if it is no
-    /// possible value.
+    /// Returns the value in the JSON `report` on a run; nil if the report neither has nor implies
+    /// one, or if the number is negative or absurdly large.
     package func value(inReport report: JSONValue) -> Double? {
         guard case .number(let number) = report.value(at: jsonPath) else {
             return impliedValue(inReport: report)
@@ -34,11 +34,13 @@ extension Metric {
         // A report counts the nodes that are down only if there are any.
         if self == .down { return 0 }
 
-        // The same holds for a kind of message, if the report lists kinds at all.
+        // Under `kindsPath` (`net.servers.by-kind`), a report lists only the kinds of messages that
+        // were sent. A report without that object says nothing about any kind.
         let isAboutKind = jsonPath.starts(with: Self.kindsPath)
         if isAboutKind, case .object? = report.value(at: Self.kindsPath) { return 0 }
 
-        // The time or the cost until nodes have a value is null if they never do.
+        // A metric such as `propagation.until-90-percent-of-nodes.time` is null if a broadcast
+        // never reaches that many nodes.
         let isUntilNodesHaveValue = jsonPath.count > 1 && jsonPath[1].hasPrefix("until-")
         if isUntilNodesHaveValue && isNull(inReport: report) { return .infinity }
 

@@ -3,6 +3,9 @@ import Text
 
 /// Describes the latency and the bandwidth of a network in words, such as `100 ms` and
 /// `50 Mbit/s per node`.
+///
+/// Links have one mean latency, unless there is a *latency map*, a file with the latencies between
+/// named groups of nodes, or there are `linkLatencies`, which a graph's file gives for each link.
 extension NetworkModel {
     /// Returns `text` with the names of groups in the latency map, such as `pause asia` for
     /// `pause n17-n24`.
@@ -32,7 +35,7 @@ extension NetworkModel {
 }
 
 extension LinkLatencies {
-    /// The range of the latencies with their name: `0.25 to 40 ms by delay`.
+    /// The range of the latencies, and their name in the graph's file: `0.25 to 40 ms by delay`.
     fileprivate var phrase: String {
         let range = range
         let shortest = Self.roundedMilliseconds(range.lowerBound)
@@ -48,29 +51,5 @@ extension LinkLatencies {
         let milliseconds = latency.inMilliseconds
         guard milliseconds < 10 else { return milliseconds.rounded().compactText }
         return ((milliseconds * 100).rounded() / 100).compactText
-    }
-}
-
-extension Int {
-    /// Returns the quantity in at most three digits, with a prefix before `unit`: `1.5 kB`.
-    package func withSIPrefix(_ unit: String) -> String {
-        var number = Double(self)
-        var prefix = ""
-        for largerPrefix in ["k", "M", "G", "T"] {
-            // From 999.5 on, the number would be rounded to four digits.
-            guard number >= 999.5 else { break }
-            number /= 1_000
-            prefix = largerPrefix
-        }
-
-        // Keep two decimals below 10, and one below 100.
-        let scale: Double =
-            switch number {
-            case ..<10: 100
-            case ..<100: 10
-            default: 1
-            }
-        let rounded = (number * scale).rounded() / scale
-        return "\(rounded.compactText) \(prefix)\(unit)"
     }
 }

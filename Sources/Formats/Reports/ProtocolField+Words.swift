@@ -14,6 +14,7 @@ extension ProtocolField {
         case .text(let text): text
         case .nodes(let nodes):
             nodes.isEmpty ? "none" : nodes.map { names[$0] }.joined(separator: " ")
+        // The values that clients have broadcast are numbers, and are written as a set.
         case .values(let values): values.setNotation()
         }
     }
@@ -41,13 +42,14 @@ extension ProtocolField {
 }
 
 extension ProtocolReport {
-    /// The `jsonFields`, or else the metrics, as a JSON object; nil if the protocol has neither.
+    /// The protocol's own part of a JSON report. It has the fields that the protocol has chosen for
+    /// JSON or, if there are none, the protocol's metrics. Nil if there are no metrics either.
     var json: JSONValue? {
         let members =
             jsonFields.isEmpty
             ? metrics.entries.map { ($0.metric.name, JSONValue($0.value)) }
             : jsonFields.map { ($0.name, $0.json) }
-        // A plain `nil` would be JSON's null.
+        // `.none` is the empty optional. The literal `nil` would become JSON's null here.
         return members.isEmpty ? .none : JSONValue(members: members)
     }
 }

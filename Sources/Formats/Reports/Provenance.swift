@@ -7,7 +7,7 @@ package import JSON
 package struct Provenance: Hashable, Sendable {
     /// The version of the program.
     package let version: String
-    /// The engine with which the run was made.
+    /// The revision of the simulator. Another revision may run the same scenario differently.
     package let engine: EngineVersion
 
     /// This program.
@@ -27,7 +27,7 @@ package struct Provenance: Hashable, Sendable {
         self.init(version: version, engine: try EngineVersion(of: json))
     }
 
-    /// The release of the program; this release if the version is no number.
+    /// The `version` in a form that can be compared; the running program's if it cannot be parsed.
     package var release: ReleaseNumber { ReleaseNumber(version) ?? .current }
 
     /// The members with which a stored run begins.
@@ -38,7 +38,7 @@ package struct Provenance: Hashable, Sendable {
 
 extension EngineVersion {
     private static let jsonKey = "engine"
-    /// The engine of files and commands that name no engine, as in version 0.4.0.
+    /// The first engine. A file without an `engine` member, as version 0.4.0 writes it, is from it.
     private static let unnamed = EngineVersion(1)
 
     /// Reads the `engine` member of a stored run, such as `{"engine":4}`. Throws a
@@ -61,8 +61,8 @@ extension EngineVersion {
             "this run is from engine \(number); with engine \(Self.current.number), details may differ"
     }
 
-    /// The `engine` member of a stored run. It is omitted for the first engine, whose files and
-    /// commands stay unchanged.
+    /// The `engine` member of a stored run. It is omitted for the first engine, whose files never
+    /// have one.
     package var jsonMembers: [(String, JSONValue)] {
         self == .unnamed ? [] : [(Self.jsonKey, JSONValue(number))]
     }

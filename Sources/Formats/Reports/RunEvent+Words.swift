@@ -10,25 +10,36 @@ extension RunEvent {
     /// be empty. The content of a message is left out.
     package func verbAndObject(_ names: NodeNames = NodeNames()) -> (verb: String, object: String) {
         switch self {
+        // Events of messages. `dissemination` is the passing on of new values, as opposed to
+        // repairs such as anti-entropy.
         case .sent(let message): (message.content.kind == .dissemination ? "sends" : "gossips", "")
         case .delivered: ("arrives", "")
         case .dropped(_, let reason): ("is \(reason.phrase)", "")
         case .duplicated: ("arrives twice", "")
+
+        // Events of a node: it gets a new value, or changes its belief about another node.
         case .learned(_, let value, let source):
             ("learns \(value)", "from " + (source.map { names[$0] } ?? "its client"))
         case .believed(_, .suspect, let other): ("suspects", names[other])
         case .believed(_, let status, let other): ("thinks", "\(names[other]) \(status)")
+
+        // Events of a client's request.
         case .invoked(let operation): operation.action.request
         case .completed(let operation): operation.action.reply
         case .timedOut: ("its client times out", "")
         case .failed(_, .refused): ("refuses a request", "")
         case .failed(_, .unclear): ("its client gets an error", "")
+
+        // Events of the cluster. `cut` has all links that are now blocked, and `impaired` all
+        // faults that now lose, duplicate or delay messages.
         case .changed(let change): (change.words, "")
         case .cut(let links): (links.isEmpty ? "all links work again" : "links are cut", "")
         case .impaired([]): ("all links are healthy again", "")
         // `naming` puts the names of the nodes in place of `n0`, `n1` and so on.
         case .impaired(let faults): (names.naming(faults.map(\.words).joined(separator: ", ")), "")
         case .nodes(_, let change): (change.verb, "")
+
+        // The start of a phase. The phase before `finished` is the recovery.
         case .entered(.finished): ("the run is over", "")
         case .entered: ("clients stop, all faults end", "")
         }
@@ -58,6 +69,7 @@ extension ClientOperation.Action {
         switch self {
         case .broadcast(let value): ("is asked to broadcast", "\(value)")
         case .read: ("is asked for its values", "")
+        // Any other request, such as one to add `argument` to a counter.
         case .call(let argument): ("is called with", "\(argument)")
         }
     }
@@ -73,10 +85,10 @@ extension ClientOperation.Action {
 }
 
 extension LiveChange {
-    /// The settings that the change covers, such as `rate 50`.
+    /// The settings that the change covers, such as `rate 50`, without those of unused features.
     fileprivate var words: String {
-        let present = loggedSettings.filter { $0.value != .absent }
-        return present.map { "\($0.setting.name) \($0.value.text)" }.joined(separator: ", ")
+        let active = loggedSettings.filter { $0.value != .absent }
+        return active.map { "\($0.setting.name) \($0.value.text)" }.joined(separator: ", ")
     }
 }
 

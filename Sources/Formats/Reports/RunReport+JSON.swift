@@ -9,9 +9,12 @@ import Text
 ///
 /// `net` counts the messages, and `workload` has the checker's results on the clients' reads. Both
 /// use the names of Maelstrom, the test bench of Gossip Glomers. `propagation` says how far and how
-/// fast the values have spread.
+/// fast the values have spread. `digest` is a hash of the run's events.
+///
+/// A run *is partial* if it was interrupted, or if the end of its script of commands stopped it.
+/// Only in the second case does it also *end early*.
 extension RunReport {
-    /// The key that marks a run that was ended by its script, as opposed to an interrupted run.
+    /// The key of the member that a report has only if the run ends early.
     package static let earlyEndKey = "ended-early"
 
     /// The report as JSON. Latencies are in milliseconds, and unmeasured metrics are null.
@@ -29,16 +32,18 @@ extension RunReport {
             by: Provenance.current.jsonMembers, results, isPartial: isPartial)
 
         if endsEarly {
+            // A stopped value is one that some node lacks, and that no node spreads any more.
             let earlyEnd: JSONValue = ["stopped-count": JSONValue(stoppedValueCount)]
             report = report.appendingMember(Self.earlyEndKey, earlyEnd)
         }
+        // Some protocols add a member of their own.
         return report.appendingMember(protocolReport.name, protocolReport.json)
     }
 
     private var propagationJSON: JSONValue {
         var object = propagation.jsonObject
 
-        // The course of the epidemic.
+        // The spread of the values through the cluster as a whole.
         object.append("reached-share", JSONValue(epidemic.reachedShare))
         let spreadsInRounds = scenario.broadcastProtocol.intervalIfOnlyRounds != nil
         if spreadsInRounds { object.append("rounds", JSONValue(epidemic.rounds)) }
@@ -50,14 +55,15 @@ extension RunReport {
         object.append("delivery-latencies", deliveryLatenciesJSON)
         object.append("duplicates-per-node", JSONValue(Metric.duplicatesPerNode.value(in: self)))
 
+        // A member such as `until-90-percent-of-nodes` for each level, which is a share of nodes.
         for level in Coverage.Level.allCases {
             object.append(Metric.time(to: level).groupKey, coverageJSON(level))
         }
         return .object(object)
     }
 
-    /// Returns the metrics of `level`, such as the time until 90 % of the nodes have a value. Null
-    /// means never, so unmeasured metrics are left out.
+    /// Returns the metrics of `level`, such as the time until 90 % of the nodes have a value. Here,
+    /// null stands for "never", so a metric that was not measured is left out instead.
     private func coverageJSON(_ level: Coverage.Level) -> JSONValue {
         var object: JSONObject = ["reached-count": JSONValue(coverage(level).reachedCount)]
         for metric in Metric.coverage(level) {
@@ -76,15 +82,16 @@ extension RunReport {
     }
 }
 
-/// The parts of a JSON path such as `["propagation", "delivery-latencies", "mean"]`.
+/// A metric's `jsonPath` is its place in the report. In the path
+/// `["propagation", "delivery-latencies", "mean"]`, the group is `delivery-latencies`.
 extension Metric {
     fileprivate var groupKey: String { jsonPath[1] }
     fileprivate var keyInGroup: String { jsonPath[2] }
 }
 
 extension JSONValue {
-    /// Returns a report: the members that name its `origin`, its `results`, and
-    /// `"partial": true` if it `isPartial`.
+    /// Returns a report. It begins with the members in `origin`, such as the program's version. The
+    /// `results` follow, and `"partial": true` if it `isPartial`.
     package static func report(
         by origin: [(String, JSONValue)], _ results: JSONObject, isPartial: Bool = false
     ) -> JSONValue {
@@ -102,84 +109,9 @@ extension JSONValue {
     }
 }
 
-// MARK: - Messages
-
-extension TrafficCounts {
-    /// Returns the traffic as JSON. Nodes are `servers` there. Messages between clients and nodes
-    /// cannot be lost, so each counts as received, even by a node that is down.
-    ///
-    /// `forwardCount` is the number of messages that nodes forwarded on behalf of clients.
-    /// `outcomes` is nil if they are unknown.
-    package func json(
-        messagesPerSecond: Double? = nil, forwardCount: Int = 0, listsKinds: Bool = false,
-        outcomes: OutcomeCounts? = nil
-    ) -> JSONValue {
-        let clientSendCount = clientSendCount + forwardCount
-        let allSendCount = clientSendCount + serverSendCount
-
-        var servers = serverCounts(messagesPerSecond: messagesPerSecond)
-        if listsKinds { servers.append("by-kind", kindsJSON) }
-        if let outcomes { servers.append("by-outcome", outcomes.json) }
-
-        return [
-            "all": [
-                "send-count": JSONValue(allSendCount),
-                "recv-count": JSONValue(clientSendCount + serverReceiveCount),
-                "msg-count": JSONValue(allSendCount),
-                "msgs-per-op": JSONValue(perOperation(allSendCount)),
-            ],
-            "clients": [
-                "send-count": JSONValue(clientSendCount),
-                "recv-count": JSONValue(clientSendCount),
-                "msg-count": JSONValue(clientSendCount),
-                "timeout-count": JSONValue(timeOutCount),
-            ],
-            "servers": .object(servers),
-        ]
-    }
-
-    /// Returns the counts of the messages between nodes.
-    private func serverCounts(messagesPerSecond: Double?) -> JSONObject {
-        [
-            "send-count": JSONValue(serverSendCount),
-            "recv-count": JSONValue(serverReceiveCount),
-            "msg-count": JSONValue(serverSendCount),
-            "msgs-per-op": JSONValue(messagesPerOperation),
-            "msgs-per-broadcast": JSONValue(messagesPerBroadcast),
-            "msgs-per-second": JSONValue(messagesPerSecond),
-            "byte-count": JSONValue(sentBytes),
-            "bytes-per-op": JSONValue(bytesPerOperation),
-            "bytes-per-msg": JSONValue(bytesPerMessage),
-            "value-count": JSONValue(sentCopies),
-            "values-per-msg": JSONValue(valuesPerMessage),
-            "cut-count": JSONValue(cutCount),
-            "lost-count": JSONValue(lostCount),
-            "down-count": JSONValue(downCount),
-            "duplicate-count": JSONValue(duplicateCount),
-        ]
-    }
-
-    private var kindsJSON: JSONValue {
-        var object = JSONObject()
-        for entry in byKind {
-            let counts: JSONValue = [
-                "send-count": JSONValue(entry.messageCount),
-                "byte-count": JSONValue(entry.byteCount),
-            ]
-            object.append(entry.kind, counts)
-        }
-        return .object(object)
-    }
-}
-
-extension OutcomeCounts {
-    fileprivate var json: JSONValue {
-        JSONValue(members: MessageOutcome.allCases.map { ($0.rawValue, JSONValue(self[$0])) })
-    }
-}
-
 // MARK: - Values
 
+/// The results of Maelstrom's checker `set-full`, which looks for each value in the reads.
 extension SetFullResults {
     /// Returns the results as JSON. If the run `isPartial`, missing values may have been in flight,
     /// so its validity is unknown.
@@ -193,6 +125,7 @@ extension SetFullResults {
             "lost": .array(lost.map { JSONValue($0.index) }),
             "never-read-count": JSONValue(neverReadCount),
             "stale-count": JSONValue(staleCount),
+            // Maelstrom has this member too. Nodes keep their values in sets, so none occurs twice.
             "duplicated-count": 0,
             "stable-latencies": Quantiles(sorted: stableLatencies).json { JSONValue($0) },
         ]

@@ -2,8 +2,8 @@ package import Engine
 
 /// The options of a scenario as columns of a CSV table.
 ///
-/// A column keeps its position from version to version, so the options are in three groups by
-/// their age, with columns of metrics between them:
+/// A column keeps its position from version to version, so new columns go at the end. The options
+/// are thus in three groups by their age, with columns of measured results (metrics) between them:
 ///
 ///     first options | basic metrics | later options | metrics of deliveries | newest options
 extension Scenario {
@@ -17,7 +17,8 @@ extension Scenario {
         "strict-rounds", "topology-format", "link-latency", "protocol", "set", "legacy-convergence",
     ]
 
-    /// The options in their groups: those of version 0.4.0, the `laterOptions`, and all others.
+    /// The options with their values, in three groups: the `firstOptions`, which are those of
+    /// version 0.4.0, the `laterOptions`, and all others.
     package var csvColumns: (first: [NamedValue], later: [NamedValue], newest: [NamedValue]) {
         let options = settingValues
         let first = options.filter { Self.firstOptions.contains($0.name) }

@@ -9,6 +9,9 @@ import ProtocolFiles
 ///
 /// A missing or null option has its default, because older files lack newer options. The default of
 /// a new option must therefore leave existing runs unchanged.
+///
+/// *Attachments* are members that follow the options: the contents of the data files that options
+/// name, the hash of a protocol's source file, and the script of timed commands.
 extension Scenario {
     package typealias NamedValue = (name: String, value: SettingValue)
 
@@ -18,14 +21,13 @@ extension Scenario {
         static let topology = Setting.topology.name
         static let latencyMap = "latency-map"
 
+        // The attachments.
         static let latencyMapText = "latency-map-text"
         static let linkLatencyText = "link-latency-text"
         static let topologyGraph = "topology-graph"
         static let protocolHash = "protocol-hash"
         static let script = "do"
 
-        /// The *attachments*, which follow the options: the contents of the files that options
-        /// name, the hash of a protocol file, and the script.
         static let attachments = [
             latencyMapText, linkLatencyText, topologyGraph, protocolHash, script,
         ]
@@ -62,8 +64,11 @@ extension Scenario {
     /// Returns true if an option that is newer than version 0.4.0 must be written: it has a value,
     /// and that is not its default.
     private static func needsStoring(_ option: NamedValue, defaultValue: SettingValue) -> Bool {
-        guard option.value != defaultValue, option.value != .absent else { return false }
-        // The graph itself is stored, so the format of its file no longer matters.
+        let hasValue = option.value != .absent
+        guard hasValue, option.value != defaultValue else { return false }
+
+        // `topology-format` is never written. The graph itself is stored, so the format of its file
+        // no longer matters.
         return option.name != Setting.topologyFormat.name
     }
 
@@ -75,7 +80,11 @@ extension Scenario {
             object.append(JSONKey.linkLatencyText, .string(latencies.text))
         }
         if let file = protocolFile { object.append(JSONKey.protocolHash, .string(file.hash)) }
-        if overlay.givenGraph != nil { object.append(JSONKey.topologyGraph, .string(overlay.text)) }
+
+        // The name of a built-in or generated topology is enough to create it again.
+        let isUsersGraph = overlay.givenGraph != nil
+        if isUsersGraph { object.append(JSONKey.topologyGraph, .string(overlay.text)) }
+
         if let script { object.append(JSONKey.script, .string(script.text)) }
     }
 }
@@ -85,18 +94,22 @@ extension PlannedRun {
     /// while it runs, and some members depend on those commands.
     var json: JSONValue {
         var object = scenario.optionsToStore
+        // Flags such as `legacy-memberlist` select the behaviour of an earlier release.
         LegacyModel.writeFlags(to: &object, for: self)
         writeDormantFailureDetector(to: &object)
         scenario.appendAttachments(to: &object)
         return .object(object)
     }
 
-    /// Writes the settings of a failure detector that a preset has set up, but that only a command
-    /// switches on. Their values come from the first protocol of the run that has the detector.
+    /// Writes the settings of a failure detector that is off at the start, and that a command
+    /// switches on later. A preset may have set them, but `optionsToStore` leaves them out while
+    /// the detector is off. Their values come from the run's first protocol that has the detector.
     private func writeDormantFailureDetector(to object: inout JSONObject) {
         guard !scenario.detectsFailures else { return }
-        let hasDetectorSettings = scenario.membership != MembershipSettings()
-        guard hasDetectorSettings,
+
+        let defaultDetectorSettings = MembershipSettings()
+        let hasOwnDetectorSettings = scenario.membership != defaultDetectorSettings
+        guard hasOwnDetectorSettings,
             let withDetector = scenariosPerProtocol.first(where: \.detectsFailures)
         else { return }
 
@@ -113,6 +126,7 @@ extension SettingValue {
         switch self {
         case .integer(let integer): JSONValue(integer)
         case .number(let number):
+            // A whole number is written as an integer.
             Int(exactly: number).map { JSONValue($0) } ?? JSONValue(number)
         case .flag(let isSet): .bool(isSet)
         case .texts(let texts): .array(texts.map { .string($0) })

@@ -1,6 +1,5 @@
 import ArgumentParser
 package import Engine
-import Files
 package import JSON
 import ProtocolFiles
 
@@ -27,9 +26,12 @@ extension Scenario {
 
         // Unlike other options, a null time limit means that there is none.
         if object["time-limit"] == .null { workload.timeLimit = nil }
+
+        // The script has the commands that the cluster gets while it runs.
         if case .string(let text)? = object[JSONKey.script] { self = try withScript(text) }
 
-        guard allowsNoTimeLimit || plannedDuration != nil else {
+        let hasEnd = plannedDuration != nil
+        guard allowsNoTimeLimit || hasEnd else {
             throw ValidationError(
                 "the scenario has no time limit: only the dashboard runs without end")
         }
@@ -55,9 +57,11 @@ extension Scenario {
     private static func givenSettings(in object: JSONObject) throws -> [GivenSetting] {
         let overlay = try storedOverlay(in: object)
 
-        // Parsed as plain options, the topology and the latency map could open files.
+        // Remove the topology (`overlay`) and the latency map, because parsing them as plain
+        // options could open files. `.none` removes a member, where `nil` would be JSON's null.
         var plainOptions = object
         plainOptions[JSONKey.latencyMap] = .none
+        // A topology that is not a string stays, and is treated like any other option.
         if overlay != nil {
             plainOptions[JSONKey.topology] = .none
             plainOptions[Setting.topologyFormat.name] = .none
@@ -78,7 +82,7 @@ extension Scenario {
     private static func givenSettings(of member: JSONObject.Member) throws -> [GivenSetting] {
         guard let setting = Setting.named(member.key), member.value != .null else { return [] }
 
-        // `storedProtocolFile` reads this member, without loading the file.
+        // `"protocol":"gossip.py"` is left to `storedProtocolFile`, which does not load the file.
         if setting.name == Setting.protocolFile.name, case .string = member.value { return [] }
 
         if case .array(let elements) = member.value, setting.isRepeatable {
@@ -86,11 +90,11 @@ extension Scenario {
         }
 
         var given = try setting.read(json: member.value)
-        // The failure detector may be off until a command switches it on. Marked as stored, its
-        // settings are accepted although they have no effect yet.
-        if Setting.membership.contains(where: { $0.name == setting.name }) {
-            given.isFromStoredRun = true
-        }
+
+        // A setting that has no effect is normally refused. But the failure detector may be off
+        // until a command switches it on, so its settings get the mark that lifts this check.
+        let isDetectorSetting = Setting.membership.contains { $0.name == setting.name }
+        if isDetectorSetting { given.isFromStoredRun = true }
         return [given]
     }
 
@@ -126,7 +130,7 @@ extension Scenario {
     }
 
     /// Reads the path in `protocol` and the hash in `protocol-hash`; nil if there is no path. The
-    /// result has no code.
+    /// result only names the file with the protocol's code, which is not loaded.
     private static func storedProtocolFile(in object: JSONObject) throws -> ProtocolFile? {
         guard case .string(let path)? = object[Setting.protocolFile.name] else { return nil }
         guard case .string(let hash)? = object[JSONKey.protocolHash] else {
@@ -171,34 +175,6 @@ extension Setting {
             return try parse(text)
         } catch {
             throw ValidationError("the scenario: '\(text)' is invalid for '\(name)': \(error)")
-        }
-    }
-}
-
-extension JSONValue {
-    /// Reads the object with a scenario at the start of a file: of a session, the report of a run,
-    /// or a trace. For example, a trace begins with
-    /// `{"trace":1,"version":"0.14.0","engine":4,"scenario":{…}}`.
-    ///
-    /// Throws a `SystemFailure` if the file cannot be read, and a `ValidationError` if it does not
-    /// begin with such an object.
-    init(scenarioFileAt path: String) throws {
-        let text = try TextFile(path: path, truncatesIfTooLong: true).text
-        let advice =
-            "give a file that the dashboard exported, or one that 'gossip-lab run --format json' "
-            + "or 'gossip-lab trace' writes."
-
-        do {
-            // A trace is not one JSON value, but its first line is.
-            let firstLine = text.prefix { !$0.isNewline }
-            let valueOfFirstLine = try? JSONValue(parsing: Array(firstLine.utf8)[...])
-            self = try valueOfFirstLine ?? JSONValue(parsing: Array(text.utf8)[...])
-        } catch {
-            throw ValidationError("it is not JSON, \(error): \(advice)")
-        }
-
-        guard value(at: "scenario") != nil else {
-            throw ValidationError("it has no scenario: \(advice)")
         }
     }
 }

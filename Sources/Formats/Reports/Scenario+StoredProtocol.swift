@@ -5,8 +5,9 @@ import ProtocolFiles
 
 /// Gives a stored scenario the code of its protocol file.
 ///
-/// Stored data never starts code, so such a scenario has only the file's path and a hash of its
-/// code. To run the scenario again, the user must type the file, as in `--protocol gossip.py`.
+/// A *protocol file* is a user's protocol in Python. Opening a saved run must never execute code,
+/// so a stored scenario has only the file's path and a hash of its code. To run the scenario again,
+/// the user must name the file, as in `--protocol gossip.py`.
 extension Scenario {
     /// Returns the scenario with the code of the file that the user has given with `--protocol`.
     /// The hashes are not compared, so the code may have changed since the scenario was stored.
@@ -16,8 +17,10 @@ extension Scenario {
     func loadingProtocol(from given: GivenSettings) throws -> Scenario {
         let isFileGiven = given.contains(Setting.protocolFile.name)
         guard let stored = protocolFile else {
-            guard isFileGiven else { return self }
-            throw ValidationError("the run has a built-in protocol: leave '--protocol' out.")
+            if isFileGiven {
+                throw ValidationError("the run has a built-in protocol: leave '--protocol' out.")
+            }
+            return self
         }
         guard isFileGiven else { throw Self.missingCodeFailure(for: stored) }
 
@@ -28,8 +31,8 @@ extension Scenario {
         return swappingProtocolFile(stored, with: file)
     }
 
-    /// Returns the scenario with the one of `files` that it ran, which is recognized by its hash.
-    /// Throws if there is none.
+    /// Returns the scenario with the code of the file in `files` that has the stored hash. Throws
+    /// if no file has that hash. A scenario with a built-in protocol is returned unchanged.
     package func withProtocolCode(from files: [ProtocolFile]) throws(InputFailure) -> Scenario {
         guard let stored = protocolFile else { return self }
 
@@ -48,7 +51,8 @@ extension Scenario {
         var scenario = self
         scenario.broadcastProtocol.rule = DisseminationRule(file.keepingSettings(of: stored))
 
-        // The commands of a script refer to the file too, so parse them again with the new one.
+        // The commands of a script refer to the file too, so parse them again with the new file.
+        // If that fails, the script stays as it is.
         guard let script else { return scenario }
         return (try? scenario.withScript(script.text)) ?? scenario
     }

@@ -4,7 +4,8 @@ import Text
 /// The warnings that are printed before a run, most of which are about the topology:
 /// `'~n0-n24' has no effect on grid of 25 nodes: n0 has links only to n1 n5`.
 ///
-/// An *edit* changes a topology, as `~n0-n1` in `grid~n0-n1` removes a link.
+/// `overlay` is the topology. An *edit* is a change that follows its name: in `grid~n0-n1+n0-n24`,
+/// `~n0-n1` removes a link, and `+n0-n24` adds one.
 extension Scenario {
     /// Returns `text` with the names of groups and nodes in place of `n0`, `n1` ….
     package func substitutingNames(_ text: String) -> String {
@@ -18,12 +19,14 @@ extension Scenario {
     package var settingWarnings: [String] {
         var warnings: [String] = []
 
+        // A protocol may adjust a setting: `'--d-out 5' runs as 3: …`.
         let wording = broadcastProtocol.traits.wording
         if let adjustment = wording.adjustedSettingWarning?(broadcastProtocol.rule) {
             warnings.append(adjustment)
         }
 
-        // A cut such as `n0-n9|*` isolates each listed node, where two sides may have been meant.
+        // A cut of the links `n0-n9|*` isolates each of the ten nodes, although the user may have
+        // meant a partition into two sides. A fault with a percentage of nodes gets no such note.
         let faultsWithoutPercentage = faults.filter { $0.share == nil }
         warnings += faultsWithoutPercentage.compactMap { $0.fault.isolationNote(in: self) }
 
@@ -37,7 +40,8 @@ extension Scenario {
         var warnings = fileWarnings + latencyWarnings
         if let editWarning { warnings.append(editWarning) }
 
-        // The file's warnings describe the graph before any edits.
+        // The file's warnings may already say "not connected" or "not strongly connected". They
+        // describe the graph before any edits, so an edited graph is checked again.
         let hasWarnedOfConnectivity =
             overlay.edits.isEmpty && fileWarnings.contains { $0.contains("connected") }
         if !hasWarnedOfConnectivity, let connectivityWarning {
@@ -81,11 +85,14 @@ extension Scenario {
     /// node that `edit` names.
     private static func reasonForNoEffect(of edit: TopologyEdit, neighbors: [Int]) -> String {
         if case .link = edit {
+            // `+n0-n1` becomes `~n0-n1`.
             let removal = "~\(edit.description.dropFirst())"
             return "the link exists, and '\(removal)' would remove it"
         }
 
-        let node = "n\(edit.editNumbers[0])"
+        // The edit removes a link that does not exist.
+        let firstNodeNumber = edit.editNumbers[0]
+        let node = "n\(firstNodeNumber)"
         if neighbors.isEmpty { return "\(node) has no links" }
 
         let neighborList = neighbors.map { "n\($0)" }.listed(atMost: 6)
@@ -95,72 +102,16 @@ extension Scenario {
     /// The topology without its edits, with the size and the seed if its links depend on them:
     /// `grid of 25 nodes`.
     private var uneditedTopologyPhrase: String {
-        var phrase = overlay.givenGraph == nil ? overlay.base.name : overlay.base.title
-        if overlay.requiredNodeCount == nil { phrase += " of \(nodeCount.groupedWithNoun("node"))" }
+        let isUsersGraph = overlay.givenGraph != nil
+        let fitsSeveralSizes = overlay.requiredNodeCount == nil
+
+        // `name` is the value on the command line, and `title` the name that reports show.
+        let unedited = overlay.base
+        var phrase = isUsersGraph ? unedited.title : unedited.name
+        if fitsSeveralSizes { phrase += " of \(nodeCount.groupedWithNoun("node"))" }
         return phrase + seedSuffixIfRandom
     }
 
-    private var seedSuffixIfRandom: String { overlay.isRandom ? " with seed \(seed)" : "" }
-
-    // MARK: Connectivity
-
-    /// A warning if the links do not lead from every node to every other; otherwise nil. O(links).
-    package var connectivityWarning: String? {
-        let mayBeDisconnected =
-            overlay.isRandom || overlay.givenGraph != nil || !overlay.edits.isEmpty
-        guard mayBeDisconnected else { return nil }
-
-        let outgoing = overlay.neighbors(nodeCount: nodeCount)
-        let incoming = overlay.isUndirected ? outgoing : Self.reversingLinks(outgoing)
-        let name = overlay.title + seedSuffixIfRandom
-
-        // A search that follows links in both directions visits one whole part of the graph.
-        let partCount = Self.searchCount(along: [outgoing, incoming])
-        if partCount > 1 { return "\(name) has \(partCount) parts that are not connected" }
-        if overlay.isUndirected { return nil }
-
-        // Every node reaches every other if the first node reaches all, and all reach the first.
-        let isStronglyConnected =
-            Self.searchCount(along: [outgoing]) <= 1 && Self.searchCount(along: [incoming]) <= 1
-        if isStronglyConnected { return nil }
-        return "the one-way links of \(name) do not lead from every node to every other"
-    }
-
-    /// The `connectivityWarning`, if the protocol sends values along the links.
-    package var unreachableNodesWarning: String? {
-        let followsLinks =
-            broadcastProtocol.routing == .scenarioTopology || broadcastProtocol.gossipsWithNeighbors
-        return followsLinks ? connectivityWarning : nil
-    }
-
-    /// Returns for each node the nodes that have a link to it.
-    private static func reversingLinks(_ outgoing: [[NodeID]]) -> [[NodeID]] {
-        var incoming = [[NodeID]](repeating: [], count: outgoing.count)
-        for (source, targets) in outgoing.enumerated() {
-            for target in targets { incoming[target.index].append(NodeID(source)) }
-        }
-        return incoming
-    }
-
-    /// Returns the number of depth-first searches that it takes to visit all nodes. A search may
-    /// follow the links of any of `graphs`, each of which has a list of neighbours per node.
-    private static func searchCount(along graphs: [[[NodeID]]]) -> Int {
-        var isVisited = [Bool](repeating: false, count: graphs[0].count)
-        var count = 0
-        for start in isVisited.indices where !isVisited[start] {
-            count += 1
-
-            isVisited[start] = true
-            var stack = [start]
-            while let node = stack.popLast() {
-                for graph in graphs {
-                    for next in graph[node] where !isVisited[next.index] {
-                        isVisited[next.index] = true
-                        stack.append(next.index)
-                    }
-                }
-            }
-        }
-        return count
-    }
+    /// The words after the name of a random topology, such as ` with seed 42`; otherwise empty.
+    var seedSuffixIfRandom: String { overlay.isRandom ? " with seed \(seed)" : "" }
 }

@@ -7,17 +7,21 @@ import Text
 ///     header    grid, flood, no anti-entropy, links 100 ms, 100 requests/s, seed 42
 ///     summary   grid of 25, flood, no anti-entropy, 100 ms, 100 op/s for 20 s, seed 42
 ///
-/// *Dissemination* is how nodes pass on a new value. *Repair*, such as anti-entropy, brings them
-/// the values that they have missed. A header's `ScenarioPhrase` also has a topic, such as
-/// `.latency`, by which the dashboard chooses the phrases to shorten or omit.
+/// `overlay` is the topology. The protocol's `rule`, such as `flood`, decides the *dissemination*:
+/// how nodes pass on a new value. *Repair*, such as anti-entropy, brings them the values that they
+/// have missed. The *nemesis* causes faults at random, in addition to the scheduled `faults`.
+///
+/// A header's `ScenarioPhrase` also has a topic, such as `.latency`, by which the dashboard chooses
+/// the phrases to shorten or omit.
 extension Scenario {
     // MARK: Header
 
     /// Returns the phrases for a running cluster, without its size: `grid`, `flood`, `links 100 ms`
-    /// …. If `isBrief`, they have only the number of faults.
+    /// …. If `isBrief`, the faults are only counted, and not described.
     package func phrases(isBrief: Bool) -> [ScenarioPhrase] {
+        // For a protocol that knows all nodes, the first phrase is its name, and not a topology.
         let protocolPhrases = [
-            ScenarioPhrase(hasOwnPeers ? .other : .topology, topologyPhrase),
+            ScenarioPhrase(picksPeersFromAllNodes ? .other : .topology, topologyPhrase),
             ScenarioPhrase(.dissemination, disseminationPhrase),
             repairPhrase(isForHeader: true),
         ]
@@ -58,6 +62,7 @@ extension Scenario {
         phrases += faultPhrases
 
         var load = loadPhrase(rateUnit: "op/s")
+        // A run "until converged" usually ends before its time limit.
         if let limit = workload.timeLimit, !endsAtConvergence { load += " for \(limit.spaced)" }
         phrases.append(load)
 
@@ -70,19 +75,27 @@ extension Scenario {
         let text = "\(disseminationPhrase), \(repairPhrase(isForHeader: false).text)"
 
         // The phrases `fan-out 3` and `batches every 50 ms` do not say which rule they belong to.
-        let isBatchedFlood = rule.floods && broadcastProtocol.batching != .eager
+        let isBatchedFlood = rule.floods && sendsBatches
         let lacksName = rule.fanout != nil || isBatchedFlood
         return lacksName ? "\(rule.name), \(text)" : text
     }
 
+    /// True if nodes collect values and send them at intervals, and not at once (eagerly).
+    private var sendsBatches: Bool { broadcastProtocol.batching != .eager }
+
     // MARK: Topology
 
-    /// A remark that the topology has no effect, and on what would give it one; nil if values
-    /// follow its links, or if it makes no difference that they do not.
+    /// A remark that the topology has no effect, with the option that would give it one; nil if the
+    /// protocol uses the topology, or behaves as if it did.
     package var unusedTopologyRemark: String? {
+        // Values take the scenario's links, random links, or the links of a topology that is fixed
+        // in the protocol, such as a star around a hub. The scenario may have that same topology.
         let routing = broadcastProtocol.routing
         let followsLinks = routing == .scenarioTopology || routing == .fixedTopology(overlay)
-        if followsLinks || broadcastProtocol.usesTopology { return nil }
+        if followsLinks { return nil }
+
+        // The anti-entropy alone may use the topology, by drawing its peers from the neighbours.
+        if broadcastProtocol.usesTopology { return nil }
 
         let couldDrawNeighbors = routing == .random && broadcastProtocol.canGossipWithNeighbors
         guard couldDrawNeighbors else {
@@ -107,114 +120,29 @@ extension Scenario {
         }
 
         let title = overlay.title
-        let isSimpleName = !title.contains(" ") && overlay.givenGraph == nil
-        if isSimpleName && topologyPhrase == title { return "\(title) of \(nodeCount)" }
+        let isUsersGraph = overlay.givenGraph != nil
+        let isSimpleName = !title.contains(" ") && !isUsersGraph
+        let namesTopology = topologyPhrase == title
+        if isSimpleName && namesTopology { return "\(title) of \(nodeCount)" }
         return "\(nodeCount) nodes, \(topologyPhrase)"
     }
 
-    /// The name of the topology, or of the protocol if it `hasOwnPeers`.
+    /// The name of the topology, or of the protocol if it `picksPeersFromAllNodes`.
     private var topologyPhrase: String {
-        hasOwnPeers ? broadcastProtocol.traits.name : overlay.title
+        picksPeersFromAllNodes ? broadcastProtocol.traits.name : overlay.title
     }
 
     /// True if the protocol picks random peers regardless of the topology.
-    private var hasOwnPeers: Bool {
+    private var picksPeersFromAllNodes: Bool {
         broadcastProtocol.traits.routing == .random
             && broadcastProtocol.traits.sending.knowsAllNodes
-    }
-
-    // MARK: Protocol
-
-    /// The way in which new values spread: `flood`, `fan-out 3`, `batches every 50 ms`,
-    /// `rumor with k = 2 among neighbours in rounds of 250 ms`.
-    private var disseminationPhrase: String {
-        let rule = broadcastProtocol.rule
-        if rule.sendsNothing {
-            return broadcastProtocol.antiEntropy == nil ? "no dissemination" : "gossip only"
-        }
-
-        // The rule, and its own settings, such as ` with k = 2`.
-        var rulePhrase = rule.fanout.map { "fan-out \($0)" } ?? rule.name
-        rulePhrase += rule.traits.wording.settingsPhrase(rule)
-
-        // Only `--gossip-peers neighbors` overrides the routing that the rule itself has.
-        let drawsPeersFromNeighbors = broadcastProtocol.routing != rule.traits.routing
-        if drawsPeersFromNeighbors { rulePhrase += " among neighbours" }
-
-        // The timing. The batches of a flood stand for the whole rule.
-        if let round = rule.roundInterval { return "\(rulePhrase) in rounds of \(round.spaced)" }
-        guard let batchingPhrase else { return rulePhrase }
-        return rule.floods ? batchingPhrase : "\(rulePhrase), \(batchingPhrase)"
-    }
-
-    /// The timing of batches, `batches every 50 ms, empty ones too`; nil without batches.
-    private var batchingPhrase: String? {
-        guard case .every(let interval, let sendsEmpty) = broadcastProtocol.batching else {
-            return nil
-        }
-
-        // The clock (periodic, random or in rounds) is a setting of the node's batch timer. It does
-        // not apply to a protocol that times its batches itself.
-        let hasBatchTimer = broadcastProtocol.batchTimerInterval != nil
-        let clock = hasBatchTimer ? broadcastProtocol.batchClock : .periodic
-
-        let phrase = "batches \(clock.preposition) \(interval.spaced)"
-        return sendsEmpty ? "\(phrase), empty ones too" : phrase
-    }
-
-    /// Returns the first that applies:
-    ///
-    /// 1. The anti-entropy: `push to 2 peers every 1 s`.
-    /// 2. The rule's own words in place of an anti-entropy: `compare vectors with the hub`.
-    /// 3. The name of a repair that is built into the rule: `repair by retries`.
-    /// 4. `no anti-entropy`.
-    private func repairPhrase(isForHeader: Bool) -> ScenarioPhrase {
-        if let antiEntropy = broadcastProtocol.antiEntropy {
-            // The header says "gossip" for "push", because the dashboard's statistics use "push"
-            // for the messages with which the rule spreads a new value, if it sends any.
-            let saysGossip = isForHeader && !broadcastProtocol.rule.sendsNothing
-            return ScenarioPhrase(.antiEntropy, phrase(for: antiEntropy, saysGossip: saysGossip))
-        }
-        if let ownWords = broadcastProtocol.traits.wording.builtInRepairPhrase {
-            return ScenarioPhrase(.antiEntropy, ownWords)
-        }
-        if let repair = broadcastProtocol.repair {
-            return ScenarioPhrase(.ownRepair, "repair by \(repair.name)")
-        }
-        return .noRepair
-    }
-
-    /// Returns a phrase such as `push to 2 peers every 1 s`, or `gossip to …` if `saysGossip`.
-    private func phrase(for antiEntropy: AntiEntropy, saysGossip: Bool) -> String {
-        let peerNoun = broadcastProtocol.gossipsWithNeighbors ? "neighbour" : "peer"
-        let peers = antiEntropy.fanout.withNoun(peerNoun)
-        if antiEntropy.usesVectors {
-            let verb = saysGossip ? "gossip" : "compare vectors"
-            return "\(verb) with \(peers) every \(antiEntropy.interval.spaced)"
-        }
-
-        let exchange =
-            switch antiEntropy.mode {
-            case .push: saysGossip ? "gossip to" : "push to"
-            case .pull: "pull from"
-            case .pushPull: "push-pull with"
-            case .pushPullDigest: "digests with"
-            }
-
-        // memberlist scales the push-pull interval with the cluster size.
-        let interval =
-            broadcastProtocol.exchangeInterval(nodeCount: nodeCount) ?? antiEntropy.interval
-        let isStrict = antiEntropy.clock == .synchronous && antiEntropy.hasStrictRounds
-        let preposition = isStrict ? "in strict rounds of" : antiEntropy.clock.preposition
-
-        let phrase = "\(exchange) \(peers) \(preposition) \(interval.spaced)"
-        return antiEntropy.relays ? phrase : "\(phrase), not relayed"
     }
 
     // MARK: Network
 
     /// The latency, with its distribution and the delivery model unless they are the defaults:
-    /// `100 ms`, `100 ms exponential, ideal`.
+    /// `100 ms`, `100 ms exponential, ideal`. The delivery model decides which messages a partition
+    /// stops.
     private var delayPhrase: String {
         var phrase = network.latencyPhrase
         let distribution = network.latency.distribution
@@ -232,7 +160,7 @@ extension Scenario {
         return "\(workload.valueSize.withSIPrefix("B")) at \(shortLimits)"
     }
 
-    /// The same for the summary: `values of 128 kB, 50 Mbit/s per node`.
+    /// The `bandwidthPhrase` for the summary: `values of 128 kB, 50 Mbit/s per node`.
     private var longBandwidthPhrase: String? {
         guard let limits = network.bandwidthPhrase else { return nil }
         guard workload.valueSize > 0 else { return limits }
@@ -246,13 +174,17 @@ extension Scenario {
     /// Returns the pace of the clients: `100 op/s`, `a value every 2 s`, `one value at a time`.
     private func loadPhrase(rateUnit: String) -> String {
         if endsAtConvergence { return "until converged" }
-        if let interval = workload.valueInterval, workload.rate > 0 {
+
+        // Clients may follow a schedule in place of a rate, but the rate 0 still silences them.
+        let areClientsSending = workload.rate > 0
+        if areClientsSending, let interval = workload.valueInterval {
             return "a value every \(interval.spaced)"
         }
-        if workload.pauseAfterSpread != nil, workload.rate > 0 {
-            return broadcastProtocol.batching == .eager
-                ? "one value at a time"
-                : "\(Workload.burstSize) values at a time"
+
+        // Clients that wait for the spread send several values at once if nodes can batch them.
+        let waitsUntilValuesHaveSpread = workload.pauseAfterSpread != nil
+        if areClientsSending && waitsUntilValuesHaveSpread {
+            return sendsBatches ? "\(Workload.burstSize) values at a time" : "one value at a time"
         }
         return "\(workload.rate.compactText) \(rateUnit)"
     }
@@ -274,22 +206,11 @@ extension Scenario {
         return phrases
     }
 
-    /// The same without details: `nemesis`, `1 fault`.
+    /// The `faultPhrases` without details: `nemesis`, `1 fault`.
     private var briefFaultPhrases: [String] {
         var phrases: [String] = []
         if !nemesis.families.isEmpty { phrases.append("nemesis") }
         if !faults.isEmpty { phrases.append(faults.count.withNoun("fault")) }
         return phrases
-    }
-}
-
-extension AntiEntropy.Clock {
-    /// The words before the interval.
-    fileprivate var preposition: String {
-        switch self {
-        case .periodic: "every"
-        case .poisson: "about every"
-        case .synchronous: "in rounds of"
-        }
     }
 }

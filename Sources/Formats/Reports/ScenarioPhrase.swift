@@ -3,16 +3,20 @@
 /// The dashboard's header is a list of phrases. It finds those to shorten or omit by their topic.
 package struct ScenarioPhrase: Hashable, Sendable {
     package enum Topic: Hashable, Sendable {
-        /// The flawed model of an earlier release.
+        /// A notice that the run reproduces the flawed behaviour of an earlier release.
         case legacyModel
         case topology
+        /// The way in which nodes pass on a new value, such as `flood`.
         case dissemination
+        /// The regular exchange that brings nodes missed values: `gossip to 2 peers every 1 s`.
         case antiEntropy
-        /// A repair that belongs to the protocol.
+        /// The protocol's own way to bring nodes missed values: `repair by retries`.
         case ownRepair
+        /// The notice that nothing brings nodes missed values.
         case noRepair
         case latency
         case bandwidth
+        /// The pace of the clients, such as `100 requests/s`.
         case load
         case seed
         case other

@@ -1,0 +1,34 @@
+import ArgumentParser
+import Files
+import JSON
+
+extension JSONValue {
+    /// Reads the JSON object at the start of a file, which must have the member `scenario`.
+    ///
+    /// The file is a session that the dashboard exported, the report on a run, or a *trace*, which
+    /// has a line for each event of a run. A trace begins with the line
+    /// `{"trace":1,"version":"0.14.0","engine":4,"scenario":{…}}`.
+    ///
+    /// Throws a `SystemFailure` if the file cannot be read, and a `ValidationError` if it does not
+    /// begin with such an object.
+    init(scenarioFileAt path: String) throws {
+        // A trace may be very long, and only its first line is needed.
+        let text = try TextFile(path: path, truncatesIfTooLong: true).text
+        let advice =
+            "give a file that the dashboard exported, or one that 'gossip-lab run --format json' "
+            + "or 'gossip-lab trace' writes."
+
+        do {
+            // A trace is not one JSON value, but its first line is.
+            let firstLine = text.prefix { !$0.isNewline }
+            let valueOfFirstLine = try? JSONValue(parsing: Array(firstLine.utf8)[...])
+            self = try valueOfFirstLine ?? JSONValue(parsing: Array(text.utf8)[...])
+        } catch {
+            throw ValidationError("it is not JSON, \(error): \(advice)")
+        }
+
+        guard value(at: "scenario") != nil else {
+            throw ValidationError("it has no scenario: \(advice)")
+        }
+    }
+}
