@@ -7,8 +7,10 @@ import Engine
 ///     loss 0.1 rate 5     a series of settings, written like options without their dashes
 ///     heap                the name of a topology, which is short for `topology heap`
 extension Command {
-    /// Parses `line`, which has no time. Throws a `ValidationError` that says what is expected.
+    /// Parses `line`, which has no time such as `@2s`. Throws a `ValidationError` that says what is
+    /// expected.
     package init(_ line: String) throws {
+        // A verb has a parser of its own. Its `example` is for the error messages.
         var reader = CommandReader(line)
         let verb = reader.readWord().flatMap(CommandSyntax.named)
         if let verb, !Self.isSetting(line, despite: verb) {
@@ -16,6 +18,7 @@ extension Command {
             return
         }
 
+        // Any other line must begin with a setting. `words(of:)` turns `heap` into `topology heap`.
         let words = Self.words(of: line)
         let name = words.first ?? ""
         guard Setting(word: name) != nil else { throw Self.unknownCommandError(name) }
@@ -31,7 +34,7 @@ extension Command {
         return ValidationError("there is no command '\(name)'\(advice)")
     }
 
-    /// Returns true if `word` is a verb, a setting or the name of a topology.
+    /// Returns true if `word` is a verb, a setting, or a topology that needs no file, like `heap`.
     package static func canBegin(with word: String) -> Bool {
         CommandSyntax.named(word) != nil || Setting(word: word) != nil
             || Overlay.isFilelessTopology(word)
@@ -46,7 +49,8 @@ extension Command {
         // A setting's value is followed by the end of the line, or by the next setting. The `%` of
         // `loss 10 %` belongs to the value.
         let words = CommandWord.split(line).map(\.text).filter { $0 != "%" }
-        guard let wordAfterValue = words.dropFirst(2).first else { return true }
+        let wordsAfterNameAndValue = words.dropFirst(2)
+        guard let wordAfterValue = wordsAfterNameAndValue.first else { return true }
         return Setting(word: wordAfterValue) != nil
     }
 
@@ -72,7 +76,9 @@ extension Command {
     private static func isUnit(_ word: String, after earlier: [String]) -> Bool {
         guard let number = earlier.last else { return false }
 
-        // 'requests' is a unit in 'rate 5 requests', and a setting in 'loss 0.1 requests 5'.
+        // `requests` is both a unit and another name of the setting `rate`. Such a word is a unit
+        // only after a value of that same setting, as in `rate 5 requests`. In
+        // `loss 0.1 requests 5`, it begins the next setting.
         let settingOfNumber = earlier.dropLast().last.flatMap(Setting.init(word:))
         if let setting = Setting(word: word), setting.name != settingOfNumber?.name { return false }
 

@@ -1,8 +1,11 @@
 import ArgumentParser
 package import Engine
 
-/// The effect of a `Command` on a particular cluster, once its nodes have been looked up. Each
-/// place that takes commands decides which effects it accepts.
+/// The effect of a `Command` on a particular cluster, once its nodes have been looked up.
+///
+/// A `Command` is parsed text, such as `kill n3`. A `Scenario` holds all settings of the cluster,
+/// and a `LiveCommand` acts on the cluster while it runs. Each place that takes commands decides
+/// which effects it accepts.
 package enum CommandEffect: Hashable, Sendable {
     /// Commands for the running cluster, as for `kill n3` or `broadcast n4`.
     case commands([LiveCommand])
@@ -21,6 +24,7 @@ package enum CommandEffect: Hashable, Sendable {
         switch try Command(line) {
         // `kill n3`, `heal`
         case .fault(let command):
+            // `resolved` chooses the nodes of this run for a command such as `kill 30%`.
             let scriptCommand = try command.checkedCommand(
                 line: line, resolver, nodeCount: scenario.nodeCount)
             self = .commands(scriptCommand.resolved(in: scenario))
@@ -35,10 +39,11 @@ package enum CommandEffect: Hashable, Sendable {
                 from: try resolver.node(source), to: try resolver.node(destination))
             self = .commands([.message(MessageCommand(action, target))])
 
+        // `broadcast n4`
         case .broadcast(let node):
             self = .commands([.broadcast(at: try resolver.node(node))])
 
-        // `link n0 n1`, `unlink n0>n1`
+        // `link n0 n1`, for which `isPresent` is true, or `unlink n0>n1`, which `isOneWay`
         case .link(let references, let isPresent, let isOneWay):
             let ends = try resolver.endpoints(ofLink: references)
             guard ends.count == 2 else {
@@ -49,7 +54,8 @@ package enum CommandEffect: Hashable, Sendable {
                     link: (ends[0], ends[1]), isPresent: isPresent, isOneWay: isOneWay)
                 self = .edit(edited)
             } catch {
-                // The error speaks of `n0` and `n1`, but the nodes may have names of their own.
+                // The error speaks of `n0` and `n1`, but the nodes may have names of their own,
+                // which `naming` puts in their place.
                 throw ValidationError(resolver.nodeNames.naming("\(error)"))
             }
 
@@ -77,6 +83,7 @@ package enum CommandEffect: Hashable, Sendable {
     var namedSettings: [Setting] {
         guard case .settings(let arguments) = self else { return [] }
 
+        // Pair each argument with the next, and the last with "". A value names no setting.
         let nextArguments = arguments.dropFirst() + [""]
         return zip(arguments, nextArguments).compactMap { argument, next in
             let isBuiltInProtocol = argument == "--protocol" && Setting.isBuiltInProtocol(next)
@@ -85,6 +92,7 @@ package enum CommandEffect: Hashable, Sendable {
     }
 }
 
+/// A `ScriptCommand` is a command for any run of a scenario, before a seed has chosen its nodes.
 extension ScriptCommand {
     /// Parses `line` if its effect may depend on the seed or on the size of the cluster; nil for
     /// any other line, whose `CommandEffect` is the same in all runs. Such lines are faults and

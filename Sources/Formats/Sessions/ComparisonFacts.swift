@@ -4,11 +4,14 @@ import JSON
 
 /// The facts on which the dashboard's comparison depends, apart from the history of its run.
 ///
-/// After a change, such as a switch of topology, the dashboard compares the cluster with and
-/// without it. A change is either a command within the run, or it starts a new run, which is then
-/// compared with the replaced one, its *predecessor*.
+/// After a change, the dashboard compares the cluster with and without it. There are two kinds:
 ///
-/// A session stores these facts, and so reopens with the same comparison:
+/// - A change within the run, such as a switch of topology, is one of the run's commands.
+/// - A change such as another number of nodes starts a new run. That run is compared with the run
+///   that it replaced, its *predecessor*.
+///
+/// A *session*, the saved form of a run, stores these facts, and so reopens with the same
+/// comparison:
 ///
 ///     "predecessor": {"topology": "grid", …},
 ///     "closed-comparison": {"us": 1200000, "commands": 1}
@@ -38,8 +41,11 @@ package struct ChangeID: Hashable, Sendable {
 }
 
 extension ComparisonFacts {
-    /// Reads the facts from the JSON of a session. `stored` is the session's scenario as the JSON
-    /// has it, and `loaded` is that scenario with the code of its protocol file.
+    /// Reads the facts from the JSON of a session.
+    ///
+    /// A scenario may use a *protocol file*, a protocol that the user has written. The JSON only
+    /// names that file. `stored` is the session's scenario as the JSON has it, and `loaded` is the
+    /// same scenario with the file's code.
     init(in json: JSONValue, stored: Scenario, loaded: Scenario) throws {
         // Swift 6.2 crashes if this initializer assigns to its own wrapped property.
         var facts = ComparisonFacts()
@@ -64,8 +70,7 @@ extension ComparisonFacts {
         return withPredecessor.appendingMember("closed-comparison", closed)
     }
 
-    /// Reads the predecessor's scenario. If it names the same protocol file as `stored`, it takes
-    /// the code from `loaded`. Returns nil if it names another, because a session starts no code.
+    /// Reads the predecessor's scenario; nil if it needs a protocol file that is not loaded.
     private static func predecessor(in json: JSONValue, stored: Scenario, loaded: Scenario) throws
         -> Scenario?
     {
@@ -77,6 +82,9 @@ extension ComparisonFacts {
         }
 
         guard let neededFile = predecessor.protocolFile else { return predecessor }
+
+        // Reading a session must not start code that the user has not named. So the predecessor can
+        // only share the file that has been loaded for the session itself.
         let isSameFile = neededFile.path == stored.protocolFile?.path
         guard isSameFile, let loadedFile = loaded.protocolFile else { return nil }
         return predecessor.swappingProtocolFile(neededFile, with: loadedFile)

@@ -2,8 +2,9 @@ import Engine
 
 /// Guesses whether an earlier release has printed a `--do` line and its options.
 ///
-/// Those releases printed their lines without a version. To repeat the same run, such a line needs
-/// the *models* of its release: the behaviour that has since been corrected (see `LegacyModel`).
+/// A report prints a command line that repeats its run, with the timed commands in `--do`. Early
+/// releases printed that line without a version. To repeat the same run, such a line needs the
+/// *models* of its release: the behaviour that has since been corrected (see `LegacyModel`).
 ///
 /// For example, `--preset memberlist-lan --do 'kill n3@2 end@12'` is taken for a line of 0.6.0:
 /// that release had another model of memberlist, and would have printed exactly these words.
@@ -15,9 +16,11 @@ import Engine
 ///     kill n3@2s end@9s     typed, because the times have units
 ///     kill n3@2             typed, because it has no `end`
 ///
-/// The order of options is not compared. Three more kinds of line count as typed: one with a bare
-/// name, such as `heap` for `--topology heap`; one that a report only repeated as the user had
-/// written it; and the line of a sweep or a race.
+/// The order of options is not compared. These lines count as typed too:
+///
+/// - A line with a name in place of an option, such as `heap` for `--topology heap`.
+/// - A line that a report only copied from the user's input.
+/// - The line of a sweep or a race, which are series of runs.
 struct LegacyLineDetector {
     /// A command of the session, with the text that would be printed for it.
     private struct PrintedCommand {
@@ -39,14 +42,16 @@ struct LegacyLineDetector {
     /// 2. The words before the commands are those that the release would have put there.
     /// 3. The release knew every name in the line.
     var printingRelease: ReleaseNumber? {
-        // Each old model that would change this run gives one candidate, in ascending order. Of
-        // the releases that had the model and print the same line, the latest stands for all.
+        // Each old model that would change this run gives one candidate: the last release that had
+        // the model, such as 0.6.0 for memberlist. The candidates ascend, and the first that fits
+        // wins.
         let candidates = session.plannedRun.modelsAssumedWithoutVersion.map(\.lastRelease)
         guard !candidates.isEmpty else { return nil }
         guard session.end != nil, hasPrintedValues, hasPrintedCommands else { return nil }
 
         return candidates.first { release in
-            // An earlier candidate had a further model, which this release had already corrected.
+            // With the candidates 0.6.0 and 0.9.0, this is true for 0.9.0: it had corrected the
+            // model of 0.6.0, and so ran the line differently.
             let differsFromEarlierRelease = candidates.contains { $0 < release }
             return hasPrefixWords(of: release, differsFromEarlierRelease: differsFromEarlierRelease)
                 && neededWords(for: release).allSatisfy(release.couldPrint)
@@ -55,32 +60,34 @@ struct LegacyLineDetector {
 
     /// Returns true if `release` would have printed the words before the first command.
     ///
-    /// In place of a version, those releases could name their *engine*, the revision of the
-    /// simulator, which is 4 since 0.7.0. They printed two forms of lines:
+    /// In place of a version, early releases could name their *engine*, the revision of the
+    /// simulator, which is 4 since 0.7.0. They printed three forms of lines:
     ///
-    /// - The *short* form is for runs without a latency map. It has `engine=4` if, and only if,
-    ///   `release` runs the line differently from a still earlier release. This line needs none,
-    ///   because all releases up to 0.9.0 have the same models for it:
+    /// 1. Short, without an engine, if `differsFromEarlierRelease` is false:
+    ///    `--dissemination hub --do 'kill n0@2 end@14'`.
+    /// 2. Short, with `engine=4` before the commands, if `differsFromEarlierRelease` is true.
+    /// 3. Full, in the reports of `gossip-lab`, always with the engine, a seed and this preset:
     ///
-    ///       --dissemination hub --do 'kill n0@2 end@14'
+    ///        --protocol hub --seed 42 --preset maelstrom-grid
+    ///        --do 'engine=4 endless kill n0@2 end@14'
     ///
-    /// - The *full* form of the laboratory's reports always has the engine, a seed and this preset:
-    ///
-    ///       --protocol hub --seed 42 --preset maelstrom-grid
-    ///       --do 'engine=4 endless kill n0@2 end@14'
+    /// A run with `--latency-map` has no short form.
     private func hasPrefixWords(of release: ReleaseNumber, differsFromEarlierRelease: Bool) -> Bool
     {
         // A line with `version=` or `origin=` is never taken for an old one.
         guard line.release == nil, line.originWord == nil else { return false }
 
+        // Form 1, which never has the word `endless`.
         let mayBeShortForm = !given.contains("latency-map")
         guard let engine = line.engine else {
             return mayBeShortForm && !differsFromEarlierRelease && !line.isEndless
         }
 
-        // Whenever 0.7.0 printed `engine=4`, later releases print the same line. So a line with
-        // that word is never attributed to 0.7.0.
+        // A line that 0.7.0 printed with `engine=4` cannot be told from the same line of a later
+        // release. So only releases from 0.8.0 on are considered here.
         guard engine.number == 4, release >= ReleaseNumber(0, 8) else { return false }
+
+        // Form 3 or form 2.
         let isFullForm =
             given.presetName == NamedScenario.maelstromGrid.name && given.contains("seed")
         return isFullForm || (mayBeShortForm && differsFromEarlierRelease)
@@ -90,12 +97,14 @@ struct LegacyLineDetector {
     /// `--rest 250ms --fault 'kill n3 at 1s'`.
     private var hasPrintedValues: Bool {
         let scenario = session.scenario
-        // A fault has two printed forms: its description, and the scenario's text for it.
+
+        // A fault may have been printed with either of these two texts.
         let printedFaults = scenario.faults.flatMap { ["\($0)", scenario.text(of: $0)] }
         guard mayHaveNodeNames || given.faultTexts.allSatisfy(printedFaults.contains) else {
             return false
         }
 
+        // A number or a duration must be spelled as the scenario prints it: `250ms`, not `0.25s`.
         return given.settingsByName.values.allSatisfy { option in
             switch Setting.named(option.name)?.value(scenario) {
             case .integer?, .number?, .duration?: option.text == scenario.text(of: option.name)
@@ -110,6 +119,7 @@ struct LegacyLineDetector {
         let typedCountWithoutEnd = line.timedCommands.count - 1
         guard commands.count == typedCountWithoutEnd, !line.hasCommaAfterTime else { return false }
 
+        // Times were printed in seconds, without a unit.
         var moments = commands.map(\.entry.moment)
         if let end = session.end { moments.append(end) }
         let printedTimes: [String?] = moments.map { "@\($0.instant.secondsText)" }
@@ -127,29 +137,31 @@ struct LegacyLineDetector {
         }
 
         // The text of a change of settings varied between releases, so it is not compared. But
-        // every release called a setting as saved files do: `dissemination` and `node-count`, and
-        // never `protocol` or `nodes`. `neededWords(for:)` covers which settings a release knew.
+        // every release printed a setting's main name, such as `dissemination` or `node-count`, and
+        // never `protocol` or the synonym `nodes`. `Setting.named` accepts only main names.
         return typed.settingWords.allSatisfy { Setting.named($0) != nil && $0 != "protocol" }
     }
 
-    /// The session's commands without the first broadcast of an endless run, which a line leaves
-    /// out.
+    /// The commands that a line would show. A run without a time limit begins with an automatic
+    /// broadcast, which is left out.
     private var printedCommands: [PrintedCommand] {
         zip(session.entries, session.commandTexts)
             .dropFirst(session.scenario.firstBroadcastCount)
             .map { entry, text in PrintedCommand(entry: entry, text: text) }
     }
 
-    /// True if the topology is a given graph, whose nodes may have names. The quoting of names has
-    /// changed, so texts with nodes cannot be compared.
+    /// True if the topology is a graph that the user has supplied, whose nodes may have names. The
+    /// quoting of names has changed between releases, so texts with nodes cannot be compared.
     private var mayHaveNodeNames: Bool { session.scenario.overlay.givenGraph != nil }
 
     /// Returns the names of the options, presets, protocols and features that `release` must have
     /// known to print the line.
     private func neededWords(for release: ReleaseNumber) -> [String] {
+        // The scenario at the start, and after each change.
         let scenarios = session.plannedRun.successiveScenarios
 
-        // The options, the preset, and each built-in protocol of the run.
+        // The options as they were typed, the values of `--preset` and `--dissemination`, and each
+        // built-in protocol of the run.
         var words = given.settingsByName.values.map { $0.typedOptionName ?? $0.name }
         words += ["preset", "dissemination"].compactMap { given.settingsByName[$0]?.text }
         words += scenarios.filter { $0.protocolFile == nil }.map(\.broadcastProtocol.rule.name)
@@ -166,7 +178,8 @@ struct LegacyLineDetector {
             words.append(ReleaseNumber.percentagesFeature)
         }
 
-        // The early vocabulary lists each topology, such as `grid`. Later releases take any graph.
+        // Up to 0.6.0, a release knew only a fixed list of topologies, such as `grid` and `heap`.
+        // Later releases take any graph.
         let takesAnyGraph = release.couldPrint(ReleaseNumber.anyGraphFeature)
         if !takesAnyGraph { words += scenarios.map(\.overlay.text) }
         return words
@@ -181,7 +194,8 @@ extension LiveCommand {
 }
 
 extension TimedCommandText {
-    /// The words of the command that name settings, without `no-`.
+    /// The words of the command that name settings. A flag that is turned off, such as
+    /// `no-gossip-relay`, counts as `gossip-relay`.
     fileprivate var settingWords: [String] {
         command.split(separator: " ")
             .map { String($0.trimmingPrefix("no-")) }

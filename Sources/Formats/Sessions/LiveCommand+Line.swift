@@ -4,8 +4,8 @@ package import Engine
 /// Converts the commands of a running cluster to and from the text that a session stores, such as
 /// `heap`, `loss 0.3 *|*` or `broadcast n4`. The text has the grammar of `Command`.
 ///
-/// Both directions need the scenario in force at that moment, because the text of a change names
-/// only some settings, and leaves the others as they are.
+/// Both directions need the *scenario*, the set of all settings, that is in force at that moment,
+/// because the text of a change names only some settings, and leaves the others as they are.
 extension LiveCommand {
     private typealias SettingWithValue = (setting: Setting, value: SettingValue)
 
@@ -17,7 +17,10 @@ extension LiveCommand {
     /// names that the user gave, which the text keeps if they are enough.
     package func line(over scenario: Scenario, typedSettings: [String] = []) -> String {
         let line = lineWithNumberedNodes(over: scenario, typedSettings: typedSettings)
-        // Settings have no nodes, and the text of a topology's edit is unambiguous already.
+
+        // The text calls nodes `n0`, `n1` and so on. If a graph has its own node called `n1`, that
+        // could be misread, and the nodes' names are used instead. A change needs no such step:
+        // settings have no nodes, and `commandText(changingTo:)` has done it for an edit of links.
         if case .change = self { return line }
         return scenario.disambiguatingNodeNames(line)
     }
@@ -42,14 +45,15 @@ extension LiveCommand {
     /// latency is new. The text names the first of these choices that is parsed as the same change:
     ///
     /// 1. The settings that the user typed.
-    /// 2. `gossip-mode` alone, if it is the first that differs from `scenario`. Switching
-    ///    anti-entropy on gives its other settings their defaults.
+    /// 2. `gossip-mode` alone, if it is the first setting that differs from `scenario`. A command
+    ///    such as `gossip-mode push` also gives the related settings their defaults.
     /// 3. The settings that differ from `scenario`.
     ///
-    /// If none is, it names the whole group.
+    /// If no choice is enough, the text names the whole group.
     private static func line(
         of change: LiveChange, over scenario: Scenario, naming typedSettings: [String]
     ) -> String {
+        // An overlay is a topology. Its text is a name such as `heap`, or an edit of a link.
         if let overlay = change.overlay { return scenario.commandText(changingTo: overlay) }
 
         let covered = change.settings
@@ -63,8 +67,9 @@ extension LiveCommand {
             if (try? LiveCommand(line: line, over: scenario)) == .change(change) { return line }
         }
 
-        // Some settings reset others, which must then be named as well. An unchanged batch clock is
-        // left out, because sessions from before that setting existed are compared with this line.
+        // Some settings reset others, so name the whole group. Only `batch-clock` is left out if it
+        // is unchanged: sessions that were saved before that setting existed lack it, and their
+        // text must still equal this text.
         let clock = Setting.batchClock
         let named = covered.filter {
             $0.setting.name != clock.name || $0.value != clock.value(scenario)
@@ -109,8 +114,10 @@ extension LiveCommand {
         case .commands(let commands):
             return commands
 
+        // An edit of the topology, such as `link n0 n24`.
         case .edit(let edited):
             try checkNodeCount(of: edited, after: line, over: scenario)
+            // A command does not keep the seed with which this run draws a random topology.
             return [.change(.overlay(edited.overlay.withDefaultSeed))]
 
         case .settings(let arguments):
@@ -134,8 +141,9 @@ extension LiveCommand {
         return changes
     }
 
-    /// Throws a `ValidationError` unless each setting is *live*, which means that it may change
-    /// during a run, or sets the clients' pace (`rest`, `value-interval`), as a session may too.
+    /// Throws a `ValidationError` if one of the `settings` is fixed for the whole run. The settings
+    /// of the clients' pace (`rest`, `value-interval`) are fixed only for a user who types them;
+    /// the commands of a session may change them.
     private static func checkCanChangeWhileRunning(_ settings: [Setting]) throws {
         guard let fixed = settings.first(where: { !$0.canChangeWhileRunning && !$0.changesPace })
         else { return }

@@ -4,15 +4,19 @@ package import Engine
 /// Edits of the topology as commands: `link n0 n24`, `unlink n0>n1`, `add-node n3 n4` and
 /// `remove-node n7`.
 ///
-/// A link changes in the running cluster. The number of nodes is fixed for a run, so an edit of
-/// nodes gives the scenario of a new run. A `TopologyEdit` names its nodes by *edit numbers*, which
+/// The scenario's `overlay` is its topology: a base such as `grid`, and a list of `edits`. A link
+/// can change in the running cluster. The number of nodes is fixed for a run, so an edit of nodes
+/// gives the scenario of a new run.
+///
+/// A `TopologyEdit` names its nodes by *edit numbers*, which
 /// stay the same when another node is removed: without `n1`, `n2` has the `NodeID` 1, but still the
 /// edit number 2.
 extension Scenario {
     /// The verbs of edits.
     package static let editVerbs = ["link", "unlink", "add-node", "remove-node"]
 
-    /// Returns the edit that adds or removes the link. Throws if the topology cannot have it.
+    /// Returns the edit that adds the link if `isPresent` is true, and otherwise removes it. Throws
+    /// for a link from a node to itself, or if the topology is a complete graph too large to edit.
     func linkEdit(
         from source: NodeID, to destination: NodeID, isPresent: Bool, isOneWay: Bool
     ) throws -> TopologyEdit {
@@ -57,6 +61,7 @@ extension Scenario {
             throw ValidationError("a cluster has at most \(nodeCount) nodes")
         }
 
+        // Nodes are counted from 0, so the new node has the index `nodeCount`.
         let newNode = overlay.editNumber(of: NodeID(nodeCount))
         let links = NodeSet(nodes).map { TopologyEdit.link(overlay.editNumber(of: $0), newNode) }
         return try resized(by: [.addNode] + links)
@@ -72,6 +77,7 @@ extension Scenario {
         return try resized(by: [.removeNode(overlay.editNumber(of: node))])
     }
 
+    /// Returns the scenario after `edits` that add or remove a node.
     private func resized(by edits: [TopologyEdit]) throws -> Scenario {
         try checkEditable()
         guard network.latencyMap == nil else {
@@ -110,12 +116,14 @@ extension Scenario {
     /// Returns true if `edit` adds or removes a link, and so turns the topology into `next`.
     private func isLinkEdit(_ edit: TopologyEdit, leadingTo next: Overlay) -> Bool {
         guard !edit.changesNodes else { return false }
+
+        // Both ends must be nodes of the present cluster.
         let ends = edit.editNumbers.map(overlay.node(withEditNumber:))
         guard ends.allSatisfy({ $0.index < nodeCount }) else { return false }
 
         let edited = try? editing(
             link: (ends[0], ends[1]), isPresent: edit.addsLink, isOneWay: edit.isOneWay)
-        // Random topologies are equal only if they are drawn with the same seed.
+        // Random topologies are equal only if they have the same seed, so give `next` this run's.
         return edited?.overlay == next.seeded(seed)
     }
 
@@ -124,6 +132,7 @@ extension Scenario {
         let verb = edit.addsLink ? "link" : "unlink"
         let ends = edit.editNumbers.map { "\(overlay.node(withEditNumber: $0))" }
         let link = ends.joined(separator: edit.isOneWay ? ">" : " ")
+        // Use the nodes' own names if `n0` could be mistaken for the name of another node.
         return disambiguatingNodeNames("\(verb) \(link)")
     }
 }

@@ -3,7 +3,8 @@ package import Engine
 /// The scenarios with which the dashboard opens, and the broadcast that begins their runs.
 ///
 /// Such a run is *endless*: it has no time limit. By default, it also has *anti-entropy*, the
-/// periodic exchanges between nodes that repair losses.
+/// periodic exchanges between nodes that repair losses. A *value* is what a client asks the cluster
+/// to broadcast. `--do` is the option with which a command line repeats a run's timed commands.
 extension Scenario {
     /// The dashboard's base scenario: slow enough to follow, and without a time limit.
     package static var dashboardBase: Scenario {
@@ -17,8 +18,8 @@ extension Scenario {
     /// The interactive default: like `dashboardBase`, but each value is sent after the previous
     /// value has reached all nodes.
     ///
-    /// A command line with `--do` starts from `dashboardBase` instead, so that a stored line still
-    /// repeats the same run.
+    /// A command line with `--do` starts from `dashboardBase` instead, so that a command line which
+    /// someone has saved still gives the same run.
     package static var interactiveDefault: Scenario {
         var scenario = dashboardBase
         scenario.workload.pauseAfterSpread = .milliseconds(250)
@@ -40,6 +41,7 @@ extension Scenario {
         var scenario = self
         scenario.broadcastProtocol.antiEntropy = Self.dashboardBase.broadcastProtocol.antiEntropy
 
+        // A node cannot gossip with more peers than there are other nodes.
         let usualFanout = scenario.broadcastProtocol.antiEntropy?.fanout ?? 1
         let peerCount = nodeCount - 1
         scenario.broadcastProtocol.antiEntropy?.fanout = max(1, min(usualFanout, peerCount))
@@ -48,31 +50,34 @@ extension Scenario {
 
     /// True if the settings alone keep values from some nodes unless anti-entropy delivers them.
     package var needsAntiEntropy: Bool {
-        network.loss > 0 || !nemesis.families.isEmpty || !faults.isEmpty
+        let hasRandomFaults = !nemesis.families.isEmpty
+        return network.loss > 0 || hasRandomFaults || !faults.isEmpty
             || broadcastProtocol.rule.sendsNothing
     }
 
     // MARK: The first broadcast
 
-    /// True if a run begins with a broadcast, so that there is something to see at once. A run with
-    /// a warm-up or a script does not, nor does one with a time limit, whose statistics must match
-    /// `gossip-lab`'s.
+    /// True if a run begins with a broadcast, so that there is something to see at once.
     private var beginsWithBroadcast: Bool {
-        guard workload.timeLimit == nil, workload.warmUp == .zero, script == nil else {
-            return false
-        }
+        // A run with a time limit must have the same statistics as in the batch tool, `gossip-lab`.
+        guard workload.timeLimit == nil else { return false }
 
-        // `--legacy-copying` runs a protocol file as version 0.8.0 did, which made the broadcast
-        // even if nothing had a use for the value.
+        // A warm-up delays the first value, and a script has its own list of timed commands.
+        guard workload.warmUp == .zero, script == nil else { return false }
+
+        // A protocol file is a protocol that the user has written. `--legacy-copying` runs it as
+        // version 0.8.0 did, which made the broadcast even if nothing had a use for the value.
         if hasLegacyCopying { return true }
 
-        // A protocol file may ignore values. It then gets one only with clients or anti-entropy.
+        // A protocol file may ignore values. It then gets the broadcast only if the run has clients
+        // or anti-entropy. All built-in protocols spread values.
         let spreadsValues = protocolFile?.declarations?.spreadsValues ?? true
         return spreadsValues || hasClients || broadcastProtocol.antiEntropy != nil
     }
 
     /// The broadcast that starts an endless run; nil if the run begins without one. It goes to the
-    /// `defaultOrigin`: the middle node, or a later one if that crashes before its first round.
+    /// `defaultOrigin`: the middle node, or a later node if the middle node crashes before its
+    /// first round of gossip.
     package var firstBroadcast: LiveCommand? {
         beginsWithBroadcast ? .broadcast(at: defaultOrigin) : nil
     }
@@ -82,7 +87,8 @@ extension Scenario {
     var firstBroadcastCount: Int { firstBroadcast == nil ? 0 : 1 }
 
     /// The broadcast that starts a new run on the dashboard. If values follow the links of a grid,
-    /// one at a time, the first starts in a corner, because the middle is the grid's best case.
+    /// one at a time, the first value starts in a corner, `n0`, because the middle is the grid's
+    /// best case.
     ///
     /// A run that is repeated with `--do` begins with the `firstBroadcast` instead, unless its
     /// commands name another origin.

@@ -3,9 +3,9 @@ package import Engine
 /// Finds the shortest options that describe a scenario, for the command lines that people pass on,
 /// such as `--preset memberlist-lan --node-count 12`.
 ///
-/// A line may start from the dashboard's defaults (`dashboardBase`) or from a preset. Each start
-/// gives one candidate, which adds the settings that differ. The shortest candidate that gives back
-/// the scenario wins.
+/// A line may start from the dashboard's defaults (`dashboardBase`) or from a *preset*, a scenario
+/// with a name. Each start gives one candidate, which adds the settings that differ. The shortest
+/// candidate that gives back the scenario wins.
 extension Scenario {
     /// The options with which a command line may begin, and the scenario that they give.
     private struct LineStart {
@@ -29,7 +29,8 @@ extension Scenario {
     /// Returns the shortest options that describe the scenario, relative to `dashboardBase` or to a
     /// preset. Nil if there are none, as with a latency map, which needs a file.
     ///
-    /// With a `preset`, only that is tried. With a `challenge`, the options name it.
+    /// With a `preset`, only that start is tried. With a `challenge`, an exercise that prescribes
+    /// some settings, the options include `--challenge` and its name.
     package func shortestArguments(
         preset: String? = nil, challenge: BroadcastChallenge? = nil
     ) -> [String]? {
@@ -42,6 +43,7 @@ extension Scenario {
             candidates.append(start.options + arguments(over: start.scenario, topology: topology))
         }
 
+        // Keep the candidates that, when parsed, give back exactly this scenario.
         let base = baseForCheckingOptions
         let correct = candidates.filter { options in
             (try? ScenarioOptions.parse(reading: options).scenario(base: base)) == self
@@ -56,15 +58,18 @@ extension Scenario {
     private var topologyArgument: String? {
         let withoutFile = overlay.text
         let needsFile = withoutFile.isLongGraph || network.linkLatencies != nil
+        // `overlay.argument` is the path of the file, if the file can be read again.
         let argument = needsFile ? overlay.argument : withoutFile
         return argument.isLongGraph ? nil : argument
     }
 
-    /// The `dashboardBase` with this scenario's protocol file, if it has one. With the file already
-    /// in the base, checking the options starts no code.
+    /// The `dashboardBase` with this scenario's protocol file (a protocol that the user has
+    /// written), if it has one. With the file already in the base, parsing the options need not run
+    /// the file's code.
     private var baseForCheckingOptions: Scenario {
         var base = Scenario.dashboardBase
         if var file = protocolFile {
+            // The options themselves must supply the file's `--set` values and `--legacy-copying`.
             file.settings = []
             file.hasLegacyCopying = false
             base.broadcastProtocol.switchRule(DisseminationRule(file))
@@ -111,7 +116,8 @@ extension Scenario {
             let value = setting.value(self)
             guard value != setting.value(implied) else { continue }
 
-            // The argument for a topology or a file may be its contents, in place of its name.
+            // `--topology`, `--link-latency` and `--latency-map` may need a file's contents in
+            // place of its name. `fileArgument` is nil for all other settings.
             let topologyOrFile = name == Setting.topology.name ? topology : fileArgument(of: name)
             if let topologyOrFile {
                 arguments += ["--\(name)", topologyOrFile]
@@ -139,7 +145,9 @@ extension Scenario {
     /// Returns true if the argument `topology` already decides the setting called `name`.
     private func isSettingNeedless(_ name: String, withTopology topology: String) -> Bool {
         switch name {
+        // A topology such as a graph from a file has a fixed number of nodes.
         case "node-count": overlay.requiredNodeCount != nil
+        // An inline graph is no file, and so has no file format.
         case Setting.topologyFormat.name: topology.hasPrefix(InlineGraph.prefix)
         default: false
         }
@@ -147,7 +155,8 @@ extension Scenario {
 }
 
 extension String {
-    /// True if the text has an inline graph that is too long for a line that people pass on.
+    /// True if the text is an inline graph, such as `graph:path:3:0-1/1-2`, that is too long for a
+    /// line that people pass on.
     var isLongGraph: Bool {
         let maxByteCount = 2_500
         return hasPrefix(InlineGraph.prefix) && utf8.count > maxByteCount

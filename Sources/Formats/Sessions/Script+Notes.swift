@@ -1,11 +1,18 @@
 import Engine
 
-/// Notes on the commands of `--do` that may not do what was meant, such as a `resume` of a node
-/// that was killed. They are not errors, because stored lines must keep their runs.
+/// Notes on commands that may not do what was meant, such as a `resume` of a node that was killed.
+///
+/// A *script* is the timed commands of `--do`, such as `kill n3@1s resume n3@2s`. The notes are not
+/// errors, because command lines that people have saved must still run.
+///
+/// `step.command.resolved(in:)` gives a step's commands for one run: it chooses the nodes of
+/// `kill 30%`, for example. A `.strike` begins a fault, and a `FaultEnd` is the `heal`, `restart`
+/// or `resume` that ends it.
 extension Script {
     /// Returns the notes for a run of `scenario`, at most one on each of these:
     ///
-    /// 1. A cut such as `n0-n9|*`, which isolates each of the ten nodes and makes no two sides.
+    /// 1. A cut such as `n0-n9|*`, which looks like a partition into two sides. But `*` includes
+    ///    the ten nodes, so each of them is isolated.
     /// 2. An edit of a random topology.
     /// 3. A `heal`, `restart` or `resume` that is *idle*, because it ends no fault.
     func notes(in scenario: Scenario) -> [String] {
@@ -52,7 +59,8 @@ extension Script {
         var fittingVerbs: [FaultEnd] = []
         for step in steps {
             for command in step.command.resolved(in: scenario) {
-                // The nemesis makes random faults, for which any later command may be meant.
+                // This command configures the nemesis, the source of random faults. Any later
+                // command may be meant for those faults, so there is no note.
                 if case .change(.nemesis) = command { return nil }
 
                 if let fault = command.startedFault {
@@ -61,6 +69,7 @@ extension Script {
 
                 guard let verb = command.endingVerb else { continue }
                 if let latest = fittingVerbs.last, !fittingVerbs.contains(verb) {
+                    // `faultVerbs` names the faults that `latest` ends: "kill" for `restart`.
                     return "'\(verb)' at \(step.instant.secondsText)s ends nothing: after a "
                         + "\(latest.faultVerbs), use '\(latest)'"
                 }
@@ -82,7 +91,7 @@ extension Script {
                 case .strike(let fault) where fault.isOfLinks:
                     openFaults.append(fault)
                 case .partition(let kind):
-                    // A partition replaces the earlier cuts and partitions.
+                    // In the simulator, a new partition replaces the earlier cuts and partitions.
                     openFaults.removeAll(where: \.isCut)
                     openFaults.append(.partition(kind))
                 case .heal:
@@ -108,6 +117,7 @@ extension Script {
     private static func note(
         on heal: FaultEnd, at instant: Instant, among openFaults: [Fault], in scenario: Scenario
     ) -> String {
+        // Use the nodes' own names if `n1` could be mistaken for the name of another node.
         let command = scenario.disambiguatingNodeNames("\(heal)")
         let advice =
             openFaults.isEmpty

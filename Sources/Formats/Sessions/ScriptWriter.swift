@@ -21,18 +21,21 @@ struct ScriptWriter {
     private(set) var entries: [RunHistory.Entry] = []
     /// The commands so far, before a run has chosen their nodes.
     private var steps: [Script.Step] = []
-    /// The texts of the commands with their times, such as `kill n3@2`. The first broadcast has no
-    /// text, unless it needs a word such as `origin=n0`.
+    /// The texts of the commands with their times, such as `kill n3@2`. A word such as `origin=n0`
+    /// may precede them.
     private var lines: [String] = []
 
-    /// Begins a script for `scenario`. A run without a time limit usually opens with a broadcast,
-    /// which goes to `origin` or, if that is nil, to the scenario's `defaultOrigin`.
+    /// Begins a script for `scenario`. A run without a time limit usually opens with an automatic
+    /// *first broadcast*. It goes to `origin` or, if that is nil, to the scenario's
+    /// `defaultOrigin`, normally the middle node.
     init(_ scenario: Scenario, origin: NodeID?) {
         initialScenario = scenario
         currentScenario = scenario
         guard scenario.firstBroadcast != nil else { return }
 
-        // If the default origin depends on the seed, only `origin=` keeps the node for all seeds.
+        // The text needs `origin=` if the node is not the default. It also needs it if the default
+        // depends on the seed, so that all seeds use this node. A `.fixed` command is the same in
+        // every run.
         if let origin, origin != scenario.defaultOrigin || scenario.hasRandomOrigin {
             lines.append("\(SessionLine.originPrefix)\(origin)")
             append(.fixed(.broadcast(at: origin)), at: .start)
@@ -47,12 +50,15 @@ struct ScriptWriter {
         let line = line(of: command, typedSettings: typedSettings)
         lines.append("\(line)@\(instant.secondsText)")
 
+        // A moment is a time and a count of events. The largest count is after all events of a
+        // time.
         let afterAllEvents = WatchedRun.Moment(instant: instant, eventCount: .max)
         append(command, at: afterAllEvents)
     }
 
     /// Returns the script, which stops the run at `end` unless that is nil. An example of its text
-    /// is `engine=4 endless kill n3@2 end@9`.
+    /// is `engine=4 endless kill n3@2 end@9`: `engine` is the revision of the simulator, and
+    /// `endless` says that the run has no time limit.
     func script(endingAt end: Instant?) -> Script {
         var lines = lines
         if let end { lines.append("end@\(end.secondsText)") }
@@ -75,7 +81,11 @@ struct ScriptWriter {
         }
     }
 
-    /// Returns the text of `command` without its time. A `share` is a percentage of the nodes.
+    /// Returns the text of `command` without its time. A `share` is a percentage of the nodes, and
+    /// a `.strike` begins a fault.
+    ///
+    /// `disambiguatingNodeNames` uses the nodes' own names if `n1` could be mistaken for the name
+    /// of another node.
     private func line(of command: ScriptCommand, typedSettings: [String]) -> String {
         switch command {
         case .fixed(let command):

@@ -1,10 +1,12 @@
 package import Engine
 
-/// Sessions as arguments of a command line: options of a scenario, and `--do` with the commands and
-/// their times, such as `heap@2 cut n0-n9|n10-n24@5.1 heal@8 end@9`.
+/// Converts a *session*, a run with the user's commands, to and from command-line arguments. These
+/// are the options of its scenario, and `--do` with the commands and their times, such as
+/// `heap@2 cut n0-n9|n10-n24@5.1 heal@8 end@9`.
 ///
-/// An *endless* run has no time limit, and begins with an automatic *first broadcast*. A line may
-/// name an earlier release, and then gets its *models*: the ways in which it ran a scenario.
+/// An *endless* run has no time limit, and begins with an automatic *first broadcast*. The text of
+/// `--do` may begin with a word such as `version=0.9.0`. The run then uses that release's *models*:
+/// its behaviours that have since been corrected.
 extension Session {
     /// Creates a session of `scenario` from the text of `--do`. The models are today's unless the
     /// text names an earlier release; no release is guessed from the way the line looks.
@@ -12,7 +14,7 @@ extension Session {
     /// Throws a `ValidationError` that says what is wrong.
     init(commandText text: String, in scenario: Scenario) throws {
         self = try SessionLine(text).sessionChoosingModels(
-            in: scenario, given: GivenSettings(), mayBePrinted: false)
+            in: scenario, given: GivenSettings(), mayGuessRelease: false)
     }
 
     /// Returns the commands in the text of `--do`, without the first broadcast of an endless run.
@@ -32,6 +34,9 @@ extension Session {
         // No option lifts the time limit of a preset such as `memberlist-lan`. An endless run of it
         // gets the options of the limited run, and the word `endless` in `--do`.
         let endlessPreset = scenario.endlessPresetArguments
+
+        // Otherwise, prefer options that name the challenge, the exercise in which the run is
+        // judged.
         let withChallenge = challenge.flatMap { scenario.shortestArguments(challenge: $0) }
         guard let options = endlessPreset ?? withChallenge ?? scenario.shortestArguments() else {
             return nil
@@ -43,6 +48,7 @@ extension Session {
         }
         let words = prefixWords(isEndless: endlessPreset != nil) + commands
 
+        // For example, `--dissemination hub` is usually spelled `--protocol hub`.
         var arguments = scenario.usualSpelling(of: options)
         if !words.isEmpty { arguments += ["--do", words.joined(separator: " ")] }
         return arguments
@@ -58,18 +64,19 @@ extension Session {
 
     /// The commands and the end with their times: `["kill n3@1", "restart@2", "end@4"]`.
     ///
-    /// Of the first broadcast of an endless run, only an unusual origin is given. Nil if that
-    /// broadcast is missing.
+    /// The first broadcast of an endless run is left out, except for a word such as `origin=n0` if
+    /// it is not at the default node. Nil if the session should have that broadcast, but lacks it.
     package var timedLines: [String]? { recordedScript(endingAt: end?.instant)?.lines }
 }
 
+/// A `PlannedRun` is a scenario with its commands, without their times.
 extension PlannedRun {
-    /// Returns the words before the commands of a line for this run, such as `version=0.14.0` and
-    /// `endless`. They name the version if the line could otherwise be taken for that of an earlier
-    /// release (see `LegacyLineDetector`).
+    /// Returns the words that precede the commands in `--do` for this run, such as `version=0.14.0`
+    /// and `endless`. They name the version if the line could otherwise be taken for that of an
+    /// earlier release (see `LegacyLineDetector`).
     package func linePrefixWords(hasEnd: Bool, isEndless: Bool) -> [String] {
-        // Only a line with an `end` is ever taken for an old one, and that matters only if an old
-        // model would change the run.
+        // A line with `end@…` and no version may be taken for the line of an earlier release. That
+        // matters only if one of the models that it would then get changes this run.
         let needsVersion = hasEnd && !modelsAssumedWithoutVersion.isEmpty
 
         var words: [String] = []

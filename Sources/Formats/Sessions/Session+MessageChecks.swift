@@ -5,11 +5,12 @@ import Text
 /// Checks the commands that name a message by its number, such as `drop message 17`.
 ///
 /// A run numbers its messages from 0, in the order in which it sends them. A command may name a
-/// message that is in flight, or that will be sent later.
+/// message that is in flight, or that will be sent later. The session's `entries` are its commands
+/// with their times.
 extension Session {
-    /// The time for which an endless session is searched for a message that a command names.
+    /// The simulated time for which a session without an end waits for a message to be sent.
     private static let searchTime = TimeSpan.seconds(60)
-    /// The time for which the search runs before it looks for the message again.
+    /// The simulated time between two checks of whether the message has been sent.
     private static let searchStep = TimeSpan.milliseconds(100)
 
     /// Throws a `ValidationError` if a command names the number of a message that has already
@@ -26,7 +27,8 @@ extension Session {
             run.apply(entry.liveCommand)
         }
 
-        // The remaining messages must be sent before the run ends.
+        // The remaining messages must be sent before the run ends. A run with a time limit goes on
+        // for a recovery period after that limit.
         let endOfRecovery = scenario.workload.timeLimit.map {
             Instant.zero + $0 + scenario.recovery
         }
@@ -46,6 +48,7 @@ extension WatchedRun {
         guard hasBeenSent, !isInFlight(message: number) else { return }
 
         let time = now.sinceStart.inSeconds.compactText
+        // Say when and how the message ended, if the run still has a record of that.
         guard let record = message(number: number), let end = record.endedAt else {
             throw ValidationError(
                 "message \(number) is no longer in flight at \(time) s: give an earlier time")

@@ -6,19 +6,21 @@ package import Engine
 /// A session's `entries` are the commands of one run, such as "kill n2, n5 and n7". A `Script` is a
 /// part of the scenario, and may leave the choice of nodes to each run, as in `kill 30%@1`.
 ///
-/// A session in which nothing has happened (see `hasActivity`) needs no script.
+/// `scriptAsTyped` is the script that the user gave in `--do`, if any. `hasActivity` is false if
+/// nothing has happened in the session, which then needs no script.
 extension Session {
     /// Returns the scenario with the session's commands as its script: as they were typed in
     /// `--do`, or else as they were recorded. The script has a text, so a file or a command line
     /// can contain it. Throws a `ValidationError`.
     package func scenarioWithCommandsAsScript() throws -> Scenario {
-        // A run that finished by itself may take longer with another seed.
+        // A run that finished by itself may take longer with another seed, so it gets no fixed end.
         let scriptEnd = isFinished ? nil : end?.instant
         return try makeScenario(with: scriptAsTyped ?? recordedScript(endingAt: scriptEnd))
     }
 
     /// Returns the scenario with a script that names the nodes of this run, and has one `restart`
-    /// or `resume` for each node. Sweeps up to 0.11.0 stored that. Throws a `ValidationError`.
+    /// or `resume` for each node. Up to release 0.11.0, sweeps (series of runs) stored their
+    /// scripts in this form. Throws a `ValidationError`.
     func scenarioWithExplicitNodes() throws -> Scenario {
         try makeScenario(with: recordedScript(endingAt: end?.instant, joinsNodes: false))
     }
@@ -26,8 +28,8 @@ extension Session {
     /// Returns the scenario that repeats a stored session up to its last event. Throws a
     /// `ValidationError`.
     ///
-    /// This also works where `scenarioWithCommandsAsScript()` cannot write the commands as text. The script
-    /// then has only its steps, which is enough to run it.
+    /// This also works where `scenarioWithCommandsAsScript()` cannot write the commands as text.
+    /// The script then has only its *steps*, the parsed commands, which are enough to run it.
     package func replayScenario() throws -> Scenario {
         try checkEnd()
         guard hasActivity else { return scenario }
@@ -36,9 +38,11 @@ extension Session {
         script.end = end?.instant
         script.eventCountAtEnd = end?.eventCount
 
-        // Faults are *permanent* once no later command can heal them, and the replay must agree
-        // with the stored run on that time. The scenario's own script has it. Without such a
-        // script, the stored run may never have got there: the dashboard always expects a command.
+        // Faults count as permanent once no later command can heal them. The replay must agree with
+        // the stored run on that time:
+        // - If the scenario had a script of its own, that script has the time.
+        // - A run of the dashboard never has permanent faults, since another command may come.
+        // - Otherwise, the time in the new script is right.
         if let ownScript = scenario.script {
             script.faultsPermanentAfter = ownScript.faultsPermanentAfter
         } else if !hasPermanentFaults {
@@ -67,7 +71,7 @@ extension Session {
 
         // A run without a time limit usually opens with an automatic broadcast. The writer adds it
         // itself, so that entry is dropped, and only its node is passed on if it is unusual. No
-        // script can repeat entries that lack this broadcast, as those of a lesson's scenes do.
+        // script can repeat entries that lack this broadcast, as the runs in lessons do.
         var origin: NodeID?
         if scenario.firstBroadcast != nil {
             guard let first = remaining.popFirst(), first.moment.instant == .zero,
@@ -80,6 +84,7 @@ extension Session {
         while let entry = remaining.first {
             if joinsNodes, let joined = commandForAllNodes(startingWith: remaining) {
                 writer.add(joined, at: entry.moment.instant)
+                // The joined command replaces one entry per node.
                 remaining.removeFirst(scenario.nodeCount)
             } else {
                 writer.add(.fixed(entry.liveCommand), at: entry.moment.instant)
@@ -96,6 +101,7 @@ extension Session {
     ) -> ScriptCommand? {
         guard let first = entries.first else { return nil }
 
+        // Such a series begins with `n0`. There is no `share`, which would be a percentage.
         let command: ScriptCommand
         switch first.liveCommand {
         case .restart(NodeID(0)): command = .restart(.everyone, share: nil)
@@ -119,6 +125,7 @@ extension Session {
         }
 
         var scripted = scenario
+        // A script without a command or an end adds nothing.
         scripted.script = script.lines.isEmpty ? nil : script
         return scripted
     }
@@ -134,6 +141,7 @@ extension Session {
         var advice = "add one, such as end@\(suggestedEnd) after the commands"
         // With `end@…`, the commands may look like a line that an earlier release has printed, and
         // would run as in that release. A first word such as `version=0.14.0` prevents that.
+        // `linePrefixWords` returns that word only if it is needed.
         if let versionWord = plannedRun.linePrefixWords(hasEnd: true, isEndless: false).first {
             advice += " with \(versionWord) before them"
         }
@@ -150,7 +158,8 @@ extension Scenario {
         return (try? session(scriptText: script.text).scenarioWithExplicitNodes()) ?? self
     }
 
-    /// Returns the scenario with the script in `text`, under `models`. Throws a `ValidationError`.
+    /// Returns the scenario with the script in `text`. `models` are the behaviours of earlier
+    /// releases that the run should imitate. Throws a `ValidationError`.
     func withScript(_ text: String, with models: [LegacyModel] = []) throws -> Scenario {
         try session(scriptText: text, with: models).scenarioWithCommandsAsScript()
     }

@@ -1,7 +1,8 @@
 import Engine
 import JSON
 
-/// The warnings that a repeated session may differ from the run that was saved.
+/// The warnings that a repeated *session*, a saved run with the user's commands, may differ from
+/// the original run.
 ///
 /// There are two times to warn:
 ///
@@ -10,7 +11,8 @@ import JSON
 ///   differs from the saved one. It does so only if another version of this program saved the
 ///   session. That version's number is `otherVersion`.
 extension Session {
-    /// The `replayWarning`, and notes on commands that may not do what was meant.
+    /// The `replayWarning`, and notes on commands that may not do what was meant. The commands are
+    /// examined as they were typed in `--do`, or else as they were recorded in `entries`.
     package var notes: [String] {
         var notes: [String] = []
         if let replayWarning { notes.append(replayWarning) }
@@ -18,7 +20,8 @@ extension Session {
         if let scriptAsTyped {
             notes += scriptAsTyped.notes(in: scenario)
         } else if let isolationNote = entries.map(\.liveCommand).isolationNote(in: scenario) {
-            // A cut between `*` and a list of nodes isolates each of them, and makes no two sides.
+            // The note is on a cut such as `n0-n9|*`, which looks like a partition into two sides,
+            // but isolates each of the ten nodes.
             notes.append(isolationNote)
         }
         return notes
@@ -26,7 +29,8 @@ extension Session {
 
     /// A warning before the run is repeated, for the first cause that applies; nil if none does.
     ///
-    /// 1. The protocol does not run as it did when the session was saved.
+    /// 1. The protocol does not run as it did when the session was saved:
+    ///    `mine.py has changed since this run was saved, so the run may differ`.
     /// 2. An earlier release seems to have printed the `--do` line, so the run imitates it:
     ///    `memberlist as in 0.6.0; for today's, begin '--do' with version=0.14.0`.
     /// 3. The session is from a version of the simulation engine that gives other events.
@@ -39,8 +43,9 @@ extension Session {
         return engine.replayWarning
     }
 
-    /// The same commands at the same times, for a session of another version whose protocol
-    /// gives other events today; nil for any other session.
+    /// The closest repetition if another version may have run the protocol differently; otherwise
+    /// nil. It has the same commands at the same times, but no digest and no saved counts of
+    /// events.
     var approximateReplay: Session? {
         guard let versionWarning else { return nil }
 
@@ -64,8 +69,8 @@ extension Session {
         return versionWarning
     }
 
-    /// A reason why the `otherVersion` may have run the session differently: it has a protocol
-    /// file, or a later correction affects it. Nil if there is no such reason.
+    /// A reason why the `otherVersion` may have run the session differently: the protocol is a
+    /// user's Python file, or a later correction affects the run. Nil if there is no such reason.
     private var versionWarning: String? {
         guard let otherVersion else { return nil }
         guard let file = scenario.protocolFile else { return correctionWarning }
@@ -80,12 +85,14 @@ extension Session {
         guard let otherVersion, let release = ReleaseNumber(otherVersion) else { return nil }
         if let notice = release.correctionNotice(for: plannedRun) { return notice }
 
-        // Some corrections affect only commands that run as the scenario's script.
+        // Some corrections affect only a script, the form in which `--do` runs its commands. So
+        // test the session in that form too.
         guard let scripted = try? scenarioWithCommandsAsScript() else { return nil }
         return release.correctionNotice(for: PlannedRun(scripted))
     }
 }
 
+/// A *moment* is a time, and the number of events that the run has had so far.
 extension WatchedRun.Moment {
     /// The moment after all events of the same instant, however many there are. A moment before
     /// the run's first event stays as it is.

@@ -4,10 +4,14 @@ import JSON
 /// A run in the dashboard, with everything needed to repeat it: its scenario, and the user's
 /// commands with their times.
 ///
-/// A session comes from the dashboard, from a file (see `Session+JSON.swift`), or from a line such
-/// as `--do 'kill n3@2s end@9s'` (see `SessionLine`). Its *digest*, a hash of the run's trace,
-/// shows whether a repetition is exact. If another version or a changed protocol file may run it
-/// differently, the session has a warning (see `Session+Warnings.swift`).
+/// A session comes from the dashboard, from a file (see `Session+Reading.swift`), or from a line
+/// such as `--do 'kill n3@2s end@9s'` (see `SessionLine`). Its *digest*, a hash of the run's
+/// events, shows whether a repetition is exact. If another version or a change in the user's own
+/// protocol file may run it differently, the session has a warning (see `Session+Warnings.swift`).
+///
+/// A *moment* is a time together with the number of events so far, which orders what happens at the
+/// same time. A *script* is a list of timed commands that is part of a scenario, and works with any
+/// seed.
 package struct Session: Equatable {
     /// The scenario at the start of the run.
     package let scenario: Scenario
@@ -15,14 +19,14 @@ package struct Session: Equatable {
     package let entries: [RunHistory.Entry]
     /// The latest moment that the run has reached; nil if the session is open-ended.
     package let end: WatchedRun.Moment?
-    /// The digest of the trace up to `end`; nil if it is not known.
+    /// The digest of the events up to `end`; nil if it is not known.
     package let digest: UInt64?
-    /// The engine of the run. Another engine may differ in details.
+    /// The revision of the simulator that made the run. Another revision may differ in details.
     package let engine: EngineVersion
     /// The commands as they were typed in `--do`; nil for a session of the dashboard. This has
     /// `kill 30%` where `entries` has the nodes that this run chose.
     package var scriptAsTyped: Script?
-    /// True if the run was over at `end`, and nobody stopped it there.
+    /// True if the run finished by itself at `end`; false if it was stopped there.
     var isFinished = false
     /// True if the stored run treated its faults as permanent after its last command. A session of
     /// the dashboard cannot do that, since another command may come. In JSON, this is
@@ -32,7 +36,7 @@ package struct Session: Equatable {
     /// printed the `--do` line, such as "memberlist as in 0.6.0". If there are several, this is the
     /// oldest; nil if there is none.
     var assumedLegacyModel: LegacyModel?
-    /// The challenge in which the run is judged; nil if there is none.
+    /// The challenge (an exercise with goals) in which the run is judged; nil if there is none.
     package var challenge: BroadcastChallenge?
     /// The state of the dashboard's comparison of the cluster with and without a change.
     package var comparisonFacts = ComparisonFacts()
@@ -40,7 +44,8 @@ package struct Session: Equatable {
     var protocolWarning: String?
     /// The version that has saved the session; nil unless that is another version.
     var otherVersion: String?
-    /// The digest in the report of an ordinary run; nil for anything else.
+    /// The digest as written in the file, if that was the report of a run and not a saved session;
+    /// otherwise nil.
     var reportedDigest: JSONValue?
 
     /// Creates a session from a run of `scenario` up to `end`.
@@ -55,7 +60,7 @@ package struct Session: Equatable {
         self.engine = engine
     }
 
-    /// True if the run has advanced, or the user has given commands or has changed an earlier run.
+    /// True if the run has advanced, has commands, or was started by changing an earlier run.
     package var hasActivity: Bool {
         let hasAdvanced = (end ?? .start) > .start
         let typedSteps = scriptAsTyped?.steps ?? []
@@ -103,7 +108,8 @@ extension Session {
             scenario: scenario, entries: recordedEntries(in: report, until: end), end: end,
             digest: report.digest)
 
-        // The typed line is kept only if it says more than the entries.
+        // Keep `scriptAsTyped` only if the entries cannot restore it, as with `kill 30%`, and the
+        // run was not interrupted.
         let scriptOfEntries = session.recordedScript(endingAt: report.isPartial ? end.instant : nil)
         if !report.isInterrupted, scriptAsTyped != scriptOfEntries {
             session.scriptAsTyped = scriptAsTyped
@@ -119,7 +125,8 @@ extension Session {
     private func recordedEntries(
         in report: RunReport, until end: WatchedRun.Moment
     ) -> [RunHistory.Entry] {
-        // The report's counts would include the commands of the scenario's own script.
+        // If the scenario has a script of its own, the report's counts include that script's
+        // commands, and do not line up with `entries`. The entries then keep their moments.
         guard scenario.script == nil else { return entries.filter { $0.moment <= end } }
 
         var recorded: [RunHistory.Entry] = []

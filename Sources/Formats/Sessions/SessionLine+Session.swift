@@ -5,10 +5,11 @@ import Text
 /// Builds a `Session` from a line, the text of `--do`, such as `heap@2s kill n3@5s end@9s`.
 ///
 /// A line of an earlier release runs with that release's *models*: the behaviour that has since
-/// been corrected (see `LegacyModel`). So there are two steps: `session(in:given:mayBePrinted:)`
-/// chooses the models, and `session(in:with:)` reads the commands under them.
+/// been corrected (see `LegacyModel`). So there are two steps: `sessionChoosingModels` chooses the
+/// models, and `session(in:with:)` reads the commands under them.
 extension SessionLine {
-    /// The release that `version=` names, or else the only one that had the line's `engine=`.
+    /// The release that a word such as `version=0.9.0` names. Without it, a word such as `engine=3`
+    /// (a revision of the simulator) names a release if only one release had that engine.
     private var namedRelease: ReleaseNumber? {
         release ?? engine.flatMap(ReleaseNumber.init(having:))
     }
@@ -17,11 +18,12 @@ extension SessionLine {
     ///
     /// 1. The release that the line names.
     /// 2. An earlier release that seems to have printed the line. This is tried only if
-    ///    `mayBePrinted` is true, which says that the line may have been copied from a report.
+    ///    `mayGuessRelease` is true.
     /// 3. Today's release.
     ///
-    /// The `given` settings may overrule a model. Throws a `ValidationError`.
-    func sessionChoosingModels(in scenario: Scenario, given: GivenSettings, mayBePrinted: Bool)
+    /// The `given` options may overrule a model, by setting its flag themselves. Throws a
+    /// `ValidationError`.
+    func sessionChoosingModels(in scenario: Scenario, given: GivenSettings, mayGuessRelease: Bool)
         throws -> Session
     {
         let todaysSession = try session(in: scenario, with: [])
@@ -30,17 +32,19 @@ extension SessionLine {
         if let namedRelease {
             let models = Self.models(of: namedRelease, for: todaysSession, given: given)
             var result = models.isEmpty ? todaysSession : try session(in: scenario, with: models)
+            // Some corrections cannot be undone by a model. The user is warned of those.
             result.protocolWarning = namedRelease.correctionNotice(for: todaysSession.plannedRun)
             return result
         }
 
         // 2. A guessed release.
-        if mayBePrinted {
+        if mayGuessRelease {
             let detector = LegacyLineDetector(line: self, given: given, session: todaysSession)
             if let guessedRelease = detector.printingRelease {
                 let models = Self.models(of: guessedRelease, for: todaysSession, given: given)
                 var result =
                     models.isEmpty ? todaysSession : try session(in: scenario, with: models)
+                // The warning about the guess names the oldest model.
                 result.assumedLegacyModel = models.first
                 return result
             }
@@ -66,6 +70,7 @@ extension SessionLine {
         if isEndless { scenario.workload.timeLimit = nil }
         for model in models { model.apply(to: &scenario) }
 
+        // The writer collects the commands, and tracks the scenario that they change.
         let origin = try originNode(in: scenario)
         var writer = Self.makeWriter(for: scenario, origin: origin, models: models)
         var end: WatchedRun.Moment?
@@ -90,6 +95,8 @@ extension SessionLine {
                 continue
             }
             let outcome = try writer.add(commandText, at: instant, with: models)
+            // An `add-node` or `remove-node` at time 0 changes the cluster with which the run
+            // begins.
             if case .beginAgain(let resized) = outcome {
                 writer = Self.makeWriter(for: resized, origin: origin, models: models)
             }
@@ -102,8 +109,11 @@ extension SessionLine {
         return session
     }
 
-    /// Returns an empty script for `scenario`. It ignores an `origin` that is no longer in the
-    /// cluster, as may happen after `remove-node`.
+    /// Returns a writer without commands of the user.
+    ///
+    /// A run without a time limit begins with an automatic broadcast at `origin`. If `origin` is
+    /// nil, or `remove-node` has put it beyond the last node, the models or the scenario choose the
+    /// node.
     private static func makeWriter(
         for scenario: Scenario, origin: NodeID?, models: [LegacyModel]
     ) -> ScriptWriter {
@@ -180,7 +190,8 @@ extension SessionLine {
             case .begin(let fault) = try command.resolvedChange(NodeResolver(scenario))
         else { return beginning }
 
-        // Nodes that were chosen at random cannot be named.
+        // Nodes that were chosen at random cannot be named in a command. Then suggest the verb
+        // alone, such as `restart`.
         let exactEnd = FaultEnd(of: fault)
         let canNameTarget = (try? FaultChange.end(exactEnd).scriptCommand(share: nil)) != nil
         let faultEnd = canNameTarget ? exactEnd : exactEnd.withoutTarget
@@ -205,6 +216,7 @@ extension ScriptWriter {
     fileprivate mutating func add(
         _ commandText: String, at instant: Instant, with models: [LegacyModel]
     ) throws -> Outcome {
+        // A command whose effect may depend on the run, such as `kill 30%`, is kept unresolved.
         if let command = try ScriptCommand(runDependentLine: commandText, in: currentScenario) {
             add(command, at: instant)
             return .added
@@ -217,6 +229,8 @@ extension ScriptWriter {
             return .beginAgain(with: edited)
         }
 
+        // Any other command is `.fixed`: the same in every run. The models add their flags to a
+        // switch of protocol, and to the settings that its text must name.
         let typedSettings = models.settingNames(typedAs: effect.namedSettings.map(\.name))
         for typed in try LiveCommand.commands(with: effect, of: commandText, over: currentScenario)
         {

@@ -17,14 +17,16 @@ struct SessionLine {
 
     /// The release whose behaviour the line asks for; nil if it does not say.
     private(set) var release: ReleaseNumber?
-    /// The engine of the run that the line repeats; nil if it does not say.
+    /// The revision of the simulator that made the run which the line repeats; nil if it does not
+    /// say.
     private(set) var engine: EngineVersion?
     private(set) var isEndless = false
-    /// The word that names the node of the first broadcast; nil for the usual node.
+    /// A word such as `origin=n0`, which names the node of the automatic broadcast that begins a
+    /// run without a time limit; nil for the default node.
     private(set) var originWord: String?
     let timedCommands: [TimedCommandText]
-    /// True if a comma follows a time, as in `kill n3@2, end@20`. For `LegacyLineDetector`, such
-    /// commands lack the form in which a release prints them.
+    /// True if a comma follows a time, as in `kill n3@2, end@20`. No release has printed such
+    /// commas, so they tell `LegacyLineDetector` that a person has typed the line.
     let hasCommaAfterTime: Bool
 
     /// Splits `text`. Throws a `ValidationError` that says what is wrong.

@@ -60,8 +60,9 @@ package struct SessionOptions: ParsableArguments {
         return options
     }
 
-    /// Returns the warnings about `options`. A session is warned only of ambiguities, because a
-    /// command may yet give an effect to an option that has none at the start.
+    /// Returns the warnings about `options`. Normally they include options that have no effect.
+    /// With `--scenario` or `--do`, only ambiguous options are reported, because a later command
+    /// may give an option its effect.
     package func warnings(about options: ScenarioOptions, in scenario: Scenario) -> [String] {
         areGiven
             ? options.given.ambiguityWarnings(in: [scenario])
@@ -71,17 +72,21 @@ package struct SessionOptions: ParsableArguments {
     /// Returns the session to run in place of `session` if its replay differs from the saved run.
     /// The two are compared by their digests, the hashes of their events.
     ///
-    /// Returns nil if no difference is known. Throws a `ValidationError` if there is one that no
-    /// change of version explains.
+    /// Returns nil if no difference is known. Throws a `ValidationError` if the runs differ for no
+    /// known reason.
     package func fallbackSession(for session: Session, replayDigest digest: UInt64?) throws
         -> Session?
     {
         guard let savedDigest = session.digest, savedDigest != digest else { return nil }
+
+        // The earliest revisions of the simulator (engines) have digests that today's need not
+        // reproduce, so a mismatch shows nothing.
         let areDigestsComparable = session.engine.hasSameDigests(as: .current)
         guard areDigestsComparable else { return nil }
 
-        // Another version may have run the protocol differently. The closest replay then gives the
-        // same commands at the same times.
+        // Even with the same engine, the release that saved the session may have run this protocol
+        // differently. Only then is there an `approximateReplay`, which gives the same commands at
+        // the same times.
         if let approximation = session.approximateReplay { return approximation }
 
         var causes = "was edited"
@@ -96,21 +101,21 @@ package struct SessionOptions: ParsableArguments {
     /// Returns the session of `--scenario` or `--do`, with the `options` of its scenario; nil if
     /// neither is given.
     ///
-    /// Throws a `ValidationError` that says what is wrong. With `checksMessages`, it is also wrong
-    /// if a command of `--do` names a message that is not in flight.
+    /// Throws a `ValidationError` that says what is wrong. With `checksMessages`, it also throws if
+    /// a command such as `drop message 17` comes too late, or names a message that is never sent.
     package func session(
         with options: ScenarioOptions, checksMessages: Bool = true
     ) throws -> Session? {
         if let scenario { return try storedSession(at: scenario, with: options) }
         guard hasCommands else { return nil }
 
-        // The command line may be one that an earlier release printed to repeat a run. Those lines
-        // have no bare words.
-        let mayBePrinted = !options.hasBareWords
+        // The command line may be one that an earlier release printed to repeat a run. Printed
+        // lines never have bare words such as `heap`, so those rule the guess out.
+        let mayGuessRelease = !options.hasBareWords
         return try options.given.session(
             commandText: commands.joined(separator: " "),
             in: options.scenario(base: .dashboardBase),
-            mayBePrinted: mayBePrinted, checksMessages: checksMessages)
+            mayGuessRelease: mayGuessRelease, checksMessages: checksMessages)
     }
 
     /// Reads the session at `path`. Throws a `ValidationError` if other options would change it.
@@ -118,9 +123,8 @@ package struct SessionOptions: ParsableArguments {
         let session = try Session(fileAt: path, loading: options.given)
 
         // A preset or `--do` is always refused, and other options only if they change the scenario.
-        guard !options.presetWasGiven, !hasCommands,
-            try options.scenario(base: session.scenario) == session.scenario
-        else {
+        let isAlwaysRefused = options.presetWasGiven || hasCommands
+        if try isAlwaysRefused || options.scenario(base: session.scenario) != session.scenario {
             throw ValidationError(
                 "'--scenario' describes the whole run: leave the other scenario options out.")
         }
@@ -132,15 +136,15 @@ extension GivenSettings {
     /// Returns the session with the `commands` of `--do` in `scenario`, which these settings
     /// describe. Throws a `ValidationError`.
     ///
-    /// With `mayBePrinted`, a command line that looks as if an earlier release had printed it is
-    /// simulated with the models of that release.
+    /// With `mayGuessRelease`, a command line that looks as if an earlier release had printed it is
+    /// simulated as that release would have done it.
     func session(
-        commandText commands: String, in scenario: Scenario, mayBePrinted: Bool = false,
+        commandText commands: String, in scenario: Scenario, mayGuessRelease: Bool = false,
         checksMessages: Bool = true
     ) throws -> Session {
         do {
             let session = try SessionLine(commands).sessionChoosingModels(
-                in: scenario, given: self, mayBePrinted: mayBePrinted)
+                in: scenario, given: self, mayGuessRelease: mayGuessRelease)
             if checksMessages { try session.checkMessageCommands() }
             return session
         } catch {

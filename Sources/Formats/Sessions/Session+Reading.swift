@@ -1,0 +1,223 @@
+import ArgumentParser
+package import Engine
+package import JSON
+
+/// Reads a *session*, a run with the user's commands, from JSON.
+///
+/// The JSON is the *report* of `gossip-lab run --format json`. A session has further members:
+///
+///     "commands": [{"us": 0, "events": 0, "do": "broadcast n4"}, …],
+///     "end": {"us": 9000000, "events": 5120}
+///
+/// `us` and `events` form a *moment*: the microseconds on the clock, and the number of events so
+/// far. The `digest` is a hash of the run's events, which shows whether a repetition is exact.
+///
+/// A *protocol file* is a protocol that the user has written. The JSON has its name and hash, but
+/// its code must be loaded anew, and may have changed.
+extension Session {
+    /// Thirty years in microseconds, a limit that keeps times from overflowing.
+    private static let maxMicroseconds = 1_000_000_000_000_000
+
+    /// Reads a session, or the report of a run, from the file at `path`. If the run needs a
+    /// protocol file, its code comes from the `--protocol` in `given`.
+    ///
+    /// Throws a `ValidationError` that names the file and says what is wrong.
+    init(fileAt path: String, loading given: GivenSettings = GivenSettings()) throws {
+        do {
+            try self.init(JSONValue(scenarioFileAt: path)) { try $0.loadingProtocol(from: given) }
+        } catch {
+            let message = "'--scenario \(path)': \(error)"
+            let endsSentence = message.last.map(".?!".contains) ?? false
+            throw ValidationError(endsSentence ? message : message + ".")
+        }
+    }
+
+    /// Creates a session from its JSON. If that has no `commands`, as in the report of an ordinary
+    /// run, the session ends at its start.
+    ///
+    /// `load` may give the stored scenario the code of its protocol file. Throws a
+    /// `ValidationError` that says what is wrong.
+    package init(_ json: JSONValue, loading load: (Scenario) throws -> Scenario = { $0 }) throws {
+        guard json.value(at: "scenario") != nil else {
+            throw ValidationError("it has no scenario")
+        }
+        let stored = try Scenario(storedIn: json, allowsNoTimeLimit: true)
+        let loaded = try load(stored)
+
+        if let commands = json.value(at: "commands") {
+            try self.init(session: json, commands: commands, stored: stored, loaded: loaded)
+        } else {
+            try self.init(report: json, stored: stored, loaded: loaded)
+        }
+    }
+
+    /// Creates a session without commands from the report of an ordinary run. `stored` is the
+    /// scenario in `json`, and `loaded` is the same with today's code of its protocol file.
+    private init(report json: JSONValue, stored: Scenario, loaded: Scenario) throws {
+        self.init(scenario: loaded, entries: [], engine: try EngineVersion(of: json))
+
+        let hasFileChanged = loaded.hasOtherProtocolCode(than: stored)
+        readCommonFacts(in: json, hasFileChanged: hasFileChanged)
+        if !hasFileChanged { readReportedDigest(in: json) }
+    }
+
+    /// Creates a session with `commands`. `stored` and `loaded` are as for a report.
+    private init(
+        session json: JSONValue, commands: JSONValue, stored: Scenario, loaded: Scenario
+    ) throws {
+        let engine = try EngineVersion(of: json)
+        let hasFileChanged = loaded.hasOtherProtocolCode(than: stored)
+
+        // The stored counts of events hold only if today's run has the same events. Another engine
+        // (revision of the simulator) or changed protocol code may count them differently.
+        let hasSameEvents = engine.hasSameEvents(as: .current) && !hasFileChanged
+
+        // A file of an earlier release keeps that release's behaviour, its *legacy models*. They
+        // apply both to the commands and to the scenario.
+        let entries = try Self.entries(
+            in: commands, startingFrom: loaded, models: LegacyModel.models(forCommandsIn: json),
+            hasSameEvents: hasSameEvents)
+        let end = try Self.end(in: json, after: entries, hasSameEvents: hasSameEvents)
+        let storedDigest = try Self.digest(in: json)
+        let scenario = try loaded.adoptingModels(
+            impliedBy: json, commands: entries.map(\.liveCommand))
+
+        // The digest identifies the stored run, which changed code need not repeat.
+        let digest = hasFileChanged ? nil : storedDigest
+        self.init(scenario: scenario, entries: entries, end: end, digest: digest, engine: engine)
+
+        readCommonFacts(in: json, hasFileChanged: hasFileChanged)
+
+        // A run without a time limit never finishes by itself.
+        let wasStoppedEarly = json.value(at: "partial") != nil
+        let isEndless = stored.workload.timeLimit == nil
+        isFinished = !wasStoppedEarly && !isEndless
+
+        scriptAsTyped = typedScript(in: json, until: end.instant)
+        hasPermanentFaults = json.value(at: "final-faults") == .bool(true)
+        comparisonFacts = try ComparisonFacts(in: json, stored: stored, loaded: scenario)
+    }
+
+    /// Reads the facts that sessions and reports both have: the version that wrote the file, and
+    /// any challenge (exercise) in which the run is judged. Warns if the protocol file has changed.
+    private mutating func readCommonFacts(in json: JSONValue, hasFileChanged: Bool) {
+        if case .string(let version)? = json.value(at: "version"), version != Release.version {
+            otherVersion = version
+        }
+        challenge = json.challenge
+
+        if hasFileChanged, let file = scenario.protocolFile {
+            protocolWarning =
+                "\(file.name) has changed since this run was saved, so the run may differ"
+        }
+    }
+
+    private mutating func readReportedDigest(in json: JSONValue) {
+        reportedDigest = json.value(at: "digest")
+
+        // The first line of a trace file is read like a report, but has no digest that could show a
+        // difference later. So warn now if a correction since the file's version affects this run;
+        // `correctionWarning` is nil otherwise.
+        if reportedDigest == nil { protocolWarning = correctionWarning }
+    }
+
+    /// Reads `[{"us": 0, "events": 0, "do": "broadcast n4"}, …]`.
+    private static func entries(
+        in commands: JSONValue, startingFrom scenario: Scenario, models: [LegacyModel],
+        hasSameEvents: Bool
+    ) throws -> [RunHistory.Entry] {
+        guard case .array(let items) = commands else {
+            throw ValidationError("'commands' must be an array")
+        }
+
+        var entries: [RunHistory.Entry] = []
+        // Each command is parsed for the scenario that the earlier commands have left.
+        var current = scenario
+        for (index, item) in items.enumerated() {
+            let name = "command \(index + 1)"
+            let moment = try moment(in: item, of: name, hasSameEvents: hasSameEvents)
+            let previousMoment = entries.last?.moment ?? .start
+            guard moment >= previousMoment, case .string(let line)? = item.value(at: "do") else {
+                throw ValidationError(
+                    "\(name) must have 'us', 'events' and 'do', and come after the one before")
+            }
+
+            let parsed: LiveCommand
+            do {
+                parsed = try LiveCommand(line: line, over: current)
+            } catch {
+                // Drop a final full stop, which the caller adds.
+                let reason = "\(error)".replacing(/\.$/, with: "")
+                throw ValidationError("\(name), '\(line)': \(reason)")
+            }
+
+            // A switch of protocol gets the legacy behaviour of the file's release too.
+            let command = models.reinterpreting(command: parsed, in: current)
+            if case .change(let change) = command { change.apply(to: &current) }
+            entries.append(RunHistory.Entry(moment: moment, command: command))
+        }
+        return entries
+    }
+
+    /// Reads `"end": {"us": 9000000, "events": 5120}`. Without it, the session ends with its last
+    /// command.
+    private static func end(
+        in json: JSONValue, after entries: [RunHistory.Entry], hasSameEvents: Bool
+    ) throws -> WatchedRun.Moment {
+        let lastMoment = entries.last?.moment ?? .start
+        guard let member = json.value(at: "end") else { return lastMoment }
+
+        let end = try moment(in: member, of: "'end'", hasSameEvents: hasSameEvents)
+        guard end >= lastMoment else { throw ValidationError("'end' is before the last command") }
+        return end
+    }
+
+    /// Reads `{"us": 9000000, "events": 5120}`. If `hasSameEvents` is false, the count is
+    /// unreliable, so the moment is placed after all events of its time. A count of 0, before the
+    /// first event, is kept.
+    private static func moment(
+        in json: JSONValue, of name: String, hasSameEvents: Bool
+    ) throws -> WatchedRun.Moment {
+        guard let microseconds = json.value(at: "us")?.integer,
+            let eventCount = json.value(at: "events")?.integer,
+            (0...maxMicroseconds).contains(microseconds), eventCount >= 0
+        else {
+            throw ValidationError(
+                "\(name) must have 'us', at most \(maxMicroseconds) microseconds, and 'events'")
+        }
+
+        let moment = WatchedRun.Moment(
+            instant: Instant(microseconds: Int64(microseconds)), eventCount: eventCount)
+        return hasSameEvents ? moment : moment.byTimeOnly
+    }
+
+    /// Reads `"digest": "3f9c0a51d2e47b86"`.
+    private static func digest(in json: JSONValue) throws -> UInt64 {
+        guard case .string(let text)? = json.value(at: "digest"),
+            let digest = UInt64(text, radix: 16)
+        else { throw ValidationError("'digest' must be sixteen hexadecimal digits") }
+        return digest
+    }
+
+    /// Reads `"do": "engine=4 endless kill 30%@1 end@9"`. Returns nil if there is no such script,
+    /// or if its commands differ from the `entries`, which were read from `commands`.
+    private func typedScript(in json: JSONValue, until end: Instant) -> Script? {
+        guard case .string(let text)? = json.value(at: "do"),
+            let typedSession = try? scenario.session(scriptText: text)
+        else { return nil }
+
+        let hasSameEntries = typedSession.entries.elementsEqual(entries) { typed, stored in
+            // The commands after the end of a finished run are stored at its end.
+            let expectedInstant = min(typed.moment.instant, end)
+            return typed.liveCommand == stored.liveCommand
+                && expectedInstant == stored.moment.instant
+        }
+        return hasSameEntries ? typedSession.scriptAsTyped : nil
+    }
+}
+
+extension Scenario {
+    fileprivate func hasOtherProtocolCode(than other: Scenario) -> Bool {
+        protocolFile?.hash != other.protocolFile?.hash
+    }
+}
