@@ -1,4 +1,11 @@
 // The examples and the most common options of each command, which `--help` shows.
+//
+// The arguments of `ShortHelp` are:
+// - first, the example commands;
+// - `options`: the options to show, without their dashes; all options if it is left out;
+// - `takesScenario`: true if the command also takes the shared options that describe a simulated
+//   run (a scenario), such as `--topology` and `--loss`;
+// - `summaries` and `defaults`: the command's own text for a shared option, and for its default.
 
 import Engine
 import Formats
@@ -170,11 +177,12 @@ extension AdviseCommand: DocumentedCommand {
                 "gossip-interval":
                     "The time between memberlist's packets of gossip, or between another "
                     + "protocol's anti-entropy exchanges.",
-            ], defaults: defaults)
+            ], defaults: defaultsByOption)
     }
 
-    /// The options of the default cluster, and the settings that the search chooses.
-    private static var defaults: [String: String] {
+    /// The default that the help shows for each option. `advise` searches for settings that meet
+    /// the user's goals. It starts from a cluster that runs memberlist, HashiCorp's gossip library.
+    private static var defaultsByOption: [String: String] {
         var defaults = [
             "gossip-fanout": "the protocol's own",
             "time-limit": "chosen for the goals and the rate",
@@ -183,7 +191,8 @@ extension AdviseCommand: DocumentedCommand {
             defaults[name] = "chosen by the search"
         }
 
-        // Each word such as `--node-count` is followed by its value in the default cluster.
+        // `words` is the command line of that cluster. Each option in it, such as `--node-count`,
+        // is followed by its value.
         let scenario = AdviceQuestion.defaultScenario
         let words = scenario.usualSpelling(of: scenario.arguments)
         for (option, value) in zip(words, words.dropFirst()) where option.hasPrefix("--") {

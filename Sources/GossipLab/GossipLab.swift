@@ -10,8 +10,8 @@ package func runGossipLab() { GossipLab.main() }
 /// This is the entry to the module `GossipLab`, the laboratory. A command line goes in; reports,
 /// files and an exit status come out. Most subcommands have a folder of their own name, but
 /// `topology` is in `Graph`, `replay` in `Trace`, and `serve` in `Test`. They share the folders
-/// `Lines`, for sweep axes and stored runs, and `Text`, for the parts of reports. Read
-/// `RunCommand.swift` next.
+/// `Lines`, for stored runs and the settings that a sweep varies, and `Text`, for the parts of
+/// reports. Read `RunCommand.swift` next.
 struct GossipLab: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "gossip-lab",
@@ -29,12 +29,16 @@ struct GossipLab: ParsableCommand {
         ])
 
     static func main() {
-        // `test` and `judge` use Maelstrom's exit statuses.
+        // A wrong command line exits with 2. But `test` and `judge` use the exit statuses of
+        // Maelstrom, Jepsen's test bench, where it is 254, because 2 means an unknown verdict.
         let judgingCommands = [TestCommand.configuration, JudgeCommand.configuration]
         let subcommandName = CommandLine.arguments.dropFirst().first
         let isJudging = judgingCommands.contains { $0.commandName == subcommandName }
 
+        // Protocols that users write in Python print to standard error. If such a protocol fails,
+        // the program exits with this status.
         ProtocolConsole.useStandardError(exitStatus: ExitCode.usageError.rawValue)
+
         runAndExit(usageError: isJudging ? TestCommand.usageError : .usageError)
     }
 }

@@ -4,9 +4,10 @@ import Text
 
 /// The files that settings may read: topologies and latency maps.
 ///
-/// Settings from a lesson or from somebody's solution must not read arbitrary files. The scope is
-/// checked where a file is opened. Inspecting the lesson's text would be unreliable, because a file
-/// can be named in an option, a command or a solution, and with escapes or edits.
+/// A lesson is a Markdown file with exercises. Its settings, and those in a student's solution,
+/// must not read arbitrary files. The scope is checked where a file is opened. Inspecting the
+/// lesson's text would be unreliable, because a file can be named in an option, a command or a
+/// solution, and in several spellings.
 package enum FileScope: Hashable, Sendable {
     case anywhere
     /// Regular files directly in this folder.
@@ -37,10 +38,10 @@ package enum FileScope: Hashable, Sendable {
     private static func path(of name: String, directlyIn folder: String) throws -> String {
         let (subfolder, file) = name.pathParts
         let isNameAlone = subfolder == "" || subfolder == "./"
-        let resolvedPath = FileIdentity.resolved("\(folder)/\(file)")
 
-        // Reading may block at a pipe or a device.
-        guard isNameAlone, !TextFile.mayBlock(path: resolvedPath),
+        // Resolving follows symbolic links, so for a link the two paths differ.
+        let resolvedPath = FileIdentity.resolved("\(folder)/\(file)")
+        guard isNameAlone, !isPipeOrDevice(resolvedPath),
             resolvedPath == pathWithoutFollowingLink(to: file, in: folder)
         else {
             throw ValidationError(
@@ -50,9 +51,11 @@ package enum FileScope: Hashable, Sendable {
         return resolvedPath
     }
 
-    /// Returns the path that `file` resolves to unless it is a symbolic link itself.
+    private static func isPipeOrDevice(_ path: String) -> Bool { TextFile.mayBlock(path: path) }
+
+    /// Returns the resolved path of `folder`, followed by `file` as it is written.
     private static func pathWithoutFollowingLink(to file: String, in folder: String) -> String {
-        // The root folder, `/`, already ends with the slash.
-        FileIdentity.resolved(folder).replacing(/^\/$/, with: "") + "/\(file)"
+        let resolvedFolder = FileIdentity.resolved(folder)
+        return resolvedFolder == "/" ? "/\(file)" : "\(resolvedFolder)/\(file)"
     }
 }

@@ -1,7 +1,8 @@
 import Files
 
 /// The contents of a file as one word, `inline:NAME:CONTENTS`, for a command that repeats a run
-/// without that file. Both parts are percent-encoded.
+/// without that file. Both parts are percent-encoded. This is `links.txt` with the lines `a b` and
+/// `b c`:
 ///
 ///     inline:links.txt:a%20b%0Ab%20c
 struct InlineFile {
@@ -10,14 +11,14 @@ struct InlineFile {
     let name: String
     let contents: String
 
-    /// The word that stands in place of the path.
+    /// The word that a command line has in place of the file's path.
     var argument: String {
         "\(Self.prefix)\(name.percentEncoded(keeping: "-/")):"
             + contents.percentEncoded(keeping: "-/:=,")
     }
 
-    /// Returns true if the file at `path` cannot be read again: it is missing, or is a pipe or a
-    /// device.
+    /// Returns true if a command must contain the file at `path`, because the file cannot be read
+    /// again: it is missing, or is a pipe or a device (`mayBlock`).
     static func isNeeded(for path: String) -> Bool {
         !LineFile.exists(at: path) || TextFile.mayBlock(path: path)
     }

@@ -3,7 +3,7 @@ package import Engine
 
 /// Moments of a run as users write them, counted from its start.
 extension Instant {
-    /// The whole minutes in `OptionText.longestSpan`.
+    /// The whole minutes in 1,000,000 s, the longest duration that options accept.
     private static var maxClockMinutes: Int { 16_666 }
 
     /// Creates the moment from text such as `8.2`, `8.2s` or `1m8s`, or `1:08.20` as on the
@@ -18,13 +18,14 @@ extension Instant {
         self = .zero + span
     }
 
-    /// Returns the time in minutes and seconds such as `1:08.20`; nil for any other text.
+    /// Parses minutes and seconds such as `1:08.20`; nil for any other text.
     private static func span(onClock text: String) -> TimeSpan? {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false)
         guard parts.count == 2 else { return nil }
 
         guard let minutes = Int(digits: parts[0]), minutes <= maxClockMinutes else { return nil }
 
+        // `TimeSpan(parsing:)` accepts units, but `1:08ms` is no time on a clock.
         let hasUnit = parts[1].contains(where: \.isLetter)
         guard !hasUnit, let seconds = TimeSpan(parsing: parts[1]), seconds < .seconds(60) else {
             return nil

@@ -11,6 +11,7 @@ struct NodeRangeText {
 
     /// Creates a range from a word such as `n3` or `n0-n8`. Throws a `ValidationError`.
     init(_ word: Substring) throws {
+        // A single node, `n3`, is both the first and the last end.
         let ends = word.split(separator: "-", omittingEmptySubsequences: false)
         guard ends.count <= 2, let first = ends.first.flatMap(NodeID.init(name:)),
             let last = ends.last.flatMap(NodeID.init(name:))
@@ -36,9 +37,10 @@ extension NodeID {
     /// Creates the node called `name`, such as `n3`; nil if that is not exactly the name of a node,
     /// as with `n03`.
     fileprivate init?(name: Substring) {
-        guard name.first == "n", let number = Int(digits: name.dropFirst()),
-            number <= NodeRangeText.maxNodeIndex, name == "n\(number)"
-        else { return nil }
+        guard name.first == "n", let number = Int(digits: name.dropFirst()) else { return nil }
+
+        let hasUsualSpelling = name == "n\(number)"
+        guard hasUsualSpelling, number <= NodeRangeText.maxNodeIndex else { return nil }
         self.init(number)
     }
 }

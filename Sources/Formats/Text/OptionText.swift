@@ -1,11 +1,12 @@
 import ArgumentParser
 package import Engine
 
-/// Parsers for the values of options, one for each kind of quantity.
+/// Parsers for the values of command-line options, such as the `50ms` in `--latency 50ms`.
 ///
 /// They throw a `ValidationError` that says what is expected; the argument parser adds the name of
-/// the option. They accept many spellings, but the programs write only forms that all versions can
-/// read.
+/// the option. They build on `count`, `ratio` and `timeSpan` in `OptionText+Quantities.swift`,
+/// which read many spellings of a number, and return nil for invalid text. Our programs write only
+/// the spellings that all their releases can read.
 package enum OptionText {
     /// The longest duration that options accept, so that sums of microseconds cannot overflow.
     static let longestSpan = TimeSpan.seconds(1_000_000)
@@ -62,13 +63,13 @@ package enum OptionText {
 
     /// Parses a latency, such as `100`, `45.3` or `0.3s`, and rounds it to milliseconds.
     static func milliseconds(_ text: Substring) throws -> Int {
-        let longest = 1_000_000
-        // Most latencies are whole numbers, and a map may have a million of them.
-        if let whole = Int(digits: text), whole <= longest { return whole }
+        let maxMilliseconds = 1_000_000
+        // Most latencies are whole numbers, and a table of latencies may have a million of them.
+        if let whole = Int(digits: text), whole <= maxMilliseconds { return whole }
 
-        // `computedSpan` reads one number with its unit, and `timeSpan` also `1m30s`.
-        guard let latency = computedSpan(text) ?? timeSpan(text, in: .milliseconds),
-            latency <= .milliseconds(Int64(longest))
+        // Only `spreadsheetSpan` reads `1.2E+02`, and only `timeSpan` reads `1m30s`.
+        guard let latency = spreadsheetSpan(text) ?? timeSpan(text, in: .milliseconds),
+            latency <= .milliseconds(Int64(maxMilliseconds))
         else {
             throw ValidationError(
                 "it must be a number of milliseconds from 0 to 1000000, such as 100, or have a "
@@ -78,11 +79,11 @@ package enum OptionText {
     }
 
     /// Parses a time that a spreadsheet may have computed, such as `45.3333333333ms` or `1.2E+02`,
-    /// and rounds it to microseconds.
-    private static func computedSpan(_ text: Substring) -> TimeSpan? {
+    /// and rounds it to microseconds. A number without a unit is in milliseconds.
+    private static func spreadsheetSpan(_ text: Substring) -> TimeSpan? {
         let number = Substring(text.utf8.prefix(while: "0123456789.eE+-".utf8.contains))
-        let name = text[number.endIndex...]
-        let unit = name.isEmpty ? .milliseconds : Unit(name: name)
+        let unitName = text[number.endIndex...]
+        let unit = unitName.isEmpty ? .milliseconds : Unit(name: unitName)
         guard let unit, let value = Double(number) else { return nil }
 
         let microseconds = value * Double(unit.nanosecondCount) / 1_000
@@ -101,7 +102,8 @@ package enum OptionText {
             opening + names.joined(separator: ", ") + text.didYouMeanSuffix(among: names))
     }
 
-    /// Parses `none`, or families of faults such as `partition,kill`, without duplicates.
+    /// Parses the kinds of fault that the nemesis, the injector of random faults, may use: `none`,
+    /// or a list without duplicates, such as `partition,kill`.
     ///
     /// The result has the order of `Nemesis.Family.allCases`.
     static func families(_ text: String) throws -> [Nemesis.Family] {

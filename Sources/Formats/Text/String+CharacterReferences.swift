@@ -6,8 +6,8 @@ extension String {
         replacingReferences { Unicode.Scalar(reference: $0) }
     }
 
-    /// Returns the text with each reference replaced by the `character` for the text between its
-    /// `&` and `;`, unless that is nil.
+    /// Returns the text with its references replaced. `character` gets the name between `&` and
+    /// `;`, such as `eacute`; if it returns nil, the reference stays.
     func replacingReferences(with character: (String) -> Unicode.Scalar?) -> String {
         let ampersand = UInt8(ascii: "&")
         guard utf8.contains(ampersand) else { return self }
@@ -19,6 +19,7 @@ extension String {
                 let scalar = character(String(decoding: name, as: UTF8.self))
             {
                 result += scalar.utf8
+                // Skip the name and its semicolon.
                 rest = rest.dropFirst(name.count + 1)
             } else {
                 result.append(byte)
@@ -53,7 +54,8 @@ extension Unicode.Scalar {
     }
 
     private static let codePoints: [String: UInt32] = {
-        // A number is the code point of the next name, and further names count up from it.
+        // A number is the code point of the next name, and further names count up from it: in
+        // `38 amp apos`, `amp` is 38 and `apos` is 39.
         let words = """
             34 quot 38 amp apos 60 lt 62 gt 160 nbsp iexcl cent pound curren yen brvbar sect uml
             copy ordf laquo not shy reg macr deg plusmn sup2 sup3 acute micro para middot cedil

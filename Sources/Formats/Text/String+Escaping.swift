@@ -1,5 +1,7 @@
 /// Names as single words, so that a command can be split at its spaces: `New York` becomes
 /// `New%20York`. This is the *percent-encoding* of URLs.
+///
+/// Users may instead write a *quotation*, a name in quotes: `kill "New York"`.
 extension String {
     /// Returns the text with percent-encoding for everything but letters, digits, `_`, `.` and the
     /// characters in `kept`.
@@ -9,8 +11,8 @@ extension String {
         }.joined()
     }
 
-    /// The percent-encoded text with its first character encoded too, so that it is no keyword:
-    /// `all` becomes `%61ll`.
+    /// The percent-encoded text with its first character encoded too, so that a parser cannot
+    /// mistake a name for a keyword: a node called `all` becomes `%61ll`.
     var percentEncodedAsLiteral: String {
         guard let first = unicodeScalars.first else { return self }
         return Self.encoding(of: first) + String(unicodeScalars.dropFirst()).percentEncoded()
@@ -40,8 +42,8 @@ extension String {
         return encoded
     }
 
-    /// The text with each quotation replaced by one literal word: `kill "New York"` becomes
-    /// `kill %4Eew%20York`.
+    /// The text with each quotation encoded by `percentEncodedAsLiteral`: `kill "New York"`
+    /// becomes `kill %4Eew%20York`.
     var withQuotationsPercentEncoded: String {
         replacingQuotations(with: \.percentEncodedAsLiteral)
     }
@@ -59,19 +61,21 @@ extension String {
             if let closingQuote = scalars.closingQuote(forOpeningAt: index) {
                 let quotedText = String(scalars[index..<closingQuote].dropFirst())
                 result += replacement(quotedText)
-                index = closingQuote
+                index = scalars.index(after: closingQuote)
             } else {
                 result.unicodeScalars.append(scalars[index])
+                index = scalars.index(after: index)
             }
-            index = scalars.index(after: index)
         }
         return result
     }
 }
 
 extension String.UnicodeScalarView {
-    /// Returns the index of the quote that closes a quotation; nil if none opens at `index`. A
-    /// quote inside a word, as in `O'Hare`, is an ordinary character.
+    /// Returns the index of the quote that closes a quotation; nil if none opens at `index`.
+    ///
+    /// A quote opens no quotation if it is inside a word, as in `O'Hare`, if it is never closed, or
+    /// if it is closed at once, as in `""`.
     func closingQuote(forOpeningAt index: Index) -> Index? {
         let closer: Unicode.Scalar
         switch self[index] {
@@ -81,7 +85,8 @@ extension String.UnicodeScalarView {
         default: return nil
         }
 
-        // A name may also begin after the punctuation of a command, as in `n3|"New York"`.
+        // A word begins at the start of the text, after whitespace, or after the punctuation of a
+        // command, as in `n3|"New York"`.
         let previous = self[..<index].last ?? " "
         let beginsWord =
             previous.properties.isWhitespace || "|>,-".unicodeScalars.contains(previous)
@@ -94,7 +99,7 @@ extension String.UnicodeScalarView {
 }
 
 extension StringProtocol {
-    /// The text without percent-encoding. A `%` that no two hexadecimal digits follow stays.
+    /// The text without percent-encoding. A `%` stays unless two hexadecimal digits follow it.
     package var percentDecoded: String {
         var bytes: [UInt8] = []
         var rest = Array(utf8)[...]

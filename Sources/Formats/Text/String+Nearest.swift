@@ -6,10 +6,11 @@ extension String {
         closestMatch(among: words).map { "; did you mean '\($0)'?" } ?? ending
     }
 
-    /// Returns the most similar of `words`, or the first of several; nil if none is similar.
+    /// Returns the most similar of `words`, the first in a tie; nil if none is similar.
     ///
-    /// A word is similar if at most a third of its letters are wrong. One wrong letter is always
-    /// allowed, unless it is the only letter. A difference only in case counts as one wrong letter.
+    /// A word is similar if few edits turn this text into it: one edit for a word of 2 to 5
+    /// letters, two for 6 to 8 letters, and so on. No edit is allowed for a word of one letter. A
+    /// word that is the same apart from case counts as one edit away.
     package func closestMatch(among words: [String]) -> String? {
         var closest: String?
         var leastDistance = Int.max
@@ -28,18 +29,17 @@ extension String {
     /// Returns the number of edits that change this text into `other`: adding, removing or
     /// replacing a character, or swapping two neighbours (optimal string alignment). O(n m).
     ///
-    /// For a text more than twice as long as `other`, the result is only an upper bound.
+    /// For a text more than twice as long as `other`, the result is only an upper bound: the
+    /// length of the text.
     func editDistance(to other: String) -> Int {
         let source = Array(self)
         let target = Array(other)
 
-        // Such a difference in length is too large for any suggestion.
-        guard abs(source.count - target.count) <= target.count else {
-            return max(source.count, target.count)
-        }
+        // A text more than twice as long as `other` is too different for a suggestion.
+        if source.count > 2 * target.count { return source.count }
 
         // `rows[i][j]` is the distance from the first `i` characters of the source to the first `j`
-        // of the target.
+        // of the target. Each step computes `rows[i + 1][j + 1]`, and appends it to `row`.
         var rows = [Array(0...target.count)]
         for (i, character) in source.enumerated() {
             var row = [i + 1]

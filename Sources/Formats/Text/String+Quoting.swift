@@ -18,7 +18,9 @@ extension String {
         var openQuote: Unicode.Scalar?
         var rest = unicodeScalars[...]
         while let character = rest.popFirst() {
-            if character == "\\" && openQuote != "'" {
+            let isInQuotes = openQuote != nil
+            let isInSingleQuotes = openQuote == "'"
+            if character == "\\" && !isInSingleQuotes {
                 guard let next = rest.popFirst() else {
                     throw ValidationError("'\(self)' ends with a backslash: leave it out.")
                 }
@@ -27,10 +29,10 @@ extension String {
                 word = (word ?? "") + (keepsBackslash ? "\\" : "") + String(next)
             } else if character == openQuote {
                 openQuote = nil
-            } else if openQuote == nil && (character == "'" || character == "\"") {
+            } else if !isInQuotes && (character == "'" || character == "\"") {
                 openQuote = character
                 word = word ?? ""
-            } else if openQuote == nil && character.properties.isWhitespace {
+            } else if !isInQuotes && character.properties.isWhitespace {
                 if let word { words.append(word) }
                 word = nil
             } else {
@@ -61,12 +63,14 @@ extension String {
         }
         if hasUnprintable { return printfWord }
 
+        // For a quote in the text, close the quotes, write `\'`, and open them again.
         return "'" + replacingBytes(of: "'", with: "'\\''") + "'"
     }
 
     /// A word in which the shell gets the text from `printf`.
     private var printfWord: String {
-        // dash lacks $'…', so that is only for the final line feeds, which $(…) would drop.
+        // $(…) drops line feeds at the end, so those are written as $'\n'. The rest of the text
+        // avoids the syntax $'…', because the shell dash lacks it.
         let lineFeedCount = utf8.reversed().prefix { $0 == .lineFeed }.count
         let finalLineFeeds = String(repeating: #"$'\n'"#, count: lineFeedCount)
 
@@ -80,8 +84,9 @@ extension String {
     /// replace line breaks, and control characters are escaped.
     ///
     /// To prevent CSV injection, text that a spreadsheet would evaluate as a formula is prefixed
-    /// with an apostrophe, also after a semicolon or a tab, at which some spreadsheets split a row
-    /// in spite of the quotes. Numbers are unchanged.
+    /// with an apostrophe. Some spreadsheets split a row at semicolons and tabs in spite of the
+    /// quotes, so each part between them is treated likewise: `a;=1+2` becomes `"a;'=1+2"`.
+    /// Numbers such as `-5` are unchanged.
     package var csvCell: String {
         let line = split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
             .joined(separator: "; ").terminalEscaped
@@ -94,7 +99,7 @@ extension String {
         return "\"" + cell.replacingBytes(of: "\"", with: "\"\"") + "\""
     }
 
-    /// Returns the text with `transform` applied to each part around its separators.
+    /// Returns the text with `transform` applied to each part between the separators, which stay.
     private func mappingParts(
         between separator: Unicode.Scalar, _ transform: (String) -> String
     ) -> String {
@@ -108,7 +113,7 @@ extension String {
         let formulaSigns = "=+-@＝＋－＠".unicodeScalars
         guard let first = text.first, formulaSigns.contains(first) else { return self }
 
-        // `Double` also reads "-inf", and "-nan(…)" with any text.
+        // `Double` alone would also accept "-inf", and "-nan(…)" with any text in the brackets.
         let isNumber =
             text.allSatisfy("0123456789.eE+-".unicodeScalars.contains)
             && Double(String(text)) != nil

@@ -3,9 +3,10 @@ package import JSON
 
 /// Delta encoding of the replies to reads in a log.
 ///
-/// A read lists all values of a node, so a log with full lists would grow quadratically. Instead of
-/// the list, an encoded reply has an object with the values `added` and `removed` since the node's
-/// previous reply. The order of a list is not kept.
+/// A node answers a client's read with a list of all the values (integers) that it holds, so a log
+/// with full lists would grow quadratically. Instead of the list, an encoded reply has a *delta*:
+/// the values `added` and `removed` since the node's previous reply. The order of a list is not
+/// kept.
 ///
 ///     reply                          in the log
 ///     "messages": [0, 1, 2, 3]       "messages": [0, 1, 2, 3]
@@ -21,9 +22,11 @@ package struct ReadDeltaCodec: Sendable {
 
     package init() {}
 
-    /// Returns the reply of `node` as it is written to the log.
+    /// Returns the reply of `node` as it is written to the log: with a delta if that is shorter
+    /// than the list, and otherwise unchanged.
     package mutating func encode(_ reply: JSONObject, of node: NodeID) -> JSONObject {
-        guard let (key, elements) = Self.list(in: reply), let values = Self.values(of: elements)
+        guard let (key, elements) = Self.findList(in: reply),
+            let values = Self.valueSet(of: elements)
         else { return reply }
 
         var encoded = reply
@@ -31,12 +34,13 @@ package struct ReadDeltaCodec: Sendable {
         return encoded
     }
 
-    /// Returns the encoded form of a reply whose list is given separately, as `values` and `key`.
+    /// Like `encode(_:of:)`, for a reply whose list is given separately as `values`. The list or
+    /// its delta is written under `key`, such as `messages`.
     package mutating func encode(
         _ reply: JSONObject, listing values: ValueSet, as key: String, of node: NodeID
     ) -> JSONObject {
         var encoded = reply
-        encoded[key] = delta(advancingTo: values, of: node) ?? Self.list(of: values)
+        encoded[key] = delta(advancingTo: values, of: node) ?? Self.jsonArray(of: values)
         return encoded
     }
 
@@ -47,8 +51,10 @@ package struct ReadDeltaCodec: Sendable {
         let added = values.subtracting(previous)
         let removed = previous.subtracting(values)
 
-        guard added.count + removed.count < values.count else { return .none }
-        return ["added": Self.list(of: added), "removed": Self.list(of: removed)]
+        let isDeltaShorter = added.count + removed.count < values.count
+        // `.none` means no delta. The literal `nil` could also be read as JSON's null.
+        guard isDeltaShorter else { return .none }
+        return ["added": Self.jsonArray(of: added), "removed": Self.jsonArray(of: removed)]
     }
 
     /// Decodes `reply`, which must be the next reply of `node` in the log. Returns the list's key
@@ -60,20 +66,20 @@ package struct ReadDeltaCodec: Sendable {
         _ reply: JSONObject, of node: NodeID
     ) -> (key: String, values: ValueSet)? {
         // A full list needs no decoding, but the next delta refers to it.
-        if let (_, elements) = Self.list(in: reply) {
-            if let values = Self.values(of: elements) { latestLists[node] = values }
+        if let (_, elements) = Self.findList(in: reply) {
+            if let values = Self.valueSet(of: elements) { latestLists[node] = values }
             return nil
         }
 
-        guard let (key, added, removed) = Self.delta(in: reply) else { return nil }
+        guard let (key, added, removed) = Self.findDelta(in: reply) else { return nil }
         var values = (latestLists[node] ?? ValueSet()).subtracting(removed)
         for value in added { _ = values.insert(value) }
         latestLists[node] = values
         return (key, values)
     }
 
-    /// Returns the list in a reply, and its key; nil if there is none.
-    private static func list(in reply: JSONObject) -> (key: String, elements: [JSONValue])? {
+    /// Returns the first list in a reply, and its key; nil if there is none.
+    private static func findList(in reply: JSONObject) -> (key: String, elements: [JSONValue])? {
         for member in reply.members {
             if case .array(let elements) = member.value { return (member.key, elements) }
         }
@@ -82,7 +88,7 @@ package struct ReadDeltaCodec: Sendable {
 
     /// Returns the first member such as `"messages": {"added": [4], "removed": []}`; nil if there
     /// is none.
-    private static func delta(
+    private static func findDelta(
         in reply: JSONObject
     ) -> (key: String, added: ValueSet, removed: ValueSet)? {
         for member in reply.members {
@@ -90,7 +96,8 @@ package struct ReadDeltaCodec: Sendable {
                 case .array(let removedElements)? = member.value.value(at: "removed")
             else { continue }
 
-            if let added = values(of: addedElements), let removed = values(of: removedElements) {
+            if let added = valueSet(of: addedElements), let removed = valueSet(of: removedElements)
+            {
                 return (member.key, added, removed)
             }
         }
@@ -98,17 +105,19 @@ package struct ReadDeltaCodec: Sendable {
     }
 
     /// Returns the elements as a set; nil unless they are distinct integers in `0...highestValue`.
-    private static func values(of elements: [JSONValue]) -> ValueSet? {
+    private static func valueSet(of elements: [JSONValue]) -> ValueSet? {
         var values = ValueSet()
         for element in elements {
-            guard let number = element.integer, (0...highestValue).contains(number),
-                values.insert(ValueID(number))
-            else { return nil }
+            guard let number = element.integer, (0...highestValue).contains(number) else {
+                return nil
+            }
+            let isNew = values.insert(ValueID(number))
+            guard isNew else { return nil }
         }
         return values
     }
 
-    private static func list(of values: ValueSet) -> JSONValue {
+    private static func jsonArray(of values: ValueSet) -> JSONValue {
         .array(values.map { JSONValue($0.index) })
     }
 }

@@ -1,15 +1,19 @@
 package import Engine
 import JSON
 
-/// The writing of an event as a line of a trace, which `TraceReader` reads back:
+/// The writing of an event as a line of a trace, the record of a run. `TraceReader` reads the line
+/// back. Here, n1 learns the value 0 from its client, 105,000 microseconds into the run:
 ///
 ///     {"at-us":105000,"event":"learned","node":"n1","value":0,"from":null}
 extension TimedEvent {
     /// Appends the event as a JSON object on one line.
     ///
-    /// `names` are the names of all nodes, if they are not n0, n1 …. `client` is the number of the
-    /// client that begins an operation, and `body` JSON text that belongs to the event. Does not
-    /// create a `JSONValue`, which would take three times as long.
+    /// The bytes are written directly, because building a `JSONValue` would take three times as
+    /// long.
+    ///
+    /// - `names`: the names of all nodes; empty if they are n0, n1 ….
+    /// - `client`: the number of the client, if the event begins an operation.
+    /// - `body`: JSON text to log with the event, such as the message that a real node sent.
     package func writeJSON(
         into bytes: inout [UInt8], nodeNames names: [String] = [], client: Int? = nil,
         body: [UInt8]? = nil
@@ -21,8 +25,11 @@ extension TimedEvent {
         line.bytes += "{\"at-us\":\(instant.microseconds)".utf8
         line.write("event", event.name)
         if case .changed(let change) = event {
+            // `writeMembers` would convert the change to the public type `ScenarioChange`, which
+            // only approximates some changes.
             line.write("settings", change)
         } else {
+            // The event calls `line.write` for each of its fields, such as `node` and `value`.
             event.writeMembers(to: &line)
         }
 
@@ -37,7 +44,7 @@ extension TimedEvent {
     }
 }
 
-/// Appends members to a JSON object that already has its first member.
+/// Appends members, such as `,"node":"n1"`, to a JSON object that already has its first member.
 private struct MemberWriter: TraceEventWriter {
     /// The names of all nodes; empty if they are n0, n1 ….
     let names: [String]
@@ -84,6 +91,7 @@ private struct MemberWriter: TraceEventWriter {
         addList(faults) { writer, fault in JSONValue.string("\(fault)").write(into: &writer.bytes) }
     }
 
+    /// Writes a change of settings in its public form, by converting it to the internal form.
     mutating func write(_ key: String, _ change: ScenarioChange) { write(key, LiveChange(change)) }
 
     mutating func write(_ key: String, _ change: LiveChange) {

@@ -2,20 +2,25 @@ import ArgumentParser
 package import Engine
 package import JSON
 
-/// A reader that turns the lines of a trace back into the events of the run.
+/// A reader that turns the lines of a trace, the record of a run, back into events.
+///
+/// In a run, clients broadcast *values*, which are numbered from 0, and the nodes spread them in
+/// messages. Each line is a JSON object, whose key-value pairs are its *members*. Here, n1 learns
+/// the value 0 from its client, 105,000 microseconds into the run:
 ///
 ///     {"at-us":105000,"event":"learned","node":"n1","value":0,"from":null}
 ///
 /// The lines must come in order, because they refer to earlier ones: a delivery to the message that
 /// was sent, a value to its broadcast, and a change of settings to the settings so far.
 package struct TraceReader {
-    /// A message that was sent, and of which some copy has been neither delivered nor dropped.
+    /// A message on its way. The network may duplicate it; `copyCount` counts the copies that have
+    /// been neither delivered nor dropped.
     private struct MessageInFlight {
         let message: Message
         var copyCount = 1
     }
 
-    /// The scenario with the changes so far.
+    /// The settings of the run, with the changes so far.
     private var scenario: Scenario
     private let nodesByName: [String: NodeID]
     /// The number of values that clients have broadcast.
@@ -23,7 +28,8 @@ package struct TraceReader {
     /// The messages in flight, by their numbers.
     private var inFlight: [Int: MessageInFlight] = [:]
 
-    /// Creates a reader for a run of `scenario`. `names` are those of all nodes and services.
+    /// Creates a reader for a run of `scenario`. `names` are the names that lines may have as
+    /// nodes, in the order of their IDs; they include services such as a key-value store.
     package init(nodeNames names: [String], scenario: Scenario) {
         self.scenario = scenario
         nodesByName = Dictionary(
@@ -42,20 +48,23 @@ package struct TraceReader {
         return TimedEvent(instant: try members.instant, event: event)
     }
 
+    /// Returns the event whose line has `"event":name`; nil for a line to skip, such as one with an
+    /// unknown name. An unknown reason for a drop or a failure gets a default instead.
     private mutating func event(named name: String, _ members: Members) throws -> RunEvent? {
         switch name {
         // Messages.
         case "sent": return .sent(try sentMessage(members))
-        case "delivered": return .delivered(try arrivedMessage(members))
+        case "delivered": return .delivered(try takeCopyInFlight(members))
         case "dropped":
             let reason = DropReason(rawValue: try members.text("reason")) ?? .lost
-            return .dropped(try arrivedMessage(members), reason)
+            return .dropped(try takeCopyInFlight(members), reason)
         case "duplicated": return try duplicatedMessage(members).map { .duplicated($0) }
 
         // The knowledge of nodes.
         case "learned":
+            // Without a source, the node has the value from its client.
             let source = members.isNull("from") ? nil : try members.node("from")
-            return .learned(try members.node("node"), try members.valueID, from: source)
+            return .learned(try members.node("node"), try members.value(), from: source)
         case "believed": return try belief(members)
 
         // The operations of clients.
@@ -71,18 +80,21 @@ package struct TraceReader {
 
         // Settings, faults and phases.
         case "changed": return applyChange(members)
+        // `.cut` has all the links that are now blocked, and `.impaired` all other link faults.
         case "partitioned": return .cut(try members.blockedLinks(nodeCount: scenario.nodeCount))
         case "healed": return .cut(.none)
         case "impaired": return .impaired(try members.faults(nodeCount: scenario.nodeCount))
         case "entered":
             return RunPhase(rawValue: try members.text("phase")).map { .entered($0) }
         default:
+            // The remaining names are `killed`, `restarted`, `paused` and `resumed`.
             guard let change = NodeChange(rawValue: name) else { return nil }
             return .nodes(try members.nodes("nodes"), change)
         }
     }
 
-    /// Returns what one node believes about another; nil if the claim is not known here.
+    /// Reads `"node":"n0","claim":"dead","about":"n1"`: n0 now believes that n1 is dead.
+    /// Returns nil for an unknown claim.
     private func belief(_ members: Members) throws -> RunEvent? {
         let claim = try members.text("claim")
         guard let status = MemberStatus.allCases.first(where: { "\($0)" == claim }) else {
@@ -107,16 +119,7 @@ package struct TraceReader {
     /// Returns the message that the line describes, and notes that it is in flight.
     private mutating func sentMessage(_ members: Members) throws -> Message {
         let number = try members.number("message")
-        let values = try members.values()
-        let payload: Message.Payload = values.count == 1 ? .one(values[0]) : .batch(values)
-        let kind = Message.Kind(rawValue: try members.text("kind")) ?? .dissemination
-
-        var content = Message.Content(kind: kind, payload: payload)
-        // A built-in protocol's own repairs differ from anti-entropy by a verb: `"says":"graft"`.
-        if scenario.protocolFile == nil, case .string(let verb) = members.line.value(at: "says") {
-            content = Message.Content(kind, carrying: values, ControlMessage(verb))
-        }
-
+        let content = try sentContent(members)
         let message = Message(
             number: number, source: try members.node("from"), destination: try members.node("to"),
             content: content, sentAt: try members.instant)
@@ -124,7 +127,23 @@ package struct TraceReader {
         return message
     }
 
-    /// Returns the message that got one more copy; nil if it is not in flight.
+    /// Reads what a message carries: `"kind":"repair","values":[0],"says":"retry"`.
+    private func sentContent(_ members: Members) throws -> Message.Content {
+        let values = try members.values()
+        let kind = Message.Kind(rawValue: try members.text("kind")) ?? .dissemination
+
+        // `says` has the protocol's own name for the message. Without it, a built-in protocol's
+        // retry would be taken for anti-entropy, the periodic repair that has the same `kind`.
+        let isBuiltInProtocol = scenario.protocolFile == nil
+        if isBuiltInProtocol, case .string(let verb) = members.line.value(at: "says") {
+            return Message.Content(kind, carrying: values, ControlMessage(verb))
+        }
+
+        let payload: Message.Payload = values.count == 1 ? .one(values[0]) : .batch(values)
+        return Message.Content(kind: kind, payload: payload)
+    }
+
+    /// Counts one more copy of a message, and returns the message; nil if it is not in flight.
     private mutating func duplicatedMessage(_ members: Members) throws -> Message? {
         let number = try members.number("message")
         inFlight[number]?.copyCount += 1
@@ -132,7 +151,7 @@ package struct TraceReader {
     }
 
     /// Returns the message of which a copy was delivered or dropped, and forgets that copy.
-    private mutating func arrivedMessage(_ members: Members) throws -> Message {
+    private mutating func takeCopyInFlight(_ members: Members) throws -> Message {
         let number = try members.number("message")
         guard var entry = inFlight[number] else {
             throw ValidationError("message \(number) was not sent before")
@@ -150,7 +169,7 @@ private struct Members {
 
     let line: JSONValue
     let nodesByName: [String: NodeID]
-    /// The number of values broadcast before.
+    /// The number of values that were broadcast before this line.
     let valueCount: Int
 
     func isNull(_ key: String) -> Bool { line.value(at: key) == .null }
@@ -204,23 +223,28 @@ private struct Members {
         return try list("values").map(valueID)
     }
 
-    var valueID: ValueID { get throws { try valueID(line.value(at: "value") ?? .null) } }
+    /// Reads `"value":17`.
+    func value() throws -> ValueID { try valueID(line.value(at: "value") ?? .null) }
 
+    /// Checks the number of a value. After three broadcasts, a line that invokes the next broadcast
+    /// must have the value 3, and any other line 0, 1 or 2.
     private func valueID(_ value: JSONValue) throws -> ValueID {
-        // The value that is broadcast now is the next one.
-        let isNew = line.value(at: "event") == "invoked"
-        let known = isNew ? valueCount..<valueCount + 1 : 0..<valueCount
-        guard let number = value.integer, known.contains(number) else {
+        let isInvocation = line.value(at: "event") == "invoked"
+        let allowed = isInvocation ? valueCount..<valueCount + 1 : 0..<valueCount
+        guard let number = value.integer, allowed.contains(number) else {
             throw ValidationError("value \(value.summary) was not broadcast before")
         }
         return ValueID(number)
     }
 
     /// Reads `"operation":0,"node":"n1","action":"broadcast","value":0`.
+    ///
+    /// A `call` is a request other than a broadcast or a read. Its `value` is its argument, such as
+    /// the amount to add to a counter.
     func operation() throws -> ClientOperation {
         let action: ClientOperation.Action =
             switch try text("action") {
-            case "broadcast": .broadcast(try valueID)
+            case "broadcast": .broadcast(try value())
             case "call": .call(Int32(truncatingIfNeeded: try number("value")))
             default: .read
             }
@@ -228,7 +252,7 @@ private struct Members {
             number: try number("operation"), node: try node("node"), action: action)
     }
 
-    /// Reads `"links":[{"from":["n0"],"to":["n1","n2"]}]`.
+    /// Reads `"links":[{"from":["n0"],"to":["n1","n2"]}]`: n0 cannot send to n1 or n2.
     func blockedLinks(nodeCount: Int) throws -> BlockedLinks {
         let links = try list("links").map { element in
             let pair = Members(line: element, nodesByName: nodesByName, valueCount: valueCount)
@@ -239,7 +263,10 @@ private struct Members {
         return .union(of: links.map { BlockedLinks($0, nodeCount: nodeCount) })
     }
 
-    /// Reads `"faults":["loss 0.3 n0>n1"]`.
+    /// Reads `"faults":["loss 0.3 n0>n1"]`, where 30 % of the messages from n0 to n1 are lost.
+    ///
+    /// Each element is a command as a user types it. An element is skipped if it is not a string,
+    /// or if it ends a fault instead of beginning one.
     func faults(nodeCount: Int) throws -> [Fault] {
         try list("faults").compactMap { element in
             guard case .string(let text) = element else { return nil }
