@@ -6,18 +6,20 @@ import JSON
 /// The words that choose a part of a scenario without an option, in any of the programs.
 ///
 /// In `gossip-lab run heap plumtree`, the *bare words* `heap` and `plumtree` stand for
-/// `--topology heap` and `--protocol plumtree`. A bare word may also name a preset or a file.
+/// `--topology heap` and `--protocol plumtree`. A bare word may also name a file, or a *preset*:
+/// a complete scenario with a name, such as `blog-heap`.
 package enum BareWord {
     /// The protocol names that stand for several options; see `gossipOptions(called:)`.
     static let textbookGossipNames = ["push", "pull", "push-pull"]
 
-    /// The names of the built-in protocols that forward values.
+    /// The names of the built-in protocols that send messages of their own: all but `none`.
     package static let protocolNames = DisseminationRule.all.filter { !$0.sendsNothing }.map(\.name)
 
     /// The names of all topologies, presets, kinds of gossip and protocols.
     package static var allNames: [String] {
-        Overlay.choices + NamedScenario.all.map(\.name)
-            + textbookGossipNames + protocolNames
+        let topologyNames = Overlay.choices
+        let presetNames = NamedScenario.all.map(\.name)
+        return topologyNames + presetNames + textbookGossipNames + protocolNames
     }
 
     private static let graphFileExtensions = [
@@ -31,7 +33,7 @@ package enum BareWord {
     ///
     ///     blog-heap   --preset
     ///     mine.py     --protocol
-    ///     grid        --topology
+    ///     grid        --topology, as for any other topology that needs no file
     ///     plumtree    --protocol
     ///     net.dot     --topology
     ///     run.json    --scenario, if the file exists and contains no graph
@@ -45,7 +47,10 @@ package enum BareWord {
 
         let isStandardInput = word == "-"
         let isMeantAsFile = isStandardInput || LineFile.exists(at: word) || describesGraph(word)
-        guard isMeantAsFile, !Folder.exists(word), !isLessonFile(word) else { return nil }
+        guard isMeantAsFile else { return nil }
+
+        // No option takes a folder or a lesson. The error about such a word suggests a command.
+        if Folder.exists(word) || isLessonFile(word) { return nil }
         return isTopology(word) ? "--topology" : "--scenario"
     }
 
@@ -57,8 +62,9 @@ package enum BareWord {
                 + (advice(for: word) ?? alternatives(to: word)))
     }
 
-    /// Returns `arguments` with its option before each bare word that names a topology, a protocol
-    /// or a preset: `heap --rate 5` becomes `--topology heap --rate 5`.
+    /// Returns `arguments` with an option before each bare word that names a topology, a protocol
+    /// or a preset: `heap --rate 5` becomes `--topology heap --rate 5`. A file with a scenario
+    /// stays a bare word.
     ///
     /// Throws a `ValidationError` if two words stand for the same option.
     package static func insertingOptions(_ arguments: [String]) throws -> [String] {
@@ -66,6 +72,7 @@ package enum BareWord {
         var wordsByOption: [String: String] = [:]
         var remaining = arguments[...]
         while let word = remaining.popFirst() {
+            // The value of an option, such as `5` in `--rate 5`, is no bare word.
             if Setting.takesNextWord(word), let value = remaining.popFirst() {
                 result += [word, value]
                 continue
@@ -93,6 +100,7 @@ package enum BareWord {
     /// meant; otherwise nil. For `25`, it is "; did you mean '--node-count 25'?".
     static func advice(for word: String) -> String? {
         if Int(word) != nil { return "; did you mean '--node-count \(word)'?" }
+        // A challenge is a predefined exercise, such as `3b`.
         if Setting.challenge.choices.contains(word) {
             return "; did you mean '--challenge \(word)'?"
         }
@@ -107,8 +115,8 @@ package enum BareWord {
             + "find its settings with 'gossip-lab advise'."
     }
 
-    /// Returns the end of that error if there is no `advice(for:)`: the command for a lesson or a
-    /// folder, or else a similar name, or else the lists of all names.
+    /// Returns the end of an error about a `word` for which there is no `advice(for:)`: the command
+    /// for a lesson or a folder, or else a similar name, or else the lists of all names.
     private static func alternatives(to word: String) -> String {
         if isLessonFile(word) {
             return ". For a lesson, try: gossip-tui lesson \(word.shellQuoted)"
@@ -125,7 +133,7 @@ package enum BareWord {
 
     /// Returns true if `word` is meant as a topology, and not as a file with a scenario.
     static func isTopology(_ word: String) -> Bool {
-        // A pipe can be read only once, so it is not read to find out.
+        // A pipe can be read only once, so only the word itself may decide.
         if TextFile.mayBlock(path: word) { return Overlay.named(word) != nil }
         if (try? Overlay.read(word)) != nil { return true }
 
@@ -133,8 +141,8 @@ package enum BareWord {
         return describesGraph(word) && (try? JSONValue(scenarioFileAt: word)) == nil
     }
 
-    /// Returns true if `word` looks like a generator with arguments (`small-world:4:0.1`) or a file
-    /// with a graph (`net.dot`), so that the errors of `--topology` apply to it.
+    /// Returns true if `word` looks like a topology (`grid`, `small-world:4:0.1`) or a file with a
+    /// graph (`net.dot`), so that the errors of `--topology` apply to it.
     package static func describesGraph(_ word: String) -> Bool {
         Overlay.isFilelessTopology(word) || graphFileExtensions.contains(where: word.hasSuffix)
     }
@@ -159,8 +167,8 @@ package enum BareWord {
         ]
     }
 
-    /// Returns the anti-entropy mode, such as `push`, if that alone spreads the values of
-    /// `scenario`; otherwise nil.
+    /// Returns the mode of anti-entropy (the periodic exchanges between peers), such as `push`, if
+    /// nothing else spreads the values of `scenario`; otherwise nil.
     package static func gossipOnlyModeName(of scenario: Scenario) -> String? {
         let broadcastProtocol = scenario.broadcastProtocol
         return broadcastProtocol.rule.sendsNothing ? broadcastProtocol.antiEntropyMode?.name : nil

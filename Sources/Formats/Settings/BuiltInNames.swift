@@ -3,6 +3,8 @@ import Engine
 
 /// The names of the built-in topologies, protocols, presets and courses, for the command `list`,
 /// the help, and errors about an unknown name.
+///
+/// A *preset* is a complete scenario with a name, and a *course* is a series of lessons.
 package enum BuiltInNames {
     /// A kind of name that `list` prints.
     enum Kind: String, CaseIterable {
@@ -29,7 +31,7 @@ package enum BuiltInNames {
         }
 
         /// The names as a sentence, which begins like "The presets are …". For courses, a second
-        /// sentence names the command that plays one, and the key `c`.
+        /// sentence names the command that plays a course, in which the key `c` lists the chapters.
         var namesSentence: String {
             let sentence = "The \(rawValue) are \(names.joined(separator: ", "))."
             guard self == .courses else { return sentence }
@@ -43,7 +45,8 @@ package enum BuiltInNames {
         unsafe String(cString: course_name($0))
     }
 
-    /// Returns the sentence below the title of a course; nil if there is no course called `name`.
+    /// Returns the first sentence below the title of a course; nil if there is no course called
+    /// `name`. The text of a course begins like this:
     ///
     ///     # Epidemics
     ///
@@ -61,10 +64,10 @@ package enum BuiltInNames {
     /// The names of all kinds.
     static var allNames: [String] { Kind.allCases.flatMap(\.names) }
 
-    /// The lists of all kinds.
+    /// The `namesSentence` of each kind, one below the other.
     static var allLists: String { Kind.allCases.map(\.namesSentence).joined(separator: "\n") }
 
-    /// The lists of the names that can choose a scenario.
+    /// Like `allLists`, but only for the kinds of names that can choose a scenario.
     static var scenarioLists: String {
         [Kind.topologies, .protocols, .presets].map(\.namesSentence).joined(separator: "\n")
     }

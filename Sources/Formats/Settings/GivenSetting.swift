@@ -3,26 +3,30 @@ import Engine
 /// A setting with a value that the user gave, such as `--latency 50`.
 ///
 /// `Setting.parse` creates it, and `apply` puts the value into a scenario. `GivenSettings` collects
-/// those of a command line or a file, and applies them in the right order.
+/// all that a command line or a file gives, and applies them in the right order.
+///
+/// A setting is *inactive* in a scenario that has no use for it, such as `--gossip-interval`
+/// without anti-entropy. Giving an inactive setting is usually an error.
 package struct GivenSetting: Sendable {
     /// The name of the `Setting`, without the dashes.
     package let name: String
     /// The value as the user wrote it.
     let text: String
-    /// True if the value does nothing where the setting is inactive.
+    /// True if the value is accepted even where the setting is inactive. It then does nothing.
     var isNeutral = false
     /// True if the value comes from a stored run, and needs no file and no other setting.
     var isFromStoredRun = false
-    /// The mistake in the file that the value names.
+    /// The mistake in the graph file that the value names. It is thrown later, because
+    /// `--topology-format` may yet give another way to read the file.
     var fileError: GraphFileError?
     /// True if the user has typed the value, on the command line or in the dashboard. Only then
-    /// may it start code.
+    /// may the Python code of a protocol file be run.
     var isTypedByUser = false
-    /// The protocol file that the value names, if it needs no loading.
+    /// The protocol file that the value names, if it has been loaded already.
     var loadedProtocolFile: ProtocolFile?
-    /// The name of the option that the user gave, if that is not `name`.
+    /// The name of the option that the user gave, if that is not `name`: `nodes` for `node-count`.
     var typedOptionName: String?
-    /// The files that the value may name.
+    /// The files that could be read when the value was parsed. A lesson may not read every file.
     let fileScope = FileScope.current
     /// Puts the value into a scenario.
     let apply: @Sendable (inout Scenario) -> Void

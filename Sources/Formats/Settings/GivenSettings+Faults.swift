@@ -5,16 +5,21 @@ import Engine
 ///
 /// Each option is a *statement*, which begins a fault (`kill n3 at 5s`) or ends earlier faults
 /// (`restart at 8s`). The statements therefore take effect together. They come after all other
-/// settings, which determine the nodes and groups that they name.
+/// settings, which determine the nodes and the groups of nodes that a statement may name.
+///
+/// Besides these scheduled faults, the *nemesis* causes random ones. A *family* is a kind of random
+/// fault, such as `partition` or `kill`.
 extension GivenSettings {
-    /// The time by which an extended time limit follows the last fault.
+    /// The time that is left after the last fault when the time limit is extended.
     private static var secondsAfterLastFault: Int64 { 10 }
 
     /// Puts the given faults into `scenario`, and checks them against its nodes and its time limit.
     ///
-    /// Those checks need `knowsNodeCount`, which is false for a node under Maelstrom.
-    /// A cluster of one node has no links, so random faults of links are an error there. If
-    /// `skipsInactive` is true, they are dropped instead.
+    /// - Parameters:
+    ///   - knowsNodeCount: False for a node under the test harness Maelstrom, whose settings do not
+    ///     tell the size of the cluster. The checks are then left out.
+    ///   - skipsInactive: Decides about random faults of links in a cluster of one node, which has
+    ///     no links. If true, such faults are dropped; if false, they are an error.
     func applyFaults(to scenario: inout Scenario, knowsNodeCount: Bool, skipsInactive: Bool) throws
     {
         if skipsInactive && scenario.nodeCount == 1 {
@@ -22,7 +27,8 @@ extension GivenSettings {
         }
 
         let statements = try faultStatements(in: scenario)
-        if !contains("time-limit") && scenario.detectsFailures {
+        let isTimeLimitGiven = contains("time-limit")
+        if !isTimeLimitGiven && scenario.detectsFailures {
             extendTimeLimit(beyond: statements, in: &scenario)
         }
         if knowsNodeCount {
@@ -44,7 +50,8 @@ extension GivenSettings {
         guard !faultTexts.isEmpty else { return [] }
         let nodes = NodeResolver(scenario)
         let hasNamedGroups = scenario.network.latencyMap != nil
-        let hasNames = hasNamedGroups || !nodes.nodeNames.list.isEmpty
+        let hasNamedNodes = !nodes.nodeNames.list.isEmpty
+        let lacksNames = !hasNamedGroups && !hasNamedNodes
 
         return try faultTexts.map { text in
             do {
@@ -53,7 +60,7 @@ extension GivenSettings {
                 // An unknown word, as in `pause eu at 5s`, may be meant as a group. An error about
                 // a share of the nodes, such as `120%`, has nothing to do with groups.
                 let isAboutShare = "\(error)".contains("share")
-                let mayMeanGroup = !hasNames && !isAboutShare
+                let mayMeanGroup = lacksNames && !isAboutShare
                 let advice = mayMeanGroup ? "; groups have names only with '--latency-map'" : ""
                 throw ValidationError("--fault '\(text)': \(error)\(advice)")
             }
@@ -83,8 +90,8 @@ extension GivenSettings {
 
     /// Checks the `given` statements against the nodes and the time limit of `scenario`.
     ///
-    /// If none are given, the scenario keeps its own faults. They are checked again, because its
-    /// cluster and its clients may have changed.
+    /// If none are given, the scenario keeps its own faults. They are checked again, because other
+    /// settings may have changed the nodes or the time limit.
     private func checkBounds(of given: [FaultStatement], in scenario: Scenario) throws {
         let bounds = FaultBounds(
             nodeCount: scenario.nodeCount, timeLimit: scenario.workload.timeLimit,

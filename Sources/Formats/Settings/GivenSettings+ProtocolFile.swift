@@ -10,7 +10,8 @@ import Text
 /// path, and not if the path comes from another file.
 ///
 /// `base` is the scenario to which the settings are applied, and may have a protocol file already.
-/// `dissemination` is the setting that chooses a built-in protocol, such as `plumtree`.
+/// `dissemination` is the setting that chooses a built-in protocol, such as `plumtree`, and
+/// `preset` chooses a complete scenario. `contains(name)` tells whether a setting was given.
 extension GivenSettings {
     static let twoProtocolsError = ValidationError(
         "two options choose the protocol: leave one out, or compare both with 'race'.")
@@ -21,10 +22,13 @@ extension GivenSettings {
     ///     --set fanout=4                       the file of `base`, with the assignment
     ///     neither option                       nil
     ///
-    /// An assignment is an error if there is no file, or if the file lacks that setting. With
-    /// `skipsInactive` it is ignored instead, except that the file of `base` must have the setting.
+    /// An assignment that has no use is an error, or in some cases ignored if `skipsInactive`:
     ///
-    /// This is the only place where settings start code. Throws a `ValidationError`.
+    ///     there is no file                     ignored if `skipsInactive`
+    ///     the given file lacks the setting     ignored if `skipsInactive`
+    ///     the file of `base` lacks it          always an error
+    ///
+    /// This is the only place where settings run Python code. Throws a `ValidationError`.
     func protocolFile(
         _ given: GivenSetting?, assignments: [String], over base: Scenario, skipsInactive: Bool
     ) throws -> ProtocolFile? {
@@ -38,7 +42,9 @@ extension GivenSettings {
     }
 
     /// Returns `base` with the seed of the first run. A protocol file is loaded for that seed, so
-    /// that the run need not load it again. All nodes under Maelstrom use the seed 0.
+    /// that the run need not load it again.
+    ///
+    /// `isForNode` is true for a node under the test harness Maelstrom, which always has seed 0.
     func baseForLoadingProtocol(_ base: Scenario, isForNode: Bool) -> Scenario {
         guard contains(Setting.protocolFile.name) else { return base }
         let seed = settingsByName["seed"].flatMap { UInt64($0.text) } ?? base.seed
@@ -76,12 +82,14 @@ extension GivenSettings {
         if !given.isTypedByUser, let previous, previous.path == given.text { return previous }
 
         let file = try load(given, seed: base.seed)
-        // A file of the same name counts as another version, and keeps the settings that it still
-        // has.
+        // A file of the same name counts as a new version of `previous`. It takes over the values
+        // of those settings that both versions have.
         if let previous, previous.name == file.name { return file.keepingSettings(of: previous) }
         return file
     }
 
+    /// Loads the file that `given` names. A word such as `plumtre`, which is no file and does not
+    /// look like a path, gets an error with the names of the built-in protocols.
     private static func load(_ given: GivenSetting, seed: UInt64) throws -> ProtocolFile {
         guard given.isTypedByUser else {
             throw ValidationError(
@@ -104,6 +112,7 @@ extension ProtocolFile {
     /// Loads the file at a path that the user has typed. Throws a `ValidationError`.
     package static func typed(_ path: String, seed: UInt64 = Scenario().seed) throws -> ProtocolFile
     {
+        // The module is named, because `ProtocolFile` has a nested type `Setting` too.
         guard !Formats.Setting.isBuiltInProtocol(path) else {
             throw ValidationError(
                 "'\(path)' is built in, and this command needs only protocol files: leave '--protocol' out."

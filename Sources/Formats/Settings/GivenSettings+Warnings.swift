@@ -8,13 +8,13 @@ package import Engine
 ///     '--rest' has no effect here: with '--rate 0', there are no clients
 ///     '--recovery 5000' means 5000 seconds, where 10 s is usual: write 5000ms or 5000s
 ///
-/// The same settings may give several scenarios, as in a sweep. An option that has no use at all in
-/// a scenario may be *refused* instead of accepted; `refusedSettings(in:)` lists those options.
+/// The same settings may give several scenarios, as in a sweep. A setting is *inactive* in a
+/// scenario that does not use its feature, such as `--gossip-interval` without anti-entropy.
 extension GivenSettings {
-    /// The ratio to the usual value above which a number without a unit gets a warning.
+    /// A number without a unit gets a warning if it is off the usual value by more than this ratio.
     private static let suspiciousRatio: Int64 = 15
 
-    /// Returns all warnings about these settings, which the `scenarios` have.
+    /// Returns all warnings about these settings, from which the `scenarios` were made.
     package func warnings(in scenarios: [Scenario]) -> [String] {
         ineffectiveOptionWarnings(in: scenarios) + ambiguityWarnings(in: scenarios)
     }
@@ -40,25 +40,6 @@ extension GivenSettings {
         return warnings
     }
 
-    /// Returns the settings that are refused because they have no use in `scenario`.
-    package func refusedSettings(in scenario: Scenario) -> [GivenSetting] {
-        var refused: [GivenSetting] = []
-        for setting in Setting.all {
-            guard let given = settingsByName[setting.name] else { continue }
-            if setting.refusalAdvice(of: given, in: scenario) != nil { refused.append(given) }
-        }
-
-        // `--fanout` is not in `Setting.all`: it stands for the protocol's own setting, if any.
-        if let fanout = settingsByName[Setting.fanout.name] {
-            let ownSetting = try? scenario.fanoutSetting(fanout.text)
-            if ownSetting == nil { refused.append(fanout) }
-        }
-        if let mode = settingsByName["gossip-mode"], scenario.lacksOriginsForVectors {
-            refused.append(mode)
-        }
-        return refused
-    }
-
     /// Returns a warning if `given` has no effect in `scenario`, or not the effect that its name
     /// suggests.
     private func effectWarning(
@@ -67,7 +48,7 @@ extension GivenSettings {
         if let reason = scenario.reasonToIgnore(setting.name) {
             return "'\(given.option)' has no effect here: \(reason)"
         }
-        // The setting belongs to a feature that is not in use. A stored run may well have it.
+        // An inactive setting gets a warning, unless the value was only read from a stored run.
         if !given.isFromStoredRun, let reason = setting.inactiveReason(in: scenario) {
             return "'\(given.option)' has no effect here: \(reason)"
         }
@@ -75,14 +56,15 @@ extension GivenSettings {
         return gossipIntervalWarning(about: given, in: scenario)
     }
 
-    /// Returns a warning if `given` is `--gossip-interval` under memberlist, whose users mean our
-    /// batch interval by that name; nil if `--batch-interval` is given too.
+    /// Returns a warning if `given` is `--gossip-interval` and the protocol is memberlist, whose
+    /// users know our `--batch-interval` by that name. Nil if `--batch-interval` is given too.
     private func gossipIntervalWarning(about given: GivenSetting, in scenario: Scenario) -> String?
     {
         guard given.option == "--gossip-interval" else { return nil }
 
-        // Only memberlist has another usual spelling of the option: `--push-pull-interval`.
-        let isMemberlist = scenario.usualSpelling(of: [given.option]) != [given.option]
+        // The option is shown as `--push-pull-interval` under memberlist, and only there.
+        let shownOption = scenario.usualSpelling(of: [given.option])
+        let isMemberlist = shownOption != [given.option]
         guard isMemberlist, !contains("batch-interval") else { return nil }
         return "'--gossip-interval' sets memberlist's push/pull interval here, like "
             + "'--push-pull-interval'; the gossip interval of Consul and of 'advise' is "
@@ -97,8 +79,10 @@ extension GivenSettings {
         for setting in Setting.all {
             guard let given = settingsByName[setting.name] else { continue }
             let isPlainNumber = Double(given.text) != nil
+            guard isPlainNumber else { continue }
+
             func isActive(in scenario: Scenario) -> Bool { setting.inactivity(scenario) == nil }
-            guard isPlainNumber, let activeScenario = scenarios.first(where: isActive),
+            guard let activeScenario = scenarios.first(where: isActive),
                 let warning = unitWarning(about: given, of: setting, in: activeScenario)
             else { continue }
             warnings.append(warning)
@@ -108,8 +92,8 @@ extension GivenSettings {
         return warnings
     }
 
-    /// The warning about a topology whose name is also that of a challenge, such as `3d`; nil if a
-    /// challenge was given too.
+    /// The warning about a topology whose name is also that of a challenge (a predefined exercise),
+    /// such as `3d`; nil if a challenge was given too.
     private var topologyOrChallengeWarning: String? {
         guard let word = settingsByName["topology"]?.text, challenge == nil,
             Setting.challenge.choices.contains(word), let overlay = Overlay.named(word)
@@ -121,8 +105,8 @@ extension GivenSettings {
     /// Returns a warning if a duration without a unit is far from the usual one, in the direction
     /// that the other unit would correct: too long in seconds, or too short in milliseconds.
     ///
-    /// Maelstrom's options, such as `--time-limit`, get no warning, because their values are plain
-    /// numbers, and never a `.duration`.
+    /// Only a setting whose value is a `.duration` is checked. That leaves out `--time-limit`, for
+    /// example, whose value is a plain number.
     private func unitWarning(about given: GivenSetting, of setting: Setting, in scenario: Scenario)
         -> String?
     {
@@ -132,7 +116,7 @@ extension GivenSettings {
             let usual = usualDuration(of: setting, in: scenario)
         else { return nil }
 
-        // The unit of a plain number depends on the setting, and shows in the result.
+        // The unit of a plain number depends on the setting. If `5` has become 5 s, it is seconds.
         let isInSeconds = Double(given.text) == duration.inSeconds
         let isSuspicious =
             if isInSeconds {
@@ -147,8 +131,8 @@ extension GivenSettings {
             + "\(usual.spaced) is usual: write \(given.text)ms or \(given.text)s"
     }
 
-    /// Returns the default of a setting under the preset and the protocol of `scenario` or, if that
-    /// is zero or absent, the setting's `example`.
+    /// Returns the default of a setting under the given preset (a named scenario) and the protocol
+    /// of `scenario`. If that default is zero or absent, returns the example in the setting's help.
     private func usualDuration(of setting: Setting, in scenario: Scenario) -> TimeSpan? {
         var defaults = presetName.flatMap(NamedScenario.named) ?? Scenario()
         if defaults.protocolName != scenario.protocolName {
@@ -176,17 +160,13 @@ extension [GivenSettings] {
 }
 
 extension Scenario {
-    /// True if anti-entropy is to compare version vectors, but the messages name no origins.
-    var lacksOriginsForVectors: Bool {
-        let usesVectors = broadcastProtocol.antiEntropyMode?.usesVectors ?? false
-        return usesVectors && !broadcastProtocol.traits.recovery.carriesOrigins
-    }
-
     /// Returns the reason why other settings override the one called `name`; nil if they do not.
     fileprivate func reasonToIgnore(_ name: String) -> String? {
         let singleValueReason = "the run spreads a single value until it converges"
         switch name {
-        case "rate" where workload.rate != 0:
+        case "rate":
+            // `--rate 0` always has its effect: it turns the clients off.
+            if workload.rate == 0 { return nil }
             if endsAtConvergence { return singleValueReason }
             if workload.valueInterval != nil {
                 return "'--value-interval' sets the times of values"

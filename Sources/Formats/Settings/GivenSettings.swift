@@ -4,11 +4,14 @@ package import Engine
 ///
 /// Each value has been parsed by itself, but not yet checked against the others.
 /// `scenario(base:knowsNodeCount:skipsInactive:)` combines them into a `Scenario`.
+///
+/// A *preset* is a complete scenario with a name, a *challenge* is a predefined exercise such as
+/// `3d`, and a *protocol file* is a protocol in Python, given as `--protocol mine.py`.
 package struct GivenSettings: Sendable {
     /// The settings by their names, except for those that may be repeated.
     private(set) var settingsByName: [String: GivenSetting] = [:]
-    /// The values of `--fault`. They are kept as text, since they may name groups of the latency
-    /// map.
+    /// The values of `--fault`. They are kept as text, since they may name groups of nodes that
+    /// `--latency-map` defines.
     private(set) var faultTexts: [String] = []
     /// The values of `--set`, such as `fanout=4`, which change settings of a protocol file.
     private(set) var assignments: [String] = []
@@ -47,7 +50,8 @@ package struct GivenSettings: Sendable {
     }
 
     /// Returns true if the setting called `name` was given.
-    /// A challenge implies a preset, because it replaces the program's own defaults.
+    ///
+    /// A challenge also counts as a given `preset`, because both replace the program's defaults.
     package func contains(_ name: String) -> Bool {
         settingsByName[name] != nil || (name == "preset" && challenge != nil)
     }

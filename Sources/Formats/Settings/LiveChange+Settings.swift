@@ -4,7 +4,8 @@ package import Engine
 ///
 /// A `LiveChange` replaces a whole part of the scenario, so it covers a `Setting.Group`. For
 /// example, `.network` carries the loss as well, even if the user has changed only the latency.
-/// A setting is *live* if it can change without a restart.
+/// A setting is *live* if it can change without a restart. An `overlay` is a topology, and a *pace*
+/// is a schedule by which clients broadcast, in place of requests at random times.
 ///
 /// `Setting.Group.change(to:)` leads from a group to its change. The way back is a search: apply
 /// the change to a scenario, and find the group that gives the same change for that scenario.
@@ -19,45 +20,51 @@ extension LiveChange {
     /// The settings that logs and traces name: all but a few that have their default values, such
     /// as `gossip-peers all`.
     var loggedSettings: [(setting: Setting, value: SettingValue)] {
-        settings.filter { Setting.defaultsOmittedFromLogs[$0.setting.name] != $0.value }
+        settings.filter { setting, value in
+            let isOmittedDefault = Setting.defaultsOmittedFromLogs[setting.name] == value
+            return !isOmittedDefault
+        }
     }
 
-    /// Returns this change rebased from `own` to `other`: only the settings that it changes in
-    /// `own` change in `other`.
+    /// Translates this change, which was made for the scenario `own`, for the scenario `other`.
+    /// Only the settings that it changes in `own` change in `other`.
     ///
-    /// For example, a rival cluster gets the user's new latency, but keeps its own loss.
+    /// For example, a cluster that races against the user's gets the user's new latency, but keeps
+    /// its own loss.
     package func rebased(from own: Scenario, to other: Scenario) -> LiveChange {
         var changedOwn = own
         apply(to: &changedOwn)
 
         var changedOther = other
         for setting in Setting.all where setting.canChangeWhileRunning {
-            guard setting.isChanged(from: own, to: changedOwn), !setting.isSuperseded(in: other)
-            else { continue }
+            guard setting.isChanged(from: own, to: changedOwn) else { continue }
+            if setting.isSuperseded(in: other) { continue }
             let newValue = setting.value(changedOwn)
             setting.givenSetting(newValue)?.apply(&changedOther)
         }
 
-        // The result is a change of the same group as this one.
-        let covered = Setting.all.first { covers($0, in: changedOwn) }
-        return covered?.group.change(to: changedOther) ?? self
+        // The result replaces the same group as this change. A change for which the search finds no
+        // group, such as a pace, is the same for both scenarios.
+        let group = Setting.all.first { covers($0, in: changedOwn) }?.group
+        return group?.change(to: changedOther) ?? self
     }
 
     /// Returns the settings that the change covers. It must have been applied to `scenario`.
     private func coveredSettings(in scenario: Scenario) -> [Setting] {
+        // No group leads to a pace, so its settings are found by their names.
         if case .pace = self {
             return Setting.all.filter { $0.changesPace && $0.value(scenario) != .absent }
         }
 
-        // `Group.change(to:)` gives a topology the default seed, so ours needs it too to be equal.
+        // `Group.change(to:)` gives a topology the default seed, so only a change with that
+        // seed can be found by the search.
         let comparable = overlay.map { LiveChange.overlay($0.withDefaultSeed) } ?? self
         return Setting.all.filter { comparable.covers($0, in: scenario) }
     }
 
     /// Returns true if `setting` is live, and in the group that this change replaces.
     ///
-    /// The change must have been applied to `scenario`. A change of the topology covers nothing
-    /// unless it has the default seed.
+    /// The change must have been applied to `scenario`.
     private func covers(_ setting: Setting, in scenario: Scenario) -> Bool {
         setting.canChangeWhileRunning && setting.group.change(to: scenario) == self
     }
@@ -84,11 +91,12 @@ extension Setting {
         return new.text(of: leader) != old.text(of: leader)
     }
 
-    /// Returns true if the setting is inactive in `scenario`, but could be given anyway. For
-    /// example, a latency map supersedes the mean latency, and a rebased change must not remove it.
+    /// Returns true if the setting has no effect in `scenario`, but would be accepted if it were
+    /// given. For example, a latency map supersedes the mean latency, and a rebased change of the
+    /// latency must not remove the map.
     fileprivate func isSuperseded(in scenario: Scenario) -> Bool {
         guard let inactivity = inactivity(scenario) else { return false }
-        // Advice is the text with which an inactive setting is refused.
+        // `advice` is the error with which the setting would be refused; nil if it is accepted.
         let isRefused = inactivity.advice != nil
         return !isRefused
     }

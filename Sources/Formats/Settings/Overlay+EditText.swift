@@ -7,6 +7,8 @@ import Text
 ///     +n0-n24       adds a link
 ///     ~n0>n1        removes a one-way link
 ///     =25+node~n7   starts with 25 nodes, adds a node, and removes n7
+///
+/// An `Overlay` is a topology. Its `nodeCounts` are the cluster sizes that it allows.
 extension Overlay {
     private static var maxEditedNodeCount: Int { NodeRangeText.maxNodeIndex + 1 }
 
@@ -17,14 +19,15 @@ extension Overlay {
 
     /// Returns this unedited topology with the edits in `text`, such as `+n0-n24` or `=25+node`.
     func withEdits(in text: Substring) throws -> Overlay {
-        // `=25` in `=25+node`; empty if there is no size.
+        // The size with its sign: `=25` in `=25+node`. Empty if there is no size.
         let sizeText = text.prefix { !Self.beginsEdit($0) }
         // Each match is one edit: `+node` and `~n7` in `+node~n7`.
         let matches = text[sizeText.endIndex...].matches(of: #/[+~][^+~]*/#)
         let edits = try matches.map { try TopologyEdit(word: $0.output) }
 
         // To add or remove nodes, a topology that can have any size must be given one.
-        let needsSize = requiredNodeCount == nil && edits.contains(where: \.changesNodes)
+        let canHaveAnySize = requiredNodeCount == nil
+        let needsSize = canHaveAnySize && edits.contains(where: \.changesNodes)
         if needsSize && sizeText.isEmpty {
             throw ValidationError(
                 "give the number of nodes before the edits, as in \(name)=25\(text)")
@@ -53,7 +56,8 @@ extension Overlay {
         var countWithRemoved = nodeCount
         var removed: Set<Int> = []
         for edit in edits {
-            for node in edit.editNumbers where node >= countWithRemoved || removed.contains(node) {
+            let namedNodes = edit.editNumbers
+            for node in namedNodes where node >= countWithRemoved || removed.contains(node) {
                 throw ValidationError("'\(edit)' names n\(node), which is not in the graph")
             }
             if edit == .addNode { countWithRemoved += 1 }
@@ -87,7 +91,7 @@ extension TopologyEdit {
             return
         }
 
-        // A link from a node to itself may be removed, but not added.
+        // Any other edit is a link. One from a node to itself may be removed, but not added.
         guard nodes.count == 2, let one = nodes[0], let other = nodes[1], one != other || !isAdded
         else {
             throw ValidationError(

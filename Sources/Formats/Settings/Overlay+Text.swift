@@ -11,8 +11,11 @@ import Text
 ///     net.dot                 a file
 ///     grid+n0-n24             an edit: the grid with one more link
 ///     grid=25~n7              a size and an edit: the grid of 25 nodes, without n7
+///
+/// An `Overlay` is a topology. `Overlay.all` lists the built-in ones that the menu offers, and
+/// `givenGraph` holds the nodes and links of a topology that came from a file or an inline graph.
 extension Overlay {
-    /// The built-in topologies by name, including Maelstrom's `tree`.
+    /// The names of the built-in topologies, and `tree`, which is another name for `tree2`.
     private static let builtInNames = all.flatMap { $0 == .tree2 ? ["tree", $0.name] : [$0.name] }
 
     /// The names of the built-in topologies and of the generators, for completion.
@@ -42,11 +45,12 @@ extension Overlay {
         return InlineGraph.text(of: givenGraph.graph, called: givenGraph.name) + editSuffix
     }
 
-    /// The value of `--topology` that repeats the topology here: its file if that can be read
-    /// again, and otherwise the graph itself.
+    /// The value of `--topology` that gives the same topology again on this machine: its name or
+    /// path, or an inline graph if the file cannot be read again.
     var argument: String {
-        guard let givenGraph, InlineFile.isNeeded(for: givenGraph.name) else { return name }
-        return text
+        guard let givenGraph else { return name }
+        let isFileUnreadable = InlineFile.isNeeded(for: givenGraph.name)
+        return isFileUnreadable ? text : name
     }
 
     // MARK: Reading
@@ -59,8 +63,8 @@ extension Overlay {
 
     /// Returns the topology that `text` describes, reading a file if it names one.
     ///
-    /// A text may be both a name and a file. A plain name such as `grid` wins over the file, but a
-    /// *custom tree* does not: a tree that is not in the menu, such as `tree10`.
+    /// A text may be both a name and a file. The name wins, unless it is that of a *custom tree*: a
+    /// tree that is not in the menu, such as `tree10`. Only the files in `FileScope.current` count.
     ///
     /// Throws a `GraphFileError` for a mistake in the file, and otherwise a `ValidationError`.
     static func read(_ text: String, format: GraphFormat? = nil) throws -> Overlay {
@@ -94,9 +98,13 @@ extension Overlay {
     static func parse(_ text: String) throws -> Overlay {
         guard isFilelessTopology(text) else { throw unknownTopologyError(text) }
 
-        // In an inline graph, `=` belongs to the nodes. After a name, it begins the size.
+        // The base ends at the first edit or, after a name, at the `=` that begins the size. In an
+        // inline graph, `=` belongs to the nodes.
         let isInline = text.hasPrefix(InlineGraph.prefix)
-        let baseText = text.prefix { !beginsEdit($0) && (isInline || $0 != "=") }
+        let baseText = text.prefix { character in
+            let beginsSize = !isInline && character == "="
+            return !beginsEdit(character) && !beginsSize
+        }
         let base =
             if isInline {
                 try InlineGraph.overlay(in: baseText)
@@ -112,7 +120,7 @@ extension Overlay {
         do {
             return try generated(String(baseText))
         } catch {
-            // The parameters are wrong: those of a tree (`tree:3`), of a generator
+            // The parameters are wrong: those of a tree (`tree:x`), of a generator
             // (`small-world:x`), or of a topology that has none (`grid:3`).
             let name = baseText.prefix { $0 != ":" }
             if name == "tree" { throw unknownTopologyError(text) }
@@ -137,7 +145,8 @@ extension Overlay {
             }
         }
 
-        // There is no such file. A path gets the error of reading it, and a word the list of names.
+        // There is no such file. A path (`net.dot`) gets the error of reading it. Any other word
+        // gets the list of names, even with a dot in a parameter (`smal-world:4:0.1`).
         let looksLikePath = text.contains("/") || (text.contains(".") && !text.contains(":"))
         guard looksLikePath else { throw unknownTopologyError(text) }
         return try readFile(text, format: format)
@@ -149,7 +158,7 @@ extension Overlay {
     }
 
     private static func unknownTopologyError(_ text: String) -> ValidationError {
-        // An attempt at a tree: `tree:3`, `tree0` or `treeN`.
+        // A failed attempt at a tree: `tree:x`, `tree0` or `treeN`.
         if text.wholeMatch(of: #/tree(:.*|\d+|N)/#) != nil {
             return ValidationError(
                 "a tree has 1 to \(treeArities.upperBound) children per node, as in tree10")

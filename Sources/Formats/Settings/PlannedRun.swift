@@ -1,10 +1,14 @@
 package import Engine
 
-/// A scenario with the commands of its session. Both decide which options matter to the run.
+/// A scenario with the commands that it will get while it runs. Together they decide which options
+/// matter to the run.
 ///
 /// A command can change a running cluster. If one switches to memberlist, for example, the run
 /// `hasProbes`, although its scenario starts without them. Commands come from two places: the
 /// script that is a part of the scenario, and the session in which the scenario runs.
+///
+/// A fault is scheduled in the scenario, or started by the command `.strike`, or caused at random
+/// by the *nemesis*, whose `families` are the kinds of faults that it may cause.
 package struct PlannedRun {
     let scenario: Scenario
     private let sessionCommands: [LiveCommand]
@@ -49,14 +53,16 @@ package struct PlannedRun {
         return all
     }
 
-    /// True if memberlist probes are on at any time.
+    /// True if the probes of memberlist's failure detector are on at any time.
     var hasProbes: Bool { scenariosPerProtocol.contains(where: \.detectsFailures) }
 
     /// True if the scenario has faults, or a command brings them about.
     var hasFaults: Bool { scenario.hasFaults || allCommands.contains(where: Self.causesFaults) }
 
-    /// The time limit, if it may cut a fault short: a run ends all faults at that time. Nil if the
-    /// run has no limit or ends in another way, or if no fault can last that long.
+    /// The time at which the run may have to end a fault that is still active: its time limit.
+    ///
+    /// Nil if the run has no limit, if convergence or its script ends it instead, or if no fault
+    /// can last until the limit.
     package var forcedEndOfFaults: TimeSpan? {
         guard let limit = scenario.workload.timeLimit, !scenario.endsAtConvergence else {
             return nil
@@ -73,8 +79,8 @@ package struct PlannedRun {
         return mayLast ? limit : nil
     }
 
-    /// True if nodes may be killed, and some protocol of the run relies on a restarted node to
-    /// announce itself, because it has no anti-entropy.
+    /// True if a node may be killed, and must then tell the others that it has restarted. Some
+    /// protocols rely on that if they have no anti-entropy (periodic exchanges between peers).
     var needsRestartAnnouncements: Bool {
         let protocols = scenariosPerProtocol.map(\.broadcastProtocol)
         let reliesOnAnnouncements = protocols.contains {
@@ -83,7 +89,7 @@ package struct PlannedRun {
         return reliesOnAnnouncements && mayKillNodes
     }
 
-    /// True if the nemesis (the random faults), a scheduled fault or a command may kill a node.
+    /// True if the nemesis, a scheduled fault or a command may kill a node.
     private var mayKillNodes: Bool {
         if scenario.nemesis.families.contains(.kill) { return true }
         let scheduled: [LiveCommand] = scenario.faults.map { .strike($0.fault) }

@@ -8,8 +8,8 @@ import Text
 /// (`declarations`). Its `settings` hold only those that the user has given. In this file,
 /// `Setting` is `ProtocolFile.Setting`: a name, a value as text, and the kind of that value.
 extension ProtocolFile {
-    /// Returns the file with those settings of `other` that it also has, and with the
-    /// `--legacy-copying` flag of `other`.
+    /// Returns this file with the assignments of `other`, except those that this file rejects. It
+    /// also takes over `--legacy-copying`, which runs a file's code as version 0.8.0 did.
     package func keepingSettings(of other: ProtocolFile) -> ProtocolFile {
         var file = self
         file.hasLegacyCopying = other.hasLegacyCopying
@@ -32,7 +32,8 @@ extension ProtocolFile {
     }
 
     private mutating func assign(_ value: String, to name: String, skipsUnknown: Bool) throws {
-        // The code of a stored run may not be loaded, and then nothing can be checked.
+        // A file that a stored run only names has not been loaded. Without its declarations,
+        // nothing can be checked, and the value is kept as text.
         guard let declared = declarations?.settings else {
             settings.append(Setting(name, value, .text))
             return
@@ -45,15 +46,15 @@ extension ProtocolFile {
         }
         let assigned = try declaration.withValue(value)
 
-        // The given settings stay in the order of the file.
+        // Replace or add the setting, so that `settings` stay in the order of the declarations.
         let previous = settings
         settings = declared.compactMap { setting in
             setting.name == attribute ? assigned : previous.first { $0.name == setting.name }
         }
     }
 
-    /// Returns the advice for a built-in protocol's option; nil unless the file has a setting of
-    /// the same name.
+    /// Returns the rest of an error about `given`, an option of a built-in protocol, if the file
+    /// has a setting of the same name; otherwise nil.
     ///
     /// For example: `is for a built-in protocol: for mine.py, write '--set graft_after=2s'.`
     func advice(insteadOf given: GivenSetting) -> String? {
@@ -82,7 +83,8 @@ extension ProtocolFile {
 }
 
 extension ProtocolFile.Setting {
-    /// Returns the setting with the value in `text`, in its shortest form.
+    /// Returns this declared setting with the value in `text` in place of its default. A flag or a
+    /// number gets a standard form: `on` becomes `true`, and `0.50` becomes `0.5`.
     fileprivate func withValue(_ text: String) throws -> Self {
         switch kind {
         case .text: Self(name, text, kind)

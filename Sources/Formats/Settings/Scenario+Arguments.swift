@@ -3,6 +3,10 @@ import Text
 
 /// A scenario as the command-line arguments that describe it, such as
 /// `--topology heap --rate 50 --seed 42`. `GivenSettings` goes in the opposite direction.
+///
+/// `Setting.all` is the table of all settings. Its first row is the *preset*, which chooses a
+/// complete scenario by name. A *challenge* is a predefined exercise that brings its own settings.
+/// A protocol's *rule* is its way of forwarding values, such as Plumtree.
 extension Scenario {
     /// All settings except the preset, with their names and values. Together they describe the
     /// scenario, except for the contents of a latency map.
@@ -26,7 +30,8 @@ extension Scenario {
         var result: [String] = []
         if let challenge { result = ["--challenge", challenge.name] }
         for (own, standard) in zip(settingValues, defaults.settingValues) {
-            guard own.value != standard.value || requiredNames.contains(own.name) else { continue }
+            let differsFromDefault = own.value != standard.value
+            guard differsFromDefault || requiredNames.contains(own.name) else { continue }
             result += arguments(ofSetting: own.name, value: own.value)
         }
         return result
@@ -37,6 +42,8 @@ extension Scenario {
     private func defaultsForArguments(in challenge: BroadcastChallenge?) -> Scenario {
         var defaults = Scenario()
         challenge?.apply(to: &defaults)
+
+        // Some rules bring their own defaults for batching and anti-entropy.
         guard broadcastProtocol.traits.tuning.hasOwnDefaults else { return defaults }
 
         // The built-in rule of this name has the default parameters. A rule that is not built in,
@@ -44,11 +51,12 @@ extension Scenario {
         let builtInRule = DisseminationRule.all.first { $0.name == broadcastProtocol.rule.name }
         defaults.broadcastProtocol.switchRule(builtInRule ?? broadcastProtocol.rule)
 
-        // A protocol that may miss nodes without faults has a longer recovery period by default,
-        // which leaves time for an anti-entropy exchange.
+        // The default recovery period, the time before the final reads, depends on the protocol
+        // too. A challenge keeps its own period.
         if challenge == nil { defaults.recovery = defaultRecovery }
 
-        // The rule of a protocol file may bring this flag along, but it is never a default.
+        // The rule of a protocol file may have brought `--legacy-copying` along. That flag is never
+        // a default, so it must show as a difference.
         defaults.hasLegacyCopying = false
         return defaults
     }
@@ -58,11 +66,13 @@ extension Scenario {
         var names: Set = ["seed"]
 
         // A protocol with its own defaults is part of `defaults`, so it shows as no difference.
+        // The settings that choose it must be written anyway.
         if broadcastProtocol.traits.tuning.hasOwnDefaults {
             names.formUnion(["dissemination", Setting.protocolFile.name, Setting.assignments.name])
         }
 
-        // The argument of a leading setting also changes its followers: `--d 8` sets `--d-low`.
+        // A *leading* setting also sets others, as `--d 8` sets `--d-low`. If it gets an argument,
+        // those others need one too, or they would lose their own values.
         for setting in Setting.all {
             guard let leader = setting.leadingSettingName else { continue }
             if text(of: leader) != defaults.text(of: leader) { names.insert(setting.name) }
@@ -79,8 +89,9 @@ extension Scenario {
 
     // MARK: Files
 
-    /// Returns the value of a setting that refers to a file: with the contents in place of a file
-    /// that cannot be read again, such as a pipe. Nil for other settings.
+    /// Returns the value of a setting that may refer to a file; nil for other settings.
+    ///
+    /// If the file cannot be read again, as for a pipe, the value carries the contents instead.
     package func fileArgument(of name: String) -> String? {
         switch name {
         case Setting.topology.name: overlay.argument
@@ -100,12 +111,14 @@ extension Scenario {
         return InlineFile(name: latencies.name, contents: latencies.text).argument
     }
 
-    /// False if `--topology` must carry the graph itself, because its file cannot be read again.
+    /// True if the argument of `--topology` is the name or path of the topology (`overlay`), and
+    /// false if the argument carries the graph itself.
     private var isTopologyGivenByName: Bool { overlay.argument == overlay.name }
 
     private var latencyMapArgument: String? {
         guard let map = network.latencyMap else { return nil }
-        guard InlineFile.isNeeded(for: map.name) else { return map.name }
+        let isFileUnreadable = InlineFile.isNeeded(for: map.name)
+        guard isFileUnreadable else { return map.name }
         return InlineFile(name: map.name, contents: "\(map)").argument
     }
 }

@@ -6,11 +6,15 @@ import Text
 ///
 /// Its links are *implicit*: there are too many to store them one by one. Nodes can still pick a
 /// few random neighbours, but they cannot send over all links, and the links cannot be edited.
+///
+/// `overlay` is the topology, and its `nodeCounts` are the sizes at which links are still stored.
 extension Scenario {
     /// Throws a `ValidationError` with advice unless the scenario can run on its complete graph,
     /// which has too many links to use them all.
     func checkLargeCompleteGraph() throws {
         let problem = "'--topology \(overlay.name)' has too many links: '--node-count' is at most"
+
+        // A protocol that routes along the topology may send a value over every link.
         let usesAllLinks = broadcastProtocol.traits.routing == .scenarioTopology
         if usesAllLinks {
             throw ValidationError(

@@ -2,16 +2,17 @@ package import Engine
 
 /// Tells which settings of a scenario's protocol have their default values.
 ///
-/// A default may follow from the protocol's name, and from earlier rows of the table `Setting.all`.
+/// `Setting.all` is the table of all settings. Its first row is the *preset*, which chooses a
+/// complete scenario. A default may follow from the protocol's name, and from earlier rows.
 /// For example, `gossip-mode push` implies an interval of 5 s, and `d 8` implies `d-low 6`.
 extension Scenario {
     /// The settings of the protocol that have their defaults, in the order of the table.
     package var protocolSettingsAtDefault: [Setting] {
-        // `implied` starts with the default protocol, and receives each value that differs. It thus
-        // has the defaults that follow from the settings so far.
+        // `implied` starts with the default protocol, and receives each value that is no default.
+        // At each row, it thus has the default that follows from the rows above.
         var implied = self
         implied.broadcastProtocol = Scenario().broadcastProtocol
-        // `push`, `pull` and `push-pull` are names of protocols with defaults of their own.
+        // Textbook gossip (`push`, `pull` or `push-pull`) has defaults of its own.
         if let name = textbookGossipName { implied = implied.adoptingProtocol(called: name) }
 
         var settingsAtDefault: [Setting] = []
@@ -26,8 +27,8 @@ extension Scenario {
 
             if value == defaultValue {
                 settingsAtDefault.append(setting)
-            } else if let assignment = setting.givenSetting(value) {
-                assignment.apply(&implied)
+            } else if let settingWithValue = setting.givenSetting(value) {
+                settingWithValue.apply(&implied)
             }
         }
         return settingsAtDefault
