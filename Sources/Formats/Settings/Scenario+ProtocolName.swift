@@ -12,20 +12,22 @@ extension Scenario {
 
         // The setting `dissemination` holds a built-in rule, and `protocol` the path of a file.
         let settingName = protocolFile == nil ? "dissemination" : "protocol"
-        return text(of: settingName)
+        let setting = Setting.requireNamed(settingName)
+        return setting.value(self).text
     }
 
-    /// `push`, `pull` or `push-pull` if nodes spread values only by that gossip, in strict rounds;
-    /// otherwise nil.
+    /// `push`, `pull` or `push-pull` if nodes spread values only by anti-entropy in that mode,
+    /// and in strict rounds (a value travels one hop per round); otherwise nil.
     package var textbookGossipName: String? {
         guard let antiEntropy = broadcastProtocol.antiEntropy, antiEntropy.hasStrictRounds,
-            let name = BareWord.gossipOnlyModeName(of: self),
-            BareWord.textbookGossipNames.contains(name)
+            let modeName = BareWord.gossipOnlyModeName(of: self),
+            BareWord.textbookGossipNames.contains(modeName)
         else { return nil }
-        return name
+        return modeName
     }
 
-    /// The names of the settings for which `textbookGossipName` stands; empty if it is nil.
+    /// The names of the settings for which `textbookGossipName` stands, such as `dissemination`
+    /// and `gossip-mode`; empty for any other protocol.
     package var textbookGossipSettingNames: [String] {
         guard let name = textbookGossipName,
             let options = BareWord.gossipOptions(called: name),
@@ -55,19 +57,20 @@ extension Scenario {
         var protocolArguments = ["--protocol", name]
         var after = Array(arguments[dissemination.upperBound...])
 
-        // Relaying is the default, so its option is needed only to override a preset.
+        // `--gossip-relay` only repeats a default, so it is needed only to override a preset.
         if !arguments.contains("--preset") { after.removeAll { $0 == "--gossip-relay" } }
 
-        // Remove the option of each setting that the name stands for. If its value is not the
-        // implied one, put it directly after the name.
-        let implied = adoptingProtocol(called: name)
+        let impliedScenario = adoptingProtocol(called: name)
         for setting in textbookGossipSettingNames.map(Setting.requireNamed) {
+            // The name stands for this setting, so remove its option, such as `--gossip-mode push`.
             let value = setting.value(self)
             if let range = after.firstRange(of: value.arguments(of: setting.name)) {
                 after.removeSubrange(range)
             }
-            if value != setting.value(implied) {
-                // `--fanout` sets the fan-out of the protocol in use, here `--gossip-fanout`.
+
+            // Put the option back directly after the name if the name implies another value.
+            // `--gossip-fanout` is written as `--fanout`, which means the same under this protocol.
+            if value != setting.value(impliedScenario) {
                 let optionName = setting.isFanout ? Setting.fanout.name : setting.name
                 protocolArguments += value.arguments(of: optionName)
             }

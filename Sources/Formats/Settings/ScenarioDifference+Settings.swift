@@ -2,22 +2,25 @@ package import Engine
 
 /// The settings in which the two sides of a comparison differ, such as `topology` and `tcp` after
 /// the command `:topology heap tcp`. The settings are the rows of the table `Setting.all`.
+///
+/// The two sides are the pair `scenarios`: the baseline, and the scenario after the change.
 extension ScenarioDifference {
     /// All settings in which the two sides differ, in the order of the table.
     package var differingSettings: [Setting] {
         let scenarios = scenarios
         return Setting.all.filter { setting in
             switch setting.name {
-            // These only say where the values of other settings have come from.
+            // A preset and a file format only say where the values of other settings came from.
             case Setting.preset.name, Setting.topologyFormat.name: false
-            // Two graphs may have the same name.
+            // This setting's value is a name, which two graphs may share. So compare the graphs.
             case Setting.topology.name: changesTopology
             default: scenarios.differs(in: setting.value)
             }
         }
     }
 
-    /// True if a link may have another mean latency on each side.
+    /// True if a link may have another mean latency on each side. A link's mean is that of the
+    /// whole network, that between two groups of nodes (`latencyMap`), or its own.
     package var changesLatencies: Bool {
         scenarios.differs { $0.network.latency.mean }
             || scenarios.differs { $0.network.latencyMap }

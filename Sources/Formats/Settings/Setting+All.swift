@@ -2,11 +2,11 @@ import Engine
 
 /// The table of all settings, and its rows for the cluster, the clients, the faults and the run.
 ///
-/// A row defines an option such as `--node-count 25`. It gives the name, the group in the menu, the
-/// help and the format of the value, and then:
+/// A row defines an option such as `--node-count 25`. It gives the name, the group in the menu
+/// (such as `.run`), the help and the format of the value. Its labelled arguments are:
 ///
 /// - `isLive: false` if a change restarts the run;
-/// - `steps`, the values that the menu steps through;
+/// - `steps`, the values that the menu steps through, or `[]` for none;
 /// - `hasCommas: true` if a value may contain commas, so that a list needs another separator;
 /// - `neutral`, a value that may be given even where the setting has no use;
 /// - `get` and `set`, which read and write the value in a `Scenario`;
@@ -14,6 +14,9 @@ import Engine
 extension Setting {
     /// The table, in the order of menus and files. Given values are applied in this order too, so a
     /// setting may depend on those before it.
+    ///
+    /// Brackets enclose single rows; the other names are lists of rows. Rows that this file does
+    /// not declare are in the other extensions of `Setting`.
     package static let all: [Setting] = [
         [preset], cluster, clients, [untilConverged], network, [roundTrip], bandwidth, faults,
         disseminationSettings, rounds, antiEntropySettings, gossipPeerSettings, run, [tcp],
@@ -59,6 +62,7 @@ extension Setting {
             example: "100, operations a second",
             steps: ["0", "1", "2", "5", "10", "20", "50", "100", "200", "500", "1000"],
             get: { $0.workload.rate },
+            // As in a running cluster, a new rate ends a schedule that sending clients follow.
             set: { scenario, rate in LiveChange.rate(rate).apply(to: &scenario) }),
 
         Setting(
@@ -88,6 +92,7 @@ extension Setting {
             set: { $0.workload.valueSize = $1 }),
     ]
 
+    /// Further rows for the clients, which say when they send values.
     static let valueScheduleSettings = [
         Setting(
             "value-interval", .clients, isLive: false,
@@ -108,6 +113,8 @@ extension Setting {
             set: { $0.workload.warmUp = $1 }),
     ]
 
+    /// The *nemesis* injects random faults of some *families* (kinds), such as `partition`. The
+    /// last row, `fault`, schedules a particular fault instead.
     static let faults = [
         Setting(
             "nemesis", .faults,

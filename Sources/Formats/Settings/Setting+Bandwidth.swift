@@ -2,6 +2,9 @@ import ArgumentParser
 import Engine
 
 /// The bandwidth limits of nodes and links, such as `--bandwidth 10Mbit`.
+///
+/// A limit is in bits per second, and nil is no limit. `get` and `set` read and write the limit in
+/// a `Scenario`, and `steps` are the values that the menu offers.
 extension Setting {
     static let bandwidth = [
         bandwidthLimit(
@@ -12,7 +15,7 @@ extension Setting {
             get: { $0.network.linkBandwidth }, set: { $0.network.linkBandwidth = $1 }),
     ]
 
-    /// Returns a setting in bits per second, such as `10Mbit`; `none` for no limit.
+    /// Returns the option `--name`, which takes a limit such as `10Mbit`, or `none`.
     private static func bandwidthLimit(
         _ name: String, per scope: String, get: @escaping @Sendable (Scenario) -> Int?,
         set: @escaping @Sendable (inout Scenario, Int?) -> Void
@@ -24,7 +27,8 @@ extension Setting {
             placeholder: "bits", example: "10Mbit, or none for no limit",
             steps: ["100kbit", "1Mbit", "10Mbit", "100Mbit", "1Gbit", "none"],
             get: { scenario -> Int?? in
-                // The outer nil makes the value absent. An inner nil would be shown as `none`.
+                // Without a limit, report that the setting has no value at all (nil), rather than
+                // the value `none` (`.some(nil)`).
                 guard let bits = get(scenario) else { return nil }
                 return .some(bits)
             }, set: set)

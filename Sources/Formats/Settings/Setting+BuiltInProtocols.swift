@@ -22,8 +22,24 @@ extension Setting {
             ? "no forwarding, so only --gossip-mode spreads values" : rule.traits.wording.summary
     }
 
+    /// Returns the rule called `text`, in any case and with any hyphens; nil if there is none.
+    ///
+    /// The `gossip` of course assignments is a rumour that a node gives up after ten tries.
+    static func rule(called text: String) -> DisseminationRule? {
+        let key = text.normalizedName
+        return switch key {
+        case "swim": rule(called: "memberlist")
+        case "gossip": .rumor(counter: 10)
+        case "rumour", "rumormongering", "rumourmongering": .rumor()
+        default: DisseminationRule.all.first { $0.name.normalizedName == key }
+        }
+    }
+
     /// Returns the choice of the built-in protocol called `name`, such as `plumtree` or
     /// `push-pull`; nil if there is none.
+    ///
+    /// The choice is a value of the setting `dissemination`, with a closure that applies the
+    /// protocol to a scenario.
     static func builtInProtocol(_ name: String) -> GivenSetting? {
         if let rule = rule(called: name) {
             return GivenSetting(name: "dissemination", text: name) {
@@ -31,7 +47,8 @@ extension Setting {
             }
         }
 
-        // Textbook gossip is not a rule, but a combination of the settings of anti-entropy.
+        // Textbook gossip is not a rule, but a combination of the settings of anti-entropy:
+        // `push` has the options `--dissemination none --gossip-mode push --gossip-fanout 1 …`.
         let key = name.normalizedName
         guard let mode = BareWord.textbookGossipNames.first(where: { $0.normalizedName == key }),
             let options = BareWord.gossipOptions(called: mode),
@@ -44,8 +61,10 @@ extension Setting {
 
     /// Returns true if `--protocol` takes `text` as the name of a built-in protocol.
     package static func isBuiltInProtocol(_ text: String) -> Bool {
-        // `protocolFile` is that option. For a built-in protocol, it yields another setting.
-        let given = try? protocolFile.parse(text)
+        // The option parses a built-in name into the setting `dissemination`, and any other text
+        // into the setting `protocol`, the path of a file.
+        let protocolOption = protocolFile
+        let given = try? protocolOption.parse(text)
         return given?.name == "dissemination"
     }
 }

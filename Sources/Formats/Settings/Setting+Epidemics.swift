@@ -1,20 +1,22 @@
 import Engine
-import Text
 
 /// The settings of epidemic protocols: gossip in rounds, and among neighbours. For example,
 /// `--protocol rumor --rumor-counter 4 --gossip-peers neighbors --until-converged`.
 ///
-/// Each `Setting` lists the option's name, its group in the menu, its help, and the format of its
-/// value. Of the labelled arguments:
+/// *Anti-entropy* is the periodic exchange of values with random peers, which repairs losses.
 ///
-/// - `steps` are the values that the menu offers.
+/// Each `Setting` gives an option's name, its group in the menu (such as `.repair`), its help and
+/// the format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
+///
 /// - `isLive: false` means that a change restarts the run.
-/// - `inactivity` says why the setting has no effect in a scenario. `ifAbsent` says so for the
-///   scenarios in which `get` returns nil.
-/// - `neutral` is a value that is accepted even where the setting has no effect.
+/// - `steps` are the values that the menu offers; `[]` for none.
+/// - `inactivity` returns the reason why the option has no effect (is *inactive*), or else nil.
+///   `ifAbsent` is the reason for the scenarios in which `get` returns nil.
+/// - `neutral` is a value that is accepted even where the option has no effect.
+/// - An `Inactivity` with `advice` refuses the option with that text; without, it accepts it.
 extension Setting {
-    /// The default values that logs and traces leave out, although every protocol has these
-    /// settings. A run that does not use them thus reads as in earlier versions.
+    /// The settings that logs and traces leave out while they have these default values. The log of
+    /// a run that keeps the defaults thus reads as in releases that lacked the settings.
     static let defaultsOmittedFromLogs: [String: SettingValue] = [
         "gossip-peers": .text("all"), "strict-rounds": .flag(false),
         "batch-clock": .text("periodic"),
@@ -72,7 +74,7 @@ extension Setting {
             }),
     ]
 
-    /// `all` is false, and `neighbors` or `neighbours` is true.
+    /// The format of `gossipsWithNeighbors`: `all` for false, `neighbors` or `neighbours` for true.
     private static let peersFormat = SettingFormat<Bool>(
         parse: { text in
             if text == "neighbours" { return true }
@@ -101,30 +103,19 @@ extension Setting {
             return Inactivity(reason: "not until converged", advice: "needs '--until-converged'.")
         })
 
-    /// Returns the protocol called `text`, in any case and with any hyphens; nil for none.
-    ///
-    /// The `gossip` of course assignments is a rumour that a node gives up after ten tries.
-    static func rule(called text: String) -> DisseminationRule? {
-        let key = text.normalizedName
-        return switch key {
-        case "swim": rule(called: "memberlist")
-        case "gossip": .rumor(counter: 10)
-        case "rumour", "rumormongering", "rumourmongering": .rumor()
-        default: DisseminationRule.all.first { $0.name.normalizedName == key }
-        }
-    }
-
     /// Returns the reason why `--gossip-peers` is inactive; nil if it is active.
     @Sendable private static func ifNoRandomPeers(_ scenario: Scenario) -> Inactivity? {
-        let spreading = scenario.broadcastProtocol
-        guard spreading.canGossipWithNeighbors else {
+        let broadcastProtocol = scenario.broadcastProtocol
+        guard broadcastProtocol.canGossipWithNeighbors else {
+            let ruleName = broadcastProtocol.rule.name
             return Inactivity(
-                reason: "\(spreading.rule.name) knows all nodes",
-                advice: "has no use with '--protocol \(spreading.rule.name)', in which every "
+                reason: "\(ruleName) knows all nodes",
+                advice: "has no use with '--protocol \(ruleName)', in which every "
                     + "node knows all others: leave one out.")
         }
 
-        let drawsRandomPeers = spreading.traits.routing == .random || spreading.antiEntropy != nil
+        let drawsRandomPeers =
+            broadcastProtocol.traits.routing == .random || broadcastProtocol.antiEntropy != nil
         return drawsRandomPeers ? nil : Inactivity(reason: "no random peers", advice: nil)
     }
 }

@@ -3,15 +3,18 @@ package import Engine
 import Files
 import Text
 
-/// The settings of a *protocol file*, which defines a protocol in Python:
-/// `--protocol mine.py --set fanout=4`. `GivenSettings` applies `--protocol` and `--set` together,
-/// so their `set` closures do nothing.
+/// The three options for a *protocol file*, which defines a protocol in Python: `--protocol`,
+/// `--set` and `--legacy-copying`. For example, `--protocol mine.py --set fanout=4`.
 ///
-/// All settings that a file defines share the option `--set`, because their names are known only
-/// after the file has run.
+/// Each `Setting` gives an option's name, its group in the menu (such as `.run`), its help and
+/// the format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
+///
+/// - `isLive: false` means that a change restarts the run.
+/// - The `set` of `--protocol` and of `--set` does nothing, because `GivenSettings`, which collects
+///   the options of a command line, applies these two together.
 extension Setting {
-    /// The option `--protocol`. It also takes the name of a built-in protocol, such as `plumtree`,
-    /// which is then given to another setting, `dissemination`. `builtInChoice` tries that first.
+    /// The option `--protocol`. Its value is first tried as the name of a built-in protocol, such
+    /// as `plumtree`, and is otherwise the path of a file.
     package static let protocolFile = Setting(
         "protocol", .spreading, isLive: false,
         "The protocol: flood, acked-flood, plumtree, gossipsub, push-pull and more, or a Python file. (default: flood)",
@@ -22,12 +25,15 @@ extension Setting {
     ).parsingFirst { builtInChoice(for: $0) }
 
     /// Returns the choice of the built-in protocol called `text`; nil if `text` is to be a path.
+    ///
+    /// Built-in protocols are stored in another setting, so `--protocol plumtree` gives the same
+    /// choice as `--dissemination plumtree`.
     private static func builtInChoice(for text: String) -> GivenSetting? {
         guard var builtIn = builtInProtocol(text) else { return nil }
-        // A protocol file may have the name of a built-in protocol.
+        // A protocol file that has the name of a built-in protocol takes precedence.
         if isProtocolCode(at: text) { return nil }
 
-        // The choice belongs to another setting, but the user has typed `--protocol`.
+        // Messages should name the option that the user has typed.
         builtIn.typedOptionName = "protocol"
         return builtIn
     }
@@ -41,7 +47,8 @@ extension Setting {
         return code.contains("gossip_lab")
     }
 
-    /// The option `--set`.
+    /// The option `--set`. All settings that a file defines share it, because their names are known
+    /// only after the file has run.
     package static let assignments = Setting(
         "set", .spreading, isLive: false,
         "Change a setting of the protocol file: an attribute of its class. May be repeated.",
@@ -74,7 +81,7 @@ extension Setting {
         steps: [],
         // Turning it off is allowed in any scenario.
         neutral: false,
-        // While it is off, the setting counts as inactive (nil).
+        // While the flag is off, the scenario reports no value for it (nil), rather than `false`.
         get: { $0.hasLegacyCopying ? true : nil }, set: { $0.hasLegacyCopying = $1 })
 }
 
@@ -82,7 +89,7 @@ extension Scenario {
     /// The file that defines the protocol; nil for a built-in protocol.
     package var protocolFile: ProtocolFile? { broadcastProtocol.traits.file }
 
-    /// The `hasLegacyCopying` of that file; always false for a built-in protocol.
+    /// True if the protocol file runs with `--legacy-copying`; false for a built-in protocol.
     package var hasLegacyCopying: Bool {
         get { protocolFile?.hasLegacyCopying ?? false }
         set {

@@ -5,8 +5,16 @@ import Engine
 /// A node forwards values to the peers in its *mesh*, which it *grafts* (adds) and *prunes*
 /// (removes) at each heartbeat. To other peers it only announces values, with IHAVE messages.
 ///
-/// A setting's `steps` are the values that the dashboard's menu offers. Its *leading setting* is
-/// one whose change also sets it, as `--d` sets `--d-low`.
+/// Each `Setting` gives an option's name, its group in the menu (such as `.spreading`), its help
+/// and the format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
+///
+/// - `steps` are the values that the menu offers.
+/// - `inactivity` returns the reason why the option has no effect (is *inactive*), or else nil.
+///   `ifAbsent` is the reason for the scenarios in which `get` returns nil.
+/// - `withLeadingSetting("d")` records that a change of `--d` also sets this option.
+///
+/// Most settings are built from a *key* in `GossipSubKeys`, which has the option's name (`dLow` is
+/// `--d-low`) and finds its value in the protocol's rule. The helpers for that are at the end.
 extension Setting {
     static let gossipSub = mesh + lazyGossip + forwarding
 
@@ -61,6 +69,7 @@ extension Setting {
             "The heartbeats in which it announces a value. (default: 3)"),
     ]
 
+    /// The sending of the values themselves.
     private static let forwarding = [
         keyedSetting(
             GossipSubKeys.idontwant,
@@ -98,11 +107,14 @@ extension Setting {
     private static let notGossipSub = Inactivity(
         reason: "not gossipsub", advice: "needs GossipSub: choose '--protocol gossipsub'.")
 
+    /// Returns a reason if GossipSub runs without `--flood-publish`; otherwise nil.
     @Sendable private static func ifNoFloodPublishing(_ scenario: Scenario) -> Inactivity? {
-        // Other protocols lack the key, and get the reason `notGossipSub`.
+        // Other protocols lack the key. For them, `keyedSetting` gives the reason `notGossipSub`.
         guard let isOn = scenario.broadcastProtocol.rule[GossipSubKeys.floodPublish] else {
             return nil
         }
+
+        // Without advice, the command line still accepts the option.
         return isOn ? nil : Inactivity(reason: "no flood publishing", advice: nil)
     }
 

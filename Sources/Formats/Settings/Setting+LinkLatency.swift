@@ -5,6 +5,13 @@ import Files
 /// The setting that gives each link its own latency, from a column of the topology's file:
 ///
 ///     --topology net.csv --link-latency latency_ms
+///
+/// The `Setting` gives the option's name, its group in the menu (`.network`), its help and the
+/// format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
+///
+/// - `isLive: false` means that a change restarts the run.
+/// - `inactivity` returns the reason why the option has no effect (is *inactive*), or else nil.
+/// - `neutral` is a value that is accepted even where the option has no effect.
 extension Setting {
     /// The setting's `set` cannot throw. If the file lacks the column, it leaves no latencies, and
     /// `Scenario.checkLinkLatencies` reports the mistake once all settings are applied.
@@ -25,23 +32,25 @@ extension Setting {
         set: { scenario, name in
             let latencies = try? LinkLatencyReader(scenario.overlay)?.latencies(name)
             scenario.network.linkLatencies = latencies
+            // The links' latencies replace a latency map, which is for groups of nodes.
             if latencies != nil { scenario.network.latencyMap = nil }
         },
         inactivity: { scenario in
-            let hasSource =
-                scenario.overlay.givenGraph != nil || scenario.network.linkLatencies != nil
-            return hasSource ? nil : noGraphFile
+            // `overlay` is the topology. A built-in topology has no given graph.
+            let hasGraphFile = scenario.overlay.givenGraph != nil
+            let hasLatencies = scenario.network.linkLatencies != nil
+            return (hasGraphFile || hasLatencies) ? nil : noGraphFile
         }
     ).parsingFirst { text in
-        // A command that repeats a run may carry the latencies: `inline:NAME:CONTENTS`. Any other
-        // text is parsed as usual.
+        // A command that repeats a run may carry the latencies: `inline:NAME:CONTENTS`. For any
+        // other text, nil makes the setting parse it as the name of a column.
         guard let file = InlineFile(word: text) else { return nil }
         return GivenSetting(try LinkLatencies(file.contents, called: file.name))
     }
 }
 
 extension GivenSetting {
-    /// Creates the setting `--link-latency` with latencies that were stored.
+    /// Creates the setting `--link-latency` with the latencies of a stored run, which need no file.
     init(_ latencies: LinkLatencies) {
         self.init(name: Setting.linkLatency.name, text: latencies.name, isFromStoredRun: true) {
             $0.network.linkLatencies = latencies
@@ -51,7 +60,8 @@ extension GivenSetting {
 
 extension Scenario {
     /// Throws a `ValidationError` if the links' latencies were read for other nodes. Also throws if
-    /// the user has `given` `--link-latency`, but no latencies could be read.
+    /// the user gave `--link-latency`, but no latencies could be read. `given` is that option with
+    /// its value; nil if the user did not give it.
     func checkLinkLatencies(given: GivenSetting?) throws {
         if let latencies = network.linkLatencies {
             let hasSameNodes =
@@ -65,9 +75,10 @@ extension Scenario {
         // No latencies are expected after the neutral value, `none`, or without a graph file.
         guard let given, !given.isNeutral, let file = overlay.givenGraph?.name else { return }
 
-        // The setting has left no latencies, and dropped the error. Reading again throws that
-        // error, unless the graph is a stored one, for which there is no reader.
+        // Reading has failed in `set`, which dropped the error. Read again to throw that error.
         _ = try LinkLatencyReader(overlay)?.latencies(given.text)
+
+        // There was no reader, because the graph comes from a stored run and not from its file.
         throw ValidationError(
             "a stored graph has no columns: give '--topology \(file)' with '--link-latency'.")
     }

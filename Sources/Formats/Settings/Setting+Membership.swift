@@ -4,8 +4,18 @@ import Engine
 /// `--probe-interval 500ms`.
 ///
 /// Nodes *probe* each other. A node that answers neither a direct nor an indirect probe becomes a
-/// *suspect*, and is declared dead unless it refutes the suspicion in time. These settings are
-/// inactive in a scenario without probes.
+/// *suspect*, and is declared dead unless it refutes the suspicion in time. *Legacy memberlist*
+/// is the simulation of version 0.6.0, which has no `--rejoin-interval` or `--dead-gossip-time`.
+///
+/// Each `Setting` gives an option's name, its group in the menu (such as `.run`), its help and
+/// the format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
+///
+/// - `isLive: false` means that a change restarts the run.
+/// - `steps` are the values that the menu offers; `[]` for none.
+/// - `hasCommas` means that a value may contain commas, so a list needs another separator.
+/// - `inactivity` returns the reason why the option has no effect (is *inactive*), or else nil.
+///   `ifAbsent` is the reason for the scenarios in which `get` returns nil.
+/// - `neutral` is a value that is accepted even where the option has no effect.
 extension Setting {
     static let membership = [
         Setting(
@@ -63,6 +73,7 @@ extension Setting {
             Consul and Alertmanager. (default: 0s, never)
             """,
             rejoinFormat, example: "30s, 0s for never", neutral: .zero,
+            // The scenario stores "never" as nil. Legacy memberlist always has that value.
             get: { $0.probeSettings?.rejoinInterval },
             set: { $0.membership.rejoinInterval = $1 == .zero ? nil : $1 },
             inactivity: ifLegacyOrNoProbes),
@@ -74,6 +85,7 @@ extension Setting {
             """,
             .duration(in: .seconds), example: "30s",
             get: { scenario in
+                // The scenario stores a time even where it has no effect. Do not report that time.
                 let isActive = ifLegacyOrNoProbes(scenario) == nil
                 return isActive ? scenario.membership.gossipToDeadTime : nil
             },
@@ -104,8 +116,7 @@ extension Setting {
         },
         value: { .duration($0) }, placeholder: "duration")
 
-    /// Returns the reason why a setting that legacy memberlist lacks is inactive; nil if it is
-    /// active.
+    /// Returns a reason if the scenario has no probes, or has legacy memberlist; otherwise nil.
     @Sendable private static func ifLegacyOrNoProbes(_ scenario: Scenario) -> Inactivity? {
         guard scenario.detectsFailures else { return noProbes }
         let isLegacy = scenario.broadcastProtocol.rule.usesLegacyMemberlist ?? false
@@ -151,6 +162,7 @@ extension MembershipSettings {
         }
     }
 
+    /// Returns true if `part` is on. A multiplier of 1 switches its part off.
     private func has(_ part: LifeguardPart) -> Bool {
         switch part {
         case .health: maxHealthMultiplier > 1
@@ -170,7 +182,7 @@ extension MembershipSettings {
 }
 
 extension Scenario {
-    /// Makes memberlist behave as in version 0.6.0, which lacks the later settings.
+    /// Makes memberlist behave as in version 0.6.0, and resets the two settings that it lacks.
     fileprivate mutating func useLegacyMemberlist() {
         guard detectsFailures else { return }
         broadcastProtocol.rule.usesLegacyMemberlist = true
@@ -178,6 +190,6 @@ extension Scenario {
         membership.gossipToDeadTime = MembershipSettings().gossipToDeadTime
     }
 
-    /// The settings of the failure detector; nil if there is none.
+    /// `membership`, the settings of the failure detector; nil if the nodes run no detector.
     fileprivate var probeSettings: MembershipSettings? { detectsFailures ? membership : nil }
 }

@@ -5,8 +5,20 @@ import Engine
 /// Latencies come from one of three sources: a mean for all messages (`--latency`), a *latency map*
 /// with a mean for each pair of groups of nodes (`--latency-map`), or the links in the topology's
 /// file (`--link-latency`).
+///
+/// Each `Setting` gives an option's name, its group in the menu (such as `.network`), its help and
+/// the format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
+///
+/// - `isLive: false` means that a change restarts the run.
+/// - `steps` are the values that the menu offers; `[]` for none.
+/// - `hasCommas` means that a value may contain commas, so a list needs another separator.
+/// - `inactivity` returns the reason why the option has no effect (is *inactive*), or else nil.
+///   `ifAbsent` is the reason for the scenarios in which `get` returns nil.
+/// - `neutral` is a value that is accepted even where the option has no effect.
+/// - An `Inactivity` with `advice` refuses the option with that text; without, it accepts it.
 extension Setting {
-    /// Most of these settings. `roundTrip` and `tcp` have their own places in `Setting.all`.
+    /// The network's rows of the table `Setting.all`, except for `roundTrip` and `tcp` below, which
+    /// the table lists separately.
     static let network = [
         Setting(
             "latency", .network,
@@ -42,7 +54,7 @@ extension Setting {
             get: { $0.network.delivery }, set: { $0.network.delivery = $1 }),
     ]
 
-    /// The map replaces the mean latency, which is then reset to its default and not used.
+    /// The option `--latency-map`. A map resets `--latency` to its default, which is then unused.
     static let latencyMap = Setting(
         "latency-map", .network, isLive: false,
         "A file with groups of nodes and the mean latency from group to group. (default: no map)",
@@ -58,7 +70,8 @@ extension Setting {
         hasCommas: true,
         get: { $0.network.latencyMap }, set: { $0.useLatencyMap($1) })
 
-    /// A property of the map: a new map is not halved unless this flag is given again.
+    /// The flag `--round-trip`. It is stored in the latency map or in the links' latencies, so a
+    /// new map is not halved unless the flag is given again.
     static let roundTrip = Setting(
         "round-trip", .network, isLive: false,
         """
@@ -101,11 +114,13 @@ extension Setting {
 }
 
 extension Scenario {
-    /// Makes `map` the only source of latencies. If it lists no nodes, its groups share them
-    /// evenly.
+    /// Makes `map` the only source of latencies. If the map assigns no nodes to its groups, the
+    /// cluster's nodes are divided evenly among the groups.
     fileprivate mutating func useLatencyMap(_ map: LatencyMap) {
         network.removePerLinkLatencies()
         network.latencyMap = map.nodeCount > 0 ? map : map.divided(among: nodeCount)
-        network.latency.meanMilliseconds = NetworkModel().latency.meanMilliseconds
+
+        let defaultNetwork = NetworkModel()
+        network.latency.meanMilliseconds = defaultNetwork.latency.meanMilliseconds
     }
 }

@@ -1,21 +1,19 @@
 import Engine
 
-/// The rows of the table `Setting.all` that choose and tune the protocol.
+/// The rows of the table `Setting.all` that choose and tune *dissemination*: the *rule* by which
+/// nodes forward new values, as in `--dissemination plumtree`. A protocol is either a built-in rule
+/// or a *protocol file* in Python. It sends each value at once (`.eager`), or in *batches*.
 ///
-/// A protocol has two parts. *Dissemination* forwards new values, as with
-/// `--dissemination plumtree`. *Anti-entropy* repairs losses by periodic exchanges with random
-/// peers, as with `--gossip-mode push`.
+/// Each `Setting` gives an option's name, its group in the menu (such as `.spreading`), its help
+/// and the format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
 ///
-/// A row begins with the option's name, its group in the menu (`.spreading` or `.repair`), its help
-/// and the format of its values. `steps` are the values that the menu steps through. With
-/// `isFanout`, a value may not exceed the number of other nodes.
-///
-/// Most rows are *inactive* under some protocols, which have no use for them. `ifAbsent` gives the
-/// reason where `get` returns nil, and `inactivity` gives any other reason. A `neutral` value is
-/// accepted even then.
+/// - `steps` are the values that the menu offers; `[]` for none.
+/// - `isFanout` means that the value may not exceed the number of other nodes.
+/// - `inactivity` returns the reason why the option has no effect (is *inactive*), or else nil.
+///   `ifAbsent` is the reason for the scenarios in which `get` returns nil.
+/// - `neutral` is a value that is accepted even where the option has no effect.
+/// - An `Inactivity` with `advice` refuses the option with that text; without, it accepts it.
 extension Setting {
-    // MARK: Dissemination
-
     static let disseminationSettings = [
         // A value is first offered to the parser `builtInProtocol`, which also accepts names that
         // stand for several settings, such as push-pull.
@@ -26,6 +24,8 @@ extension Setting {
             get: { $0.protocolFile == nil ? $0.broadcastProtocol.rule : nil },
             set: { $0.broadcastProtocol.switchRule($1) }
         ).parsingFirst(builtInProtocol),
+
+        // The options `--protocol` and `--set`.
         protocolFile, assignments,
 
         Setting(
@@ -61,6 +61,7 @@ extension Setting {
             get: { $0.broadcastProtocol.rule.runsFailureDetector },
             set: { scenario, isOn in
                 scenario.broadcastProtocol.rule.runsFailureDetector = isOn
+                // Without probes, `--legacy-memberlist` is switched off too.
                 if !isOn { scenario.broadcastProtocol = scenario.broadcastProtocol.withoutProbes }
             },
             ifAbsent: Inactivity(
@@ -105,6 +106,8 @@ extension Setting {
             },
             inactivity: { scenario in
                 guard scenario.broadcastProtocol.batching == .eager else { return nil }
+
+                // Suggest a batch interval only if the protocol can use one.
                 let advice =
                     batchingInactivity(scenario)?.advice
                     ?? "needs batches: add '--batch-interval 50ms'."
@@ -130,18 +133,21 @@ extension Setting {
         The timing of batches: periodic (each node with its own phase), poisson (exponential \
         gaps) or synchronous (together, as in nodes that start together). (default: periodic)
         """,
+        // Batches have the same three kinds of clock as the exchanges of `--gossip-clock`.
         SettingFormat<AntiEntropy.Clock>.choice, steps: [], neutral: .periodic,
         get: { $0.broadcastProtocol.batchClock }, set: { $0.broadcastProtocol.batchClock = $1 },
         inactivity: { scenario in
             let broadcastProtocol = scenario.broadcastProtocol
-            guard broadcastProtocol.batchTimerInterval == nil else { return nil }
+            let hasBatchTimer = broadcastProtocol.batchTimerInterval != nil
+            if hasBatchTimer { return nil }
+
             let reason =
                 broadcastProtocol.batching == .eager
                 ? "no batches" : "\(broadcastProtocol.rule.name) times its own batches"
             return Inactivity(reason: reason, advice: nil)
         })
 
-    private static let fanoutSteps = ["1", "2", "3", "5", "8", "13"]
+    static let fanoutSteps = ["1", "2", "3", "5", "8", "13"]
 
     /// Returns the reason why the protocol cannot collect values into batches; nil if it can.
     @Sendable private static func batchingInactivity(_ scenario: Scenario) -> Inactivity? {
@@ -160,13 +166,15 @@ extension Setting {
                     + "value by itself: leave one out.")
         }
 
-        if scenario.broadcastProtocol.rule.roundInterval != nil {
+        let ruleSendsInRounds = scenario.broadcastProtocol.rule.roundInterval != nil
+        if ruleSendsInRounds {
             return Inactivity(
                 reason: "nodes send in rounds",
                 advice: "has no use in a protocol that sends once a round: take '--round-interval'."
             )
         }
-        // Textbook gossip (push, pull or push-pull) sends only in the rounds of anti-entropy.
+
+        // Textbook gossip (push, pull or push-pull) sends only in periodic exchanges with peers.
         if let name = scenario.textbookGossipName {
             return Inactivity(
                 reason: "nodes send in rounds",
@@ -181,76 +189,4 @@ extension Setting {
         )
     }
 
-    // MARK: Anti-entropy
-
-    static let antiEntropySettings = [
-        Setting(
-            "gossip-mode", .repair,
-            "The anti-entropy mode: periodic exchanges with random peers, which repair losses.",
-            discussion: modeFormat.choices.joined(separator: ", "), modeFormat,
-            // `.some(nil)` is the mode `none`. A plain nil would mean that there is no value.
-            neutral: .some(nil),
-            get: { .some($0.broadcastProtocol.antiEntropyMode) },
-            set: { $0.broadcastProtocol.antiEntropyMode = $1 },
-            inactivity: antiEntropyInactivity),
-
-        Setting(
-            "gossip-interval", .repair,
-            "The time between a node's anti-entropy exchanges. (default: 5s)",
-            .interval, example: "5s",
-            steps: ["100ms", "200ms", "500ms", "1s", "2s", "5s", "10s"],
-            get: { $0.broadcastProtocol.antiEntropy?.interval },
-            set: { $0.broadcastProtocol.antiEntropy?.interval = $1 }, ifAbsent: noAntiEntropy,
-            inactivity: antiEntropyInactivity),
-
-        Setting(
-            "gossip-fanout", .repair,
-            "The anti-entropy fan-out: the number of random peers per round. (default: 5)",
-            .wholeNumber(1...999_999), example: "5", steps: fanoutSteps, isFanout: true,
-            get: { $0.broadcastProtocol.antiEntropy?.fanout },
-            set: { $0.broadcastProtocol.antiEntropy?.fanout = $1 }, ifAbsent: noAntiEntropy,
-            inactivity: antiEntropyInactivity),
-
-        Setting(
-            "gossip-clock", .repair,
-            """
-            The timing of exchanges: periodic (each node with its own phase), poisson (exponential \
-            gaps) or synchronous (in rounds). (default: periodic)
-            """,
-            SettingFormat<AntiEntropy.Clock>.choice,
-            get: { $0.broadcastProtocol.antiEntropy?.clock },
-            set: { $0.broadcastProtocol.antiEntropy?.clock = $1 }, ifAbsent: noAntiEntropy,
-            inactivity: antiEntropyInactivity),
-
-        Setting(
-            "gossip-relay", .repair,
-            "Relay the values that were learned by anti-entropy. (default: on)",
-            .flag,
-            get: { $0.broadcastProtocol.antiEntropy?.relays },
-            set: { $0.broadcastProtocol.antiEntropy?.relays = $1 }, ifAbsent: noAntiEntropy,
-            inactivity: antiEntropyInactivity),
-    ]
-
-    /// The format of a mode such as `push`, or of `none` for nil.
-    private static let modeFormat = SettingFormat<AntiEntropyMode?>.choice(
-        among: [nil] + AntiEntropyMode.all, name: { $0?.name ?? "none" })
-
-    /// Returns the reason why anti-entropy has no use; nil if it may be given.
-    ///
-    /// It has none in a protocol that repairs losses itself and also computes a result instead of
-    /// spreading values, as push-sum does with its average.
-    @Sendable private static func antiEntropyInactivity(_ scenario: Scenario) -> Inactivity? {
-        let traits = scenario.broadcastProtocol.traits
-        let repairsLossesItself = traits.recovery.hasBuiltInFullRepair
-        let computesResult = traits.goal != nil
-        guard repairsLossesItself, computesResult else { return nil }
-
-        return Inactivity(
-            reason: "\(traits.name) has no repair",
-            advice: "has no use with '--protocol \(traits.name)', whose rounds have "
-                + "'--round-interval': leave one out.")
-    }
-
-    static let noAntiEntropy = Inactivity(
-        reason: "no anti-entropy", advice: "needs anti-entropy: add '--gossip-mode push'.")
 }

@@ -1,14 +1,14 @@
 import ArgumentParser
 package import Engine
-import Text
 
 /// The options that stand for settings of the table, `Setting.all`.
 ///
 /// Files store a setting under its *canonical* name, the one in the table, but users may spell it
 /// otherwise. For example, `--protocol plumtree` sets `dissemination`, and `--fanout` sets
-/// `dissemination-fanout`, `d` or `gossip-fanout`, depending on the protocol.
+/// `dissemination-fanout`, `d` or `gossip-fanout`, depending on the protocol. The help and the
+/// reports show only one spelling of each option, its *usual* name.
 extension Setting {
-    /// The *usual* name of an option is the only one that the help shows.
+    /// The usual name for each name that is not the usual one itself.
     private static let usualNames = [
         // Canonical names that are not the usual ones.
         "dissemination": "protocol", "dissemination-fanout": "fanout",
@@ -16,13 +16,14 @@ extension Setting {
         "nodes": "node-count",
     ]
 
-    /// All options that describe a scenario.
+    /// All options that describe a scenario: the table, and the further options declared below.
     static let allOptions = all + [challenge, fanout, nodesAlias] + memberlistAliases
 
+    /// `--nodes` for `--node-count`. Its help text is empty, because the help does not show it.
     private static let nodesAlias = requireNamed("node-count").alias("nodes", "")
 
-    /// The option `--fanout`, which sets nothing itself: `GivenSettings` passes its value to the
-    /// setting of the protocol in use.
+    /// The option `--fanout`, in the help's group `.spreading`. It reads and sets nothing itself:
+    /// `GivenSettings` passes its value to the setting of the protocol in use.
     package static let fanout = Setting(
         "fanout", .spreading,
         """
@@ -32,6 +33,8 @@ extension Setting {
         .wholeNumber(1...999_999), example: "3",
         get: { _ in nil }, set: { _, _ in })
 
+    /// The option `--challenge`, which sets several settings for an exercise. It cannot be read
+    /// back from a scenario, and a change restarts the run (`isLive: false`).
     static let challenge = Setting(
         "challenge", .run, isLive: false,
         "The size, load and faults of a broadcast challenge: 3a, 3b, 3c, 3d or 3e.",
@@ -39,7 +42,7 @@ extension Setting {
         get: { _ in nil },
         set: { scenario, name in BroadcastChallenge.named(name)?.apply(to: &scenario) })
 
-    /// The names in memberlist's configuration, which `advise` also takes.
+    /// Two settings under their names in the configuration of HashiCorp's memberlist library.
     private static let memberlistAliases = [
         memberlistAlias(
             "gossip-nodes",
@@ -53,7 +56,8 @@ extension Setting {
     ]
 
     private static func memberlistAlias(_ name: String, _ help: String) -> Setting {
-        requireNamed(MemberlistNames.settingName(of: name) ?? name).alias(name, help)
+        let canonicalName = MemberlistNames.settingName(of: name) ?? name
+        return requireNamed(canonicalName).alias(name, help)
     }
 
     /// Returns the name under which the help and the reports show the setting called `name`.
@@ -63,9 +67,9 @@ extension Setting {
     private static let fanoutCandidates =
         ["dissemination-fanout", "d", "gossip-fanout"].map(requireNamed)
 
-    /// Returns the setting for which `--fanout` stands in `scenario`; nil if none is active.
-    fileprivate static func activeFanout(in scenario: Scenario) -> Setting? {
-        // A setting is inactive if the scenario's protocol has no use for it.
+    /// Returns the setting for which `--fanout` stands in `scenario`; nil if there is none.
+    static func activeFanout(in scenario: Scenario) -> Setting? {
+        // `inactivity` returns a reason if the scenario's protocol has no use for the setting.
         fanoutCandidates.first { $0.inactivity(scenario) == nil }
     }
 
@@ -84,11 +88,11 @@ extension Setting {
             if let scenario, let active = activeFanout(in: scenario) { return [active.name] }
             return fanoutCandidates.map(\.name)
         }
-        let isProtocolOption = name == protocolFile.name
-        if isProtocolOption { return ["dissemination"] }
+        if name == "protocol" { return ["dissemination"] }
 
         let spellings = [name, usualName(of: name), MemberlistNames.settingName(of: name) ?? name]
-        guard let canonical = spellings.first(where: { named($0) != nil }) else { return [] }
+        let isInTable = { (spelling: String) in named(spelling) != nil }
+        guard let canonical = spellings.first(where: isInTable) else { return [] }
         return [canonical]
     }
 }
@@ -111,34 +115,4 @@ extension Scenario {
         return "--" + Setting.usualName(of: String(argument.dropFirst(2)))
     }
 
-    /// Returns the advice for `--fanout` with this `text`, if the protocol has no fan-out.
-    func adviceInPlaceOfFanout(_ text: String) -> String {
-        guard protocolFile == nil else { return "add 'fanout = 3' to its class" }
-
-        let isRumor = Setting.requireNamed("rumor-counter").inactivity(self) == nil
-        if isRumor { return "to spread a rumor further, raise '--rumor-counter'" }
-
-        if overlay.name.hasPrefix("tree") {
-            return "for that many children per node, choose the topology 'tree\(text)'"
-        }
-
-        let choice = "choose '--protocol push-pull' or '--protocol infect-and-die'"
-        let hasDefaultTopology = overlay.name == Scenario().overlay.name
-        if hasDefaultTopology { return choice }
-        return "\(choice), and '--gossip-peers neighbors' to keep to the topology"
-    }
-
-    /// Returns the setting that `--fanout` with this `text` stands for; nil if there is none.
-    ///
-    /// If a protocol file has a setting `fanout`, then `--fanout 4` is `--set fanout=4`.
-    func fanoutSetting(_ text: String) throws -> GivenSetting? {
-        let fileSettings = protocolFile?.declarations?.settings ?? []
-        if let fileFanout = fileSettings.first(where: { $0.name.normalizedName == "fanout" }) {
-            return try Setting.assignments.parse("\(fileFanout.name)=\(text)")
-        }
-
-        var given = try Setting.activeFanout(in: self)?.parse(text)
-        given?.typedOptionName = Setting.fanout.name
-        return given
-    }
 }

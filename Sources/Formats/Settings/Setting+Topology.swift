@@ -12,8 +12,15 @@ import Text
 /// Each option is parsed by itself, so a file is read in two steps:
 ///
 /// 1. `--topology` reads it in the format that its content suggests, and keeps any mistake.
-/// 2. Once all settings are known, `GivenSetting.topology(in:)` reads it again if there is a
+/// 2. Once all settings are known, `rereadingTopology(as:)` reads the file again if there is a
 ///    `--topology-format`, and otherwise throws that mistake.
+///
+/// Each `Setting` gives an option's name, its group in the menu (such as `.cluster`), its help and
+/// the format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
+///
+/// - `isLive: false` means that a change restarts the run.
+/// - `steps` are the values that the menu offers; `[]` for none.
+/// - `inactivity` returns the reason why the option has no effect (is *inactive*), or else nil.
 extension Setting {
     static let topology = Setting(
         "topology", .cluster,
@@ -34,16 +41,20 @@ extension Setting {
                 return try parse(text)
             } catch let error as GraphFileError {
                 let isStandardInput = text == "-"
-                guard isStandardInput || (error.file.map(LineFile.exists) ?? false) else {
+                let isMistakeInContents =
+                    isStandardInput || (error.file.map(LineFile.exists) ?? false)
+                guard isMistakeInContents else {
                     throw ValidationError("\(error)")
                 }
+
+                // There is no topology to apply until step 2 has read the file.
                 return GivenSetting(name: name, text: text, fileError: error, apply: { _ in })
             }
         }
         return setting
     }
 
-    /// The format sets nothing by itself. It takes effect in step 2.
+    /// The option `--topology-format`. Its `set` does nothing, because it takes effect in step 2.
     static let topologyFormat = Setting(
         "topology-format", .cluster, isLive: false,
         """
@@ -55,11 +66,15 @@ extension Setting {
             choices: GraphFormat.allCases.map(\.rawValue), placeholder: "format"), steps: [],
         get: { scenario in
             let metadata = scenario.overlay.metadata
+            // A format that was detected from the content is not a value of this option.
             guard metadata.isFormatGiven else { return nil }
             return metadata.format.flatMap(GraphFormat.init(rawValue:))
         },
         set: { _, _ in },
-        inactivity: { $0.overlay.givenGraph == nil ? noGraphFile : nil })
+        inactivity: { scenario in
+            let hasGraphFile = scenario.overlay.givenGraph != nil
+            return hasGraphFile ? nil : noGraphFile
+        })
 
     /// The reason why a setting about the topology's file has no effect with a built-in topology.
     static let noGraphFile = Inactivity(
@@ -110,8 +125,8 @@ extension GivenSetting {
         return scenario.overlay.requiredNodeCount
     }
 
-    /// Returns this topology with its file read in the format that `format` names. Throws a
-    /// `ValidationError` for a mistake in the file.
+    /// Performs step 2: returns this `--topology` with its file read in the `--topology-format`,
+    /// or unchanged if `format` is nil. Throws a `ValidationError` for a mistake in the file.
     package func rereadingTopology(as format: GivenSetting?) throws -> GivenSetting {
         guard let format else {
             if let fileError { throw ValidationError("\(fileError)") }
@@ -119,7 +134,8 @@ extension GivenSetting {
         }
 
         do {
-            // Only the files that were allowed where the format was given may be read.
+            // A lesson's settings may not read arbitrary files. `fileScope` is the restriction that
+            // was in force when the format was parsed, and it must hold for this reading too.
             return try FileScope.$current.withValue(format.fileScope) {
                 GivenSetting(try Overlay.read(text, format: GraphFormat(text: format.text)))
             }

@@ -5,10 +5,12 @@ extension Setting {
     /// Other names that commands accept. Completion and the help offer only the main names.
     private static let synonyms = ["nodes": "node-count", "requests": "rate"]
 
+    /// The settings of all options, by their names without dashes.
     private static let byOption = Dictionary(
         uniqueKeysWithValues: zip(allOptions.map(\.name), allOptions))
 
-    /// Creates the setting of an option such as `--no-gossip-relay`; nil if there is none.
+    /// Creates the setting of an option such as `--rate`; nil if there is none. `--no-tcp` has the
+    /// same setting as `--tcp`.
     package init?(option: String) {
         guard option.hasPrefix("--") else { return nil }
         let name = option.dropFirst(2).trimmingPrefix("no-")
@@ -21,11 +23,11 @@ extension Setting {
 
     private static func option(for word: String) -> String { "--\(synonyms[word] ?? word)" }
 
-    /// Returns true if `word` is an option whose value is the next argument. An unknown option is
-    /// assumed to have a value.
-    package static func takesNextWord(_ word: String) -> Bool {
-        guard word.hasPrefix("-"), !word.contains("=") else { return false }
-        guard let setting = Setting(option: word) else { return true }
+    /// Returns true if `argument` is an option whose value is the next argument: `--rate`, but not
+    /// `--rate=50` or a flag such as `--tcp`. An unknown option is assumed to have a value.
+    package static func takesNextWord(_ argument: String) -> Bool {
+        guard argument.hasPrefix("-"), !argument.contains("=") else { return false }
+        guard let setting = Setting(option: argument) else { return true }
         return !setting.isFlag
     }
 

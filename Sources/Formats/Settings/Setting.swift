@@ -25,8 +25,8 @@ package struct Setting: Sendable {
         case run
     }
 
-    /// The reason why a setting is inactive in a scenario. The command line and the menu show it,
-    /// and a sweep omits the setting from such a combination.
+    /// The reason why a setting is inactive in a scenario. The command line and the menu show it.
+    /// A sweep, which runs all combinations of some values, omits a setting where it is inactive.
     struct Inactivity {
         /// The reason as the menu shows it, such as `no anti-entropy`.
         let reason: String
@@ -45,7 +45,7 @@ package struct Setting: Sendable {
     private(set) var help: String
     /// Further help; empty if there is none.
     let discussion: String
-    /// The word that stands for the value in the help.
+    /// The word that stands for the value in the help, such as `duration`.
     let placeholder: String
     /// The names of all values; empty for numbers and other free text.
     package let choices: [String]
@@ -59,7 +59,7 @@ package struct Setting: Sendable {
     package let valuesContainCommas: Bool
     /// True if the value may not exceed the number of other nodes.
     let isFanout: Bool
-    /// The unit of the value in conditions; nil unless it is a number.
+    /// The unit of the value where a condition compares it with a number; nil unless it is numeric.
     let unit: MetricUnit?
     /// The name of an earlier setting whose change also sets this one, as GossipSub's `d` sets
     /// `d-low`; nil if there is none.
@@ -78,13 +78,14 @@ package struct Setting: Sendable {
     /// Creates a setting.
     ///
     /// - Parameters:
+    ///   - isLive: The value of `canChangeWhileRunning`.
     ///   - steps: The values that the menu steps through; by default, the choices of `format`.
     ///   - neutral: A value that may be given even if the setting is inactive. It then does
     ///     nothing.
     ///   - get: Returns the value in a scenario; nil if the setting is inactive there.
     ///   - set: Puts a value into a scenario in which the setting is active.
     ///   - ifAbsent: The reason why the setting is inactive where `get` returns nil.
-    ///   - inactivity: Returns any other reason, which comes first.
+    ///   - inactivity: Returns any other reason. It takes precedence over `ifAbsent`.
     init<Value: Equatable>(
         _ name: String, _ group: Group, isLive: Bool = true, _ help: String,
         discussion: String = "",
@@ -170,7 +171,7 @@ package struct Setting: Sendable {
     package func inactiveReason(in scenario: Scenario) -> String? { inactivity(scenario)?.reason }
 
     /// Returns the advice with which `given` is refused in `scenario`; nil if it is accepted. A
-    /// neutral value is always accepted, and so is a value from a stored run.
+    /// `neutral` value (see `init`) is always accepted, and so is a value from a stored run.
     func refusalAdvice(of given: GivenSetting, in scenario: Scenario) -> String? {
         if given.isNeutral || given.isFromStoredRun { return nil }
         return inactivity(scenario)?.advice
@@ -191,7 +192,7 @@ package struct Setting: Sendable {
         return setting
     }
 
-    /// Returns the setting called `name`.
+    /// Returns the setting called `name`; nil if the table has none.
     package static func named(_ name: some StringProtocol) -> Setting? { byName[String(name)] }
 
     /// An index, because reports parse thousands of scenarios.

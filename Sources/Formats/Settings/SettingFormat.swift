@@ -5,11 +5,12 @@ import Text
 /// The conversion between the text and the value of a setting.
 ///
 /// Each `Setting` is declared with a format. For example, `.interval` parses `250ms` into a
-/// `TimeSpan`, and turns that into `SettingValue.duration` for reports and the menu.
+/// `TimeSpan`, and turns that into `SettingValue.duration` for reports and the menu. The parsers
+/// that command-line options share are in `OptionText`.
 struct SettingFormat<Value: Sendable>: Sendable {
     /// Parses a value. Throws a `ValidationError` that says what is expected.
     let parse: @Sendable (String) throws -> Value
-    /// Returns the form in which a value is printed and compared.
+    /// Converts a value into a `SettingValue`, the form in which settings are printed and compared.
     let value: @Sendable (Value) -> SettingValue
     /// The names of all values; empty for numbers.
     var choices: [String] = []
@@ -17,11 +18,11 @@ struct SettingFormat<Value: Sendable>: Sendable {
     var isFlag = false
     /// The word that stands for a value in the help.
     var placeholder = "name"
-    /// The unit of the values in a condition, which is milliseconds for all times; nil unless the
-    /// values are numbers.
+    /// The unit in which a user's condition compares the values with a number; nil unless they are
+    /// numeric. All times are compared in milliseconds, even if they are written in seconds.
     var unit: MetricUnit?
 
-    /// Returns the format of the names of `values`.
+    /// Returns the format of a choice among `values`, each of which is written as its `name`.
     static func choice(among values: [Value], name: @escaping @Sendable (Value) -> String)
         -> SettingFormat
     {
@@ -71,7 +72,8 @@ extension SettingFormat where Value == Int {
 }
 
 extension SettingFormat where Value == Double {
-    /// Returns the format of the numbers that `parse` accepts, which `expectation` describes.
+    /// Returns the format of the numbers that `parse` accepts, which `expectation` describes. Any
+    /// other text throws "it must be " and the expectation, such as "a share from 0 to 1".
     static func number(
         _ expectation: String, unit: MetricUnit = .decimal,
         parse: @escaping @Sendable (Substring) -> Double?

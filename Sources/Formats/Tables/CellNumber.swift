@@ -1,8 +1,9 @@
 /// A number in a cell of a table, which may have a decimal comma or thousands separators: `45,5`,
 /// `1 160`, `1,160.5`.
 ///
-/// A *mark* is a point or a comma. In `1,160`, the mark is ambiguous, so both readings are kept:
-/// `normalizedText` is `1.160`, and `textIfMarkIsThousands` is `1160`.
+/// A *separator* is a point, a comma, an apostrophe or white space. Only a point or a comma, a
+/// *mark*, can also begin the fraction. In `1,160`, the mark is ambiguous, so both readings are
+/// kept: `normalizedText` is `1.160`, and `textIfMarkIsThousands` is `1160`.
 struct CellNumber {
     /// The cell with a decimal point and no separators. An ambiguous mark is a decimal mark here.
     let normalizedText: String
@@ -18,6 +19,7 @@ struct CellNumber {
         let sign = text.prefix { $0 == "-" || $0 == "+" }
         var number = text[sign.endIndex...].prefix { $0.isNumber || Self.isSeparator($0) }
         suffix = text[number.endIndex...]
+        // In `45 ms`, the space before the unit separates no digits.
         while let last = number.last, last.isWhitespace { number.removeLast() }
 
         // `1,160.5` has the groups `1`, `160` and `5`, and two separators.
@@ -27,7 +29,8 @@ struct CellNumber {
 
         var fraction = ""
         if Self.endsWithDecimalMark(separators) {
-            // A number with an exponent, such as `1.160e3`, has no thousands.
+            // The mark may separate thousands instead, if at most a unit follows: in `1.160ms`, but
+            // not in `1.160e3`, whose suffix `e3` is an exponent.
             if Self.areThousands(groups, separators), suffix.allSatisfy(\.isLetter) {
                 textIfMarkIsThousands = "\(sign)\(groups.joined() as String)\(suffix)"
             }
@@ -40,7 +43,8 @@ struct CellNumber {
         normalizedText = "\(sign)\(groups.joined() as String)\(fraction)\(suffix)"
     }
 
-    /// Returns a finite number without a unit, such as `45,5`. An ambiguous mark is a decimal mark.
+    /// Returns the value of a cell such as `45,5`; nil if it has a unit, is not a finite number, or
+    /// is very long. An ambiguous mark is a decimal mark.
     static func value(_ text: Substring) -> Double? {
         let lengthLimit = 100
         guard text.utf8.count < lengthLimit else { return nil }

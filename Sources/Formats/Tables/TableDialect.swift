@@ -18,13 +18,14 @@ struct TableDialect: Sendable {
     /// quotes, or else white space.
     var hasSeparatorPerRow = false
     var comments = Comments.never
-    /// True if quoted text may span lines only if its closing mark also ends a field. Then a stray
-    /// quotation mark, as in `5" disks`, does not swallow the rows below it.
+    /// True if the file may have stray quotation marks, which must not swallow the rows below them.
+    /// Quoted text may then span lines only if its closing mark is at the end of a field.
     var expectsStrayQuotes = false
     /// True if fields may be written as Python prints them: in single quotes, with a backslash
-    /// before a quotation mark, or as tuples. A dictionary after two fields is no field.
+    /// before a quotation mark, or as tuples. A dictionary after two or more fields, as in
+    /// `a b {'weight': 5}`, is kept apart from the row's fields.
     var hasPythonLiterals = false
-    /// If set, quotes may begin anywhere in a field, and their text is replaced by this function's
-    /// result. Otherwise, they only count at the start of a field.
+    /// The replacement for quoted text, such as `Sao-Paulo` for `"Sao Paulo"`. With this function,
+    /// a quote may begin anywhere in a field; without it, only at the start of a field.
     var inlineQuoteTransform: (@Sendable (String) -> String)?
 }

@@ -5,7 +5,8 @@
 ///     a "b c" 5    without a separator: the same fields
 ///
 /// It works on bytes. A `Character` would hide a separator or a quotation mark that is followed by
-/// a combining mark.
+/// a combining mark. A *blank* is a space or a control character, such as a tab, which the code
+/// tests as `<= " "`. `peek()` is the next byte, and `peek(1)` the byte after it.
 struct TableReader {
     let dialect: TableDialect
     /// The character between fields; nil for white space.
@@ -36,6 +37,7 @@ struct TableReader {
     private mutating func readSeparatorDeclaration() {
         let keyword = "sep="
         let keywordLength = keyword.utf8.count
+        // A declaration is short, so the start of the line is enough.
         let searchedByteCount = 12
         let lineStart = bytes[position...].prefix(searchedByteCount).prefix { $0 != .lineFeed }
         let declaration = lineStart.filter { $0.ascii != "\"" }
@@ -62,6 +64,7 @@ struct TableReader {
         var bestCount = 0
         for candidate in dialect.separators {
             let firstRows = rows(separatedBy: candidate, atMost: 50)
+            // The sample ends before the first row with a quote that is never closed.
             let sample = firstRows.prefix { $0.lineOfOpenQuote == nil }
             let wellSplitCount = sample.count(where: isWellSplit)
 
@@ -85,6 +88,7 @@ struct TableReader {
         var bestIndex = dialect.separators.count
         while !reader.isAtLineEnd && !reader.isAtCommentAnywhere {
             if reader.peek() == "\"" {
+                // Skip the quoted text.
                 _ = reader.readQuoted()
             } else {
                 let betterSeparators = dialect.separators[..<bestIndex]
@@ -92,7 +96,7 @@ struct TableReader {
                 reader.position += 1
             }
         }
-        return dialect.separators.dropFirst(bestIndex).first
+        return bestIndex < dialect.separators.count ? dialect.separators[bestIndex] : nil
     }
 
     // MARK: Rows
@@ -165,12 +169,16 @@ struct TableReader {
 
     // MARK: Comments
 
+    // Only `Comments.betweenFields` has rules that depend on the place in the line. The other
+    // dialects have either no comments, or a comment at any `#` (`isAtCommentAnywhere`).
+
     /// True at the start of a line that is a comment, such as `# nodes`, `% nodes` or `// nodes`.
     private var isAtCommentLine: Bool {
         guard dialect.comments == .betweenFields else { return isAtCommentAnywhere }
 
         if peek() == "#" {
-            // A first column may be called '#', as in `#,source,target`.
+            // A first column may be called '#', as in `#,source,target`. But `#` and a tab begin a
+            // comment, even if tabs separate the fields.
             let isColumnName = peek(1) == separator && separator != "\t"
             return !isColumnName && !isAtSpreadsheetError
         }
@@ -199,7 +207,7 @@ struct TableReader {
         return peek() == "#" && position > 0 && bytes[position - 1] == .space && peek(1) == " "
     }
 
-    /// True at a field such as `#N/A`.
+    /// True at a field such as `#N/A`, which looks like a comment but is not one.
     private var isAtSpreadsheetError: Bool {
         TableRow.spreadsheetErrors.contains { bytes[position...].starts(with: $0.utf8) }
     }
@@ -209,15 +217,15 @@ struct TableReader {
     /// Reads a field such as `a`, `"b c"` or `(0, 1)`, and stops at the separator, at a comment or
     /// at the end of the line.
     private mutating func readField() -> String {
-        // A field without quotes is not copied byte by byte. `field` only has the text up to the
-        // last closing quote, and the plain text after that begins at `plainStart`.
+        // The result is `field`, the text up to the last closing quotation mark, and then the bytes
+        // from `plainStart` to `position`. Text without quotes is thus not copied byte by byte.
         var field: [UInt8] = []
         let mayBePython = dialect.hasPythonLiterals
         let isPythonString = mayBePython && peek() == "'" && isClosedInLine(by: "'")
         if peek() == "\"" || isPythonString { field = readQuoted() }
         var plainStart = position
 
-        // networkx writes a tuple without quotes.
+        // networkx writes a tuple such as `(0, 1)` without quotes. Skip the separators within it.
         if mayBePython && peek() == "(" && isClosedInLine(by: ")") {
             while peek() != ")" { position += 1 }
         }
@@ -228,6 +236,7 @@ struct TableReader {
             if separator == nil && next <= " " { break }
             if next == "#" && isAtCommentInField { break }
 
+            // Only a dialect with this transform has quotes that begin within a field.
             if next == "\"" && dialect.inlineQuoteTransform != nil {
                 field += bytes[plainStart..<position]
                 field += readQuoted()
@@ -242,7 +251,7 @@ struct TableReader {
         return Self.trimmed(field[...])
     }
 
-    /// Returns true if `closer` follows soon, in this line.
+    /// Returns true if `closer` follows in this line, within the next 100 bytes.
     private func isClosedInLine(by closer: Unicode.Scalar) -> Bool {
         let lookahead = bytes[(position + 1)...].prefix(100)
         let end = lookahead.first { $0.ascii == closer || $0 == .lineFeed }
@@ -262,13 +271,16 @@ struct TableReader {
     private mutating func readQuoted() -> [UInt8] {
         let start = position
         let firstLine = line
+        // If white space is the separator of the whole table, a quote never spans lines.
         let maySpanLines = separator != nil || dialect.hasSeparatorPerRow
         var quote = readToClosingMark(acrossLines: maySpanLines)
 
-        // A stray quotation mark has swallowed the lines below it, so read its own line again.
+        // A quote that spans lines is taken for a stray mark if it is never closed. In a dialect
+        // that expects stray marks, so is one that closes in the middle of a field. A stray mark
+        // must not swallow the rows below it, so read again, to the end of its own line.
+        let spansLines = line > firstLine
         let isStray =
-            line > firstLine
-            && (!quote.isClosed || (dialect.expectsStrayQuotes && !isQuoteAtFieldEnd))
+            spansLines && (!quote.isClosed || (dialect.expectsStrayQuotes && !isQuoteAtFieldEnd))
         if isStray {
             position = start
             line = firstLine
@@ -296,8 +308,9 @@ struct TableReader {
 
         // The loop ends at a mark that is not doubled.
         while peek() != mark || peek(1) == mark {
+            // The quote stays open at the end of the file, of its only line, or before a comment.
             guard position < bytes.count, !isAtLineEnd || acrossLines, !isAtCommentAnywhere else {
-                return (text, false)
+                return (text, isClosed: false)
             }
 
             // Of a doubled or an escaped mark, only the second character is text.
@@ -307,14 +320,15 @@ struct TableReader {
             position += 1
         }
         position += 1
-        return (text, true)
+        return (text, isClosed: true)
     }
 
     /// Returns true at a backslash that escapes `mark`.
     @inline(__always)
     private func isAtEscape(of mark: Unicode.Scalar) -> Bool {
         guard peek() == "\\", dialect.hasPythonLiterals, peek(1) == mark else { return false }
-        // A backslash may also be the last character of a field, as in `"C:\"`.
+        // A backslash may also be the last character of a field, as in `"C:\"`. It is an escape
+        // only if the field continues after the mark.
         return peek(2) > " " && peek(2) != separator
     }
 

@@ -1,10 +1,12 @@
 /// The recognition of a header such as `source,target,weight`, in a table with one link of a graph
 /// in each row. Its headings tell which two columns hold the ends of the links.
 extension TableRow {
+    /// The headings for the first end of a link, in several languages.
     static let sourceWords: Set = [
         "source", "src", "from", "origin", "start", "sender", "parent", "tail", "von", "quelle",
         "origen", "origem", "origine",
     ]
+    /// The headings for the second end.
     private static let targetWords: Set = [
         "target", "tgt", "dst", "dest", "destination", "to", "end", "receiver", "recipient",
         "child", "head", "sink", "neighbor", "neighbour", "nach", "ziel", "destino", "cible",
@@ -14,9 +16,9 @@ extension TableRow {
         "node", "id", "name", "vertex", "host", "site", "city", "router", "station", "airport",
     ]
 
-    /// The number of first columns whose headings are examined.
+    /// The limit on the number of columns whose headings are examined.
     private static var maxHeadingCount: Int { 100 }
-    /// The number of first bytes of a heading that are examined.
+    /// The length at which a heading is cut off before it is examined.
     private static var maxHeadingByteCount: Int { 40 }
 
     /// The columns whose headings name the two ends of a link; nil if there are none.
@@ -45,7 +47,7 @@ extension TableRow {
     }
 
     /// Returns true if `heading` is `word` with a word for a node after it or before it, as
-    /// `fromnode` and `nodefrom` are.
+    /// `fromnode` and `nodefrom` are. `nodeid` and `ip` count as such words too: `srcip`.
     private static func isCompound(_ heading: String, of word: String) -> Bool {
         let rest: Substring
         if heading.hasPrefix(word) {
