@@ -4,11 +4,14 @@ import Workloads
 /// The workloads that are consistent with a history's operations, for the advice after a missing
 /// or wrong `-w`.
 ///
+/// A *history* lists the operations that clients made in a test. A *workload*, such as `lin-kv`, is
+/// a kind of test of the tool Maelstrom, and the option `-w` of `gossip-lab judge` names it.
+///
 /// All workloads are candidates at first. Each operation rules out those that do not recognize it.
 struct CandidateWorkloads {
     private var workloads = Workloads.all
     private var hasOperations = false
-    /// The first kind of operation that no workload has; nil if there is none.
+    /// The function, such as `enqueue`, of the first operation that no workload recognizes.
     private var unknownFunction: String?
 
     mutating func add(_ operation: HistoryOperation) {
@@ -16,7 +19,8 @@ struct CandidateWorkloads {
         workloads.removeAll { !$0.recognizes(operation) }
         guard workloads.isEmpty, unknownFunction == nil else { return }
 
-        // The history may also mix the operations of several workloads, each of which is known.
+        // No candidate is left. Either no workload has this operation, or the history mixes the
+        // operations of several workloads.
         let isKnown = Workloads.all.contains { $0.recognizes(operation) }
         if !isKnown { unknownFunction = operation.function }
     }

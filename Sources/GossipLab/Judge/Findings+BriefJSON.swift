@@ -5,11 +5,14 @@ import Maelstrom
 /// file of many:
 ///
 ///     {"valid":true,"stable":4,"lost":0,…}
+///
+/// The full findings are in `results`, under the names that the test tool Maelstrom gives them.
+/// Each kind of checker fills in only some of these names.
 extension Findings {
     /// The results that `briefJSON` copies: Maelstrom's name for each, and the name of its copy.
     private static let briefNamesByResult: KeyValuePairs<String, String> = [
-        "anomaly-types": "errors",
-        "bad-error-types": "errors",
+        "anomaly-types": "errors",  // From the checker of transactions.
+        "bad-error-types": "errors",  // From the checker of Kafka-style logs.
         "stable-count": "stable",
         "lost-count": "lost",
         "never-read-count": "never-read",
@@ -31,6 +34,8 @@ extension Findings {
         }
 
         if let lost = results["lost"], lost != [] { verdict["lost-values"] = lost }
+
+        // The checker of registers lists the keys that failed: `[7]` becomes `{"7":false}`.
         if let failedKeys = results["failures"]?.arrayOrEmpty, !failedKeys.isEmpty {
             let members = failedKeys.map { ($0.plainText, JSONValue.bool(false)) }
             verdict["keys"] = JSONValue(members: members)

@@ -3,7 +3,8 @@ import Files
 import Harness
 import Text
 
-/// The input of `gossip-lab judge`: a file with one history, or with a history on each line.
+/// The input of `gossip-lab judge`: a file with one history, or with a history on each line. A
+/// *history* lists the requests of clients in a test (the *invocations*) and their outcomes.
 ///
 /// Call `detectHistoryPerLine` first. If it returns true, `next` returns the histories one by one.
 /// Otherwise `readOperations` streams the operations of the single history.
@@ -32,7 +33,8 @@ struct HistoryFile: ~Copyable {
         do {
             reader = try LineReader(path: historyPath)
         } catch {
-            // The tester omits a very large history, but the log beside it can be judged too.
+            // `gossip-lab test` writes a log of all events, and beside it a history unless that
+            // would exceed 256 MB. If only the log is there, advise the user to judge the log.
             guard error.isMissing, let log = Self.log(beside: path) else {
                 throw Self.unreadable(path, error)
             }
@@ -56,7 +58,7 @@ struct HistoryFile: ~Copyable {
     }
 
     /// True if the log beside the history belongs to an unfinished run. The history alone does not
-    /// always show that, because stores of version 0.6.0 have no mark for it.
+    /// always show that, because release 0.6.0 of this program wrote no mark for it.
     var hasUnfinishedLog: Bool { Self.log(beside: path).map(RunStore.isUnfinished) ?? false }
 
     // MARK: Reading
@@ -76,7 +78,8 @@ struct HistoryFile: ~Copyable {
         let beginsJSONObject = visibleBytes.prefix(2).elementsEqual("{\"".utf8)
         guard beginsJSONObject else { return false }
 
-        // The key may come late in a long line, and `next` needs the line whole.
+        // Only the start of a long line has been read. Read the rest, because the key `history` may
+        // come late, and `next` needs the line whole.
         if line.end == .tooLong, let rest = try nextLine(maxLength: Self.maxLineLength) {
             line = LineReader.Line(bytes: line.bytes + rest.bytes, end: rest.end)
         }
@@ -100,23 +103,24 @@ struct HistoryFile: ~Copyable {
     /// Reads the whole file as one history, and streams its operations to `take`. Returns false if
     /// the history is marked as unfinished.
     ///
-    /// `oldestIndex` is the position in the history of the oldest invocation that is still open.
+    /// `oldestIndex` is the position in the history of the oldest invocation that has no outcome
+    /// yet.
     mutating func readOperations(
         _ take: ([HistoryOperation], _ oldestIndex: Int) -> Void
     ) throws(InputFailure) -> Bool {
-        var history = HistoryReader()
+        var parser = HistoryReader()
         var chunk: [UInt8] = []
         var lineNumber = 1
         while let line = try nextLine(maxLength: Self.chunkSize) {
-            // The reader drops line breaks and skips blank lines. Restore both, because they count
-            // in the line numbers of errors.
+            // `nextLine` drops line breaks and skips blank lines. Restore both, because they count
+            // in the line numbers of the parser's errors.
             chunk += repeatElement(UInt8(ascii: "\n"), count: reader.lineNumber - lineNumber)
             lineNumber = reader.lineNumber
             chunk += line.bytes
             guard chunk.count >= Self.chunkSize else { continue }
 
             do {
-                take(try history.read(chunk), history.oldestOpenIndex)
+                take(try parser.read(chunk), parser.oldestOpenIndex)
             } catch {
                 throw malformed(error)
             }
@@ -124,14 +128,15 @@ struct HistoryFile: ~Copyable {
         }
 
         do {
-            take(try history.read(chunk), history.oldestOpenIndex)
-            take(try history.finish(), history.oldestOpenIndex)
+            take(try parser.read(chunk), parser.oldestOpenIndex)
+            take(try parser.finish(), parser.oldestOpenIndex)
         } catch {
             throw malformed(error)
         }
-        return !history.isUnfinished
+        return !parser.isUnfinished
     }
 
+    /// Returns the next line that is not blank. A line over `maxLength` bytes comes in pieces.
     private mutating func nextLine(maxLength: Int) throws(InputFailure) -> LineReader.Line? {
         if let line = peekedLine.take() { return line }
         do {

@@ -6,7 +6,8 @@ import Harness
 import Maelstrom
 import Workloads
 
-/// `gossip-lab judge`: judges histories that were recorded elsewhere.
+/// `gossip-lab judge`: judges histories that were recorded earlier, by the test tools Maelstrom and
+/// Jepsen or by `gossip-lab test`.
 ///
 /// A *history* lists the operations of clients with their outcomes, and its *workload*, such as
 /// `lin-kv`, decides which rules apply. Transactions are judged by consistency *models*, such as
@@ -112,7 +113,7 @@ struct JudgeCommand: ParsableCommand {
     // MARK: The three inputs
 
     /// Judges a run of `gossip-lab test` from its log. Returns that test's exit status; nil if the
-    /// path is not such a run, or if the request needs the history instead.
+    /// path is not such a run, or if the options need the run's history file instead.
     ///
     /// The log is preferred to the history, because it also contains the nodes' mistakes.
     private func judgeTestLog(models: [ConsistencyModel]?) throws -> Int32? {
@@ -124,11 +125,13 @@ struct JudgeCommand: ParsableCommand {
 
         let tested = log.record.plan.workload
         let asksForOtherWorkload = workload != nil && workload != tested.name
-        // The log can explain a key, but a value is looked up in the history.
+        // In a workload without keys, '--explain' names a value, such as the 7 of 'broadcast 7'.
+        // The log can explain only keys.
         let asksAboutValue = explain != nil && !tested.hasKeys
         if asksForOtherWorkload || asksAboutValue { return nil }
         try checkOptions(for: tested)
 
+        // A progress line catches Ctrl-C, but here Ctrl-C may end the program at once.
         progress.stopCatchingInterrupts()
         try log.read(showing: progress)
         progress.clear()
@@ -160,11 +163,13 @@ struct JudgeCommand: ParsableCommand {
 
         var worst = Validity.valid
         while let history = try file.next() {
-            let workload = try findWorkload(namedInFile: history.workload, path: file.path) {
-                var candidates = CandidateWorkloads()
-                for operation in history.operations { candidates.add(operation) }
-                return candidates
-            }
+            let workload = try findWorkload(
+                namedInFile: history.workload, path: file.path,
+                candidatesForAdvice: {
+                    var candidates = CandidateWorkloads()
+                    for operation in history.operations { candidates.add(operation) }
+                    return candidates
+                })
             let check = HistoryCheck(workload: workload, options: options)
             check.add(history.operations)
 
@@ -180,9 +185,8 @@ struct JudgeCommand: ParsableCommand {
         -> Validity
     {
         let path = file.path
-        let workload = try findWorkload(namedInFile: nil, path: path) {
-            try readCandidates(in: &file)
-        }
+        let workload = try findWorkload(
+            namedInFile: nil, path: path, candidatesForAdvice: { try readCandidates(in: &file) })
         try checkOptions(for: workload)
 
         let choice = try chooseModels(requested: models, forHistoryAt: path)
@@ -190,7 +194,8 @@ struct JudgeCommand: ParsableCommand {
         setRules(of: &options, models: choice.models)
 
         let check = HistoryCheck(workload: workload, options: options, explaining: explain)
-        let isFinished = try file.readOperations(check.add) && !file.hasUnfinishedLog
+        let isHistoryFinished = try file.readOperations(check.add)
+        let isFinished = isHistoryFinished && !file.hasUnfinishedLog
 
         if let explain {
             // An unfinished history can be explained, although it gets no verdict.
@@ -228,7 +233,8 @@ struct JudgeCommand: ParsableCommand {
         let source: String?
     }
 
-    /// Chooses the `requested` models, or else those of the run's command, or else the default.
+    /// Chooses the `requested` models, or else those of the command that started the run (as its
+    /// jepsen.log records it), or else the default.
     private func chooseModels(requested: [ConsistencyModel]?, forHistoryAt path: String) throws
         -> ModelChoice
     {
@@ -275,7 +281,8 @@ struct JudgeCommand: ParsableCommand {
         }
     }
 
-    /// Throws if an option about registers does not apply to the workload.
+    /// Throws if `--linearizable-keys`, `--sequential-keys` or `--initial-value` is given, but does
+    /// not apply to the workload.
     private func checkOptions(for workload: any MaelstromWorkload) throws {
         func workloadNames(with option: WorkloadOption) -> [String] {
             Workloads.all.filter { $0.supportedOptions.contains(option) }.map { $0.name }
@@ -308,13 +315,14 @@ struct JudgeCommand: ParsableCommand {
     /// Returns the workload of the history at `path`. The first of these that names one decides:
     /// `-w`, the file, the run's command line, and an enclosing folder.
     ///
-    /// If none does, `candidates` reads the history for the error's advice.
+    /// If none does, the error suggests the workloads that `candidatesForAdvice` finds to fit the
+    /// history's operations.
     private func findWorkload(
-        namedInFile: String?, path: String, candidates: () throws -> CandidateWorkloads
+        namedInFile: String?, path: String, candidatesForAdvice: () throws -> CandidateWorkloads
     ) throws -> any MaelstromWorkload {
         let names = Workloads.names.joined(separator: ", ")
         guard let name = workload ?? namedInFile ?? Self.workloadName(around: path) else {
-            let advice = try candidates().advice
+            let advice = try candidatesForAdvice().advice
             let ending = advice.isEmpty ? ": give '-w' with one of \(names)" : advice
             throw InputFailure("'\(path)' does not name its workload\(ending).")
         }
@@ -335,7 +343,8 @@ struct JudgeCommand: ParsableCommand {
             return name
         }
 
-        guard path != "-" else { return nil }
+        let isStandardInput = path == "-"
+        if isStandardInput { return nil }
         let folders = FileIdentity.resolved(path).split(separator: "/").map { String($0) }
         return folders.last(where: Workloads.names.contains)
     }
@@ -346,6 +355,7 @@ struct JudgeCommand: ParsableCommand {
         let isFinished = try file.readOperations { operations, _ in
             for operation in operations { candidates.add(operation) }
         }
+        // As in `run`, an unfinished history is refused unless it is only to be explained.
         if !isFinished, explain == nil { try refuseUnfinished(file.path) }
         return candidates
     }

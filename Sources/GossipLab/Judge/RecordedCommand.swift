@@ -2,14 +2,15 @@ import Files
 import Formats
 import Text
 
-/// The command line of a Maelstrom run, from the log beside its history.
+/// The command line of a run of the test tool Maelstrom, from the log beside its history file.
 ///
-/// It tells `judge` the workload and the consistency models, so that the user need not repeat them.
+/// It tells `gossip-lab judge` the workload and the consistency models, so that the user need not
+/// repeat them.
 struct RecordedCommand {
     /// The name of the log.
     static let logFileName = "jepsen.log"
-    /// The number of lines in which the command line must be announced. A line about the version
-    /// may come first.
+    /// The number of lines at the start of the log that are searched for "Command line:". A line
+    /// about the version may come first.
     private static let searchedLineCount = 5
     private static let maxLineLength = 1 << 16
 
@@ -52,6 +53,7 @@ struct RecordedCommand {
     /// Parses a command such as `lein run test -w echo --bin ./node`. As in Maelstrom, the last
     /// occurrence of an option wins, and arguments after `--` belong to the nodes.
     init(_ line: String) {
+        // If a shell could not split the line, as with an unclosed quote, split it at blanks.
         let wordsIgnoringQuotes = line.split(whereSeparator: \.isWhitespace).map { String($0) }
         var words = ((try? line.shellWords()) ?? wordsIgnoringQuotes)[...]
         while let word = words.popFirst(), word != "--" {

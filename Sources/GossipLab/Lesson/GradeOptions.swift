@@ -6,7 +6,8 @@ import Lessons
 /// The options of `gossip-lab lesson` that go with `--grade`, and the grading itself.
 ///
 /// `gossip-lab lesson lesson.md --grade class.csv` prints a `GradeTable`, with a row for each
-/// submission. With `--per-student`, it prints a `StudentTable` instead.
+/// *submission*: a student's solution of one of the lesson's puzzles. With `--per-student`, it
+/// prints a `StudentTable` instead, with a row for each student.
 struct GradeOptions: ParsableArguments {
     @Flag(help: "Print a row for each student, with the best solution of each puzzle.")
     var perStudent = false
@@ -34,8 +35,8 @@ struct GradeOptions: ParsableArguments {
 
     /// Prints the grades of the solutions in the file at `path`.
     ///
-    /// Throws an `InputFailure` if the file has none, and a `LessonError` if a sample solution is
-    /// wrong.
+    /// Throws an `InputFailure` if the file has none, and a `LessonError` if the lesson's own
+    /// solution of a puzzle is wrong.
     func printGrades(_ path: String, in lesson: Lesson, isCSV: Bool) throws {
         guard lesson.chapters.contains(where: { $0.puzzle != nil }) else {
             throw InputFailure("\(lesson.name) has no puzzles: there is nothing to grade")
@@ -77,16 +78,22 @@ struct GradeOptions: ParsableArguments {
         return file
     }
 
-    /// Returns the sentences about how the file was read. A script that reads the CSV hears only of
-    /// doubts: a guessed column of names, ambiguous lines, and, if it has asked for a row per
-    /// student, the grouping of lines.
+    /// Returns the sentences about how the file was read. With CSV, only doubts are reported.
     private func notes(on file: SubmissionFile, students: StudentTable, isCSV: Bool) -> [String] {
         var notes: [String] = []
-        if let columnSummary = file.columnSummary, !isCSV || file.isNameGuessed {
+
+        // The columns that were read are in doubt if no heading says which has the names.
+        let showsColumns = !isCSV || file.isNameGuessed
+        if showsColumns, let columnSummary = file.columnSummary {
             notes.append(columnSummary + " '--name-column' chooses other names.")
         }
+
         notes += file.warnings
-        if !isCSV || perStudent { notes += students.warnings }
+
+        // These warnings are about which lines count for which student. The CSV with a row for each
+        // submission does not depend on that.
+        let groupsByStudent = !isCSV || perStudent
+        if groupsByStudent { notes += students.warnings }
         return notes
     }
 }

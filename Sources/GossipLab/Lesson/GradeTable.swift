@@ -7,10 +7,12 @@ import Text
 /// The grades of a class: a row for each submission, as `gossip-lab lesson --grade` prints them.
 ///
 /// A row says whether a student's moves solve a puzzle, and compares their score with that of the
-/// lesson's sample solution, which is the best known. A `Grader` makes the rows.
+/// lesson's sample solution, which is the best known. A *move* is a change to a simulated network,
+/// such as `link n0 n24`. A `Grader` makes the rows.
 struct GradeTable {
     /// The results, from the worst to the best.
     enum Verdict: Comparable {
+        /// The submission has no solution in it.
         case absent
         /// The solution cannot be read, or breaks the rules.
         case invalid
@@ -29,8 +31,9 @@ struct GradeTable {
 
     /// The scores of a solution and of the sample solution.
     struct Scores {
+        /// The measure by which the puzzle ranks solutions, such as the network's diameter.
         let metric: Metric
-        /// Nil if the puzzle is not solved, or if the metric has no value.
+        /// The student's score; nil if the puzzle is not solved, or if the metric has no value.
         let own: Double?
         let sample: Double?
     }
@@ -44,7 +47,8 @@ struct GradeTable {
         var scores: Scores?
         var remark = ""
 
-        /// The score for people; empty if there is none.
+        /// The score for people; empty if there is none. It gets more digits if it would otherwise
+        /// look equal to a different score of the sample solution.
         var scoreText: String {
             guard let scores, let own = scores.own else { return "" }
             return scores.metric.text(of: own, distinctFrom: scores.sample)
@@ -64,7 +68,7 @@ struct GradeTable {
 
     /// Grades all submissions. Throws if the sample solution of a puzzle among them is wrong.
     ///
-    /// Each solution has its own `WorkBudget`, because a grade must not depend on other
+    /// Each solution has its own limit on simulation work, because a grade must not depend on other
     /// submissions. The time for a class therefore grows with the number of different solutions.
     init(_ submissions: [Submission], in lesson: Lesson) throws(LessonError) {
         var grader = Grader(lesson: lesson)
@@ -75,7 +79,8 @@ struct GradeTable {
 
     /// The lines of the table for people.
     var lines: [String] {
-        // Two students may share a name. A `studentKey` ignores differences in case and spacing.
+        // Two students may share a name, and differ only in their ID, such as an e-mail address.
+        // `studentKey` is a name or ID without differences in case and spacing.
         let submissionsByName = Dictionary(
             grouping: rows.map(\.submission), by: \.student.studentKey)
         let idCountsByName = submissionsByName.mapValues { Set($0.map(\.id.studentKey)).count }
@@ -107,7 +112,7 @@ struct GradeTable {
         return cell.trimmed
     }
 
-    /// The number of solutions that meet their goal: "Solutions: 2 of 4 solved."
+    /// The number of submissions that solve their puzzle: "Solutions: 2 of 4 solved."
     var summaryLine: String {
         let solvedCount = rows.count { $0.verdict == .solved }
         let absentCount = rows.count { $0.verdict == .absent }

@@ -8,6 +8,10 @@ import Text
 /// Grades students' submissions, by running their moves in the puzzles of a lesson. Each becomes a
 /// row of a `GradeTable`, with a verdict such as `solved` and a remark such as `best known`.
 ///
+/// A *move* is a change to a simulated network, such as `link n0 n24`. A chapter of the lesson has
+/// at most one puzzle. Running moves in it gives a `Grade`: whether they meet the puzzle's goal,
+/// and their score if the puzzle ranks solutions.
+///
 /// The scores are compared with that of the lesson's own *sample solution*. Equal solutions are run
 /// only once, and so is the sample solution of each puzzle.
 struct Grader {
@@ -58,8 +62,8 @@ struct Grader {
             try row.grade(solution, in: chapter, beside: sample)
 
             // The student may have used an earlier release, in which the puzzle had another rule.
-            if let rule = lesson.earlierRule(of: chapter) {
-                try row.remarkOnChangedRule(rule.change, from: rule.chapter, for: solution)
+            if let (earlierChapter, change) = lesson.earlierRule(of: chapter) {
+                try row.remarkOnChangedRule(change, from: earlierChapter, for: solution)
             }
         } catch {
             row.remark = "\(error)".onOneLine
@@ -67,7 +71,8 @@ struct Grader {
         return row
     }
 
-    /// Returns the result of running a chapter. Throws the first mistake in its puzzle.
+    /// Returns the result of running a chapter with its sample solution. Throws the first mistake
+    /// that the lesson's author has made in the puzzle.
     private mutating func checkedResult(ofChapterAt index: Int) throws(LessonError) -> ChapterResult
     {
         if let result = resultsByChapterIndex[index] { return result }
@@ -94,6 +99,7 @@ extension GradeTable.Row {
     fileprivate mutating func grade(
         _ solution: Submission.Solution, in chapter: Chapter, beside sample: Grade?
     ) throws {
+        // The moves are nil for a line that ends like `--solution 'link n0 n4, li`.
         guard let moves = solution.moves else {
             throw ValidationError("the quote around the moves is not closed: some may be missing")
         }
@@ -116,13 +122,15 @@ extension GradeTable.Row {
         guard grade.isSolved else { return grade.shortfall }
         guard let sample else { return "" }
 
+        // The lesson's author may give a proof that no solution is better than the sample.
         let isSampleCalledOptimal = puzzle.proof != nil
         if grade.beats(sample, in: puzzle) {
             return "beats the sample solution"
                 + (isSampleCalledOptimal ? ": 'optimal' is wrong" : "")
         }
 
-        let matchesSample = puzzle.score != nil && !sample.beats(grade, in: puzzle)
+        let ranksSolutions = puzzle.score != nil
+        let matchesSample = ranksSolutions && !sample.beats(grade, in: puzzle)
         guard matchesSample else { return "" }
         return isSampleCalledOptimal ? "optimal" : "best known"
     }
@@ -135,7 +143,8 @@ extension GradeTable.Row {
         guard verdict == .unsolved else { return }
         var earlier = self
         try earlier.grade(solution, in: earlierChapter, beside: nil)
-        guard earlier.verdict == .solved, earlier.scores?.own != scores?.own else { return }
+        let hasEarlierScore = earlier.scores?.own != nil  // The remark quotes this score.
+        guard earlier.verdict == .solved, hasEarlierScore else { return }
 
         if !remark.isEmpty { remark += "; " }
         remark += "\(change): this met the earlier rule, with \(earlier.scoreText)"

@@ -7,7 +7,11 @@ import Text
 
 /// `gossip-lab lesson`: checks a lesson, writes its copy for students, or grades their solutions.
 ///
-/// It does one of four things:
+/// A *lesson* is a Markdown file whose chapters each run a simulation. A chapter may ask a
+/// question, whose right answer the author marks, or set a puzzle, for which the author gives a
+/// *sample solution*. A *claim* is a statement of a chapter that a run can confirm or refute.
+///
+/// The command does one of four things:
 ///
 ///     gossip-lab lesson mine.md                    runs each chapter, and reports the mistakes
 ///     gossip-lab lesson mine.md --runs 100         does so with many seeds
@@ -78,6 +82,7 @@ struct LessonCommand: ParsableCommand {
         if lesson == "-", grade == "-" {
             throw ValidationError("standard input is either the lesson or the solutions.")
         }
+        // Standard output must not be redirected to one of the input files.
         try checkFilesDiffer(inputs: [lesson, grade].compactMap(\.self))
     }
 
@@ -129,7 +134,7 @@ struct LessonCommand: ParsableCommand {
     /// Prints `mistakes`, and returns the exit status for them.
     private func report(_ mistakes: [LessonError]) -> ExitCode {
         for mistake in mistakes { StandardError.writeLine(mistake.diagnostic(in: lessonName)) }
-        return .invalidRun
+        return .invalidRun  // Exit status 1.
     }
 
     // MARK: Checking
@@ -160,6 +165,7 @@ struct LessonCommand: ParsableCommand {
             try StandardOutput.writeLine(line.trimmingTrailingBlanks)
         }
 
+        // A remark is no mistake: it warns of Markdown that the screen cannot show as GitHub does.
         for remark in lesson.remarks {
             try StandardOutput.writeLine(remark.diagnostic(asRemarkIn: lessonName))
         }
@@ -188,14 +194,17 @@ struct LessonCommand: ParsableCommand {
         if let question = chapter.question, let answerIndex = question.correctChoiceIndex,
             result.confirms(question)
         {
+            // The readings are the run's measurements, which fill placeholders in the text.
             let answer = question.choices[answerIndex].text.singleLineText(result.readings)
             return "answer: \(answer)"
         }
 
         guard let puzzle = chapter.puzzle, let sample = result.solutionGrade else { return "" }
+        // A puzzle may rank its solutions by a quantity: `puzzle: diameter 4, optimal`.
         guard let quantity = puzzle.score?.quantity else { return "puzzle" }
         let score = "\(quantity.text) \(quantity.metric.text(of: sample.score))"
-        let rank = puzzle.proof == nil ? "best known" : "optimal"
+        let isProvenOptimal = puzzle.proof != nil
+        let rank = isProvenOptimal ? "optimal" : "best known"
         return "puzzle: \(score), \(rank)"
     }
 }

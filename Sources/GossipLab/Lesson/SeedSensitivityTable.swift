@@ -6,9 +6,14 @@ import Text
 
 /// The table of `gossip-lab lesson --runs`: a row for each claim of a lesson.
 ///
-/// A *claim* is a statement that a run confirms or refutes, such as a chapter's marked answer, or a
-/// number in its text. Its row says with how many seeds it holds, so that the author finds the
-/// claims that are true only by chance.
+/// Each chapter of a lesson runs a simulation, whose random choices follow from a *seed*. A *claim*
+/// is a statement that a run confirms or refutes, such as the answer that the author has marked as
+/// right. Its row says with how many seeds it holds, so that the author finds the claims that are
+/// true only by chance. Such a claim is allowed if its text says "in this run".
+///
+/// A claim may be about a *quantity*, which is something that a run measures, such as the number
+/// of `unreached` nodes. A placeholder for one in a text, `{unreached}`, is a claim of the kind
+/// `.number`.
 struct SeedSensitivityTable {
     let lesson: Lesson
     let seedCount: Int
@@ -17,7 +22,8 @@ struct SeedSensitivityTable {
     private static let csvHeader = "chapter,line,kind,claim,holds,seeds,measure,min,max,result"
 
     /// Runs the chapters and prints their rows, one chapter after the other. Returns the mistakes:
-    /// those of the usual check, and the claims that depend on the seed without saying so.
+    /// those that a check without `--runs` finds too, and the claims that depend on the seed
+    /// without saying so.
     func runAndPrint() throws -> [LessonError] {
         try StandardOutput.writeLine(
             isCSV ? Self.csvHeader : "\(lesson.title), with \(seedCount.withNoun("seed"))")
@@ -66,8 +72,9 @@ struct SeedSensitivityTable {
         let shareWidth = "     \(seedCount) of \(seedCount)".count
         let (low, high) = boundTexts(of: claim)
 
-        // A number is never wrong, so its line has no share of seeds in front. It has only the
-        // range of its values, such as `13 to 39` or `always 25`.
+        // A placeholder is never wrong, so its line has no share of seeds in front, but only its
+        // values: `{unreached}: 13 to 39` or `{unreached}: always 25`. For a placeholder, a seed
+        // passes if the run gives it any value.
         if claim.kind == .number {
             let values = low == high ? "always \(low)" : "\(low) to \(high)"
             let hasGaps = claim.passingSeedCount < seedCount
@@ -91,6 +98,7 @@ struct SeedSensitivityTable {
         guard let metric = claim.quantity?.metric else { return ("", "") }
         let low = claim.valueRange?.lowerBound
         let high = claim.valueRange?.upperBound
+        // The metric formats a value, with more digits if the two would otherwise look equal.
         return (metric.text(of: low, distinctFrom: high), metric.text(of: high, distinctFrom: low))
     }
 

@@ -5,9 +5,16 @@ import Text
 
 /// The grades of a class: a row for each student, with the best solution of each puzzle.
 ///
-/// `gossip-lab lesson --grade FILE --per-student` prints it. It groups the rows of a `GradeTable`,
-/// which has one for each submission, by the student's ID or name. A row with the verdict `.absent`
-/// is a line without a solution.
+/// `gossip-lab lesson --grade FILE --per-student` prints it:
+///
+///     student  shortcut    lines  remark
+///     Ada      solved, 2   1
+///     Bob      not solved  3      line 3: diameter 6, needs <= 4
+///
+/// It groups the rows of a `GradeTable` by the student's ID (such as an e-mail address) or name.
+/// Each of those rows has a *submission*, which is a line of the class's homework, and a verdict.
+/// From the worst to the best, the verdicts are `.absent` (the line has no solution), `.invalid`,
+/// `.unsolved` and `.solved`. A puzzle is represented by the lesson's chapter that has it.
 struct StudentTable {
     private struct Student {
         /// The student's submissions; at least one.
@@ -17,6 +24,7 @@ struct StudentTable {
 
         var name: String { rows.map(\.submission.student).first { !$0.isEmpty } ?? "" }
         var id: String { rows[0].submission.id }
+        /// True if the student has a name or an ID.
         var isKnown: Bool { !name.isEmpty || !id.isEmpty }
 
         /// The places of the submissions, such as `12` or `ada.txt:1`, without repetitions.
@@ -25,7 +33,8 @@ struct StudentTable {
             return rows.map(\.submission.sourceLocation).filter { seen.insert($0).inserted }
         }
 
-        /// The result of a puzzle for which the student has no submission.
+        /// The result of a puzzle for which the student has no submission. An unassigned solution
+        /// makes it `.invalid`.
         var defaultVerdict: GradeTable.Verdict { hasUnassignedSolution ? .invalid : .absent }
 
         /// Returns the best submission for the puzzle of `chapter`, the last of equal ones. Scores
@@ -49,13 +58,14 @@ struct StudentTable {
     private var students: [Student] = []
     /// The chapters that have a puzzle.
     private let puzzles: [Chapter]
-    /// The places of the lines that are titles or remarks.
-    private let remarkLocations: [String]
+    /// The places of the lines with neither a name nor a solution, such as `Homework 3`. Their
+    /// submissions are marked with `isRemark`.
+    private let ignoredLocations: [String]
 
     /// Groups the rows by their ID, or else by their name. Rows with neither stay apart.
     init(_ grades: GradeTable, in lesson: Lesson) {
         puzzles = lesson.chapters.filter { $0.puzzle != nil }
-        remarkLocations = grades.rows.map(\.submission).filter(\.isRemark).map(\.sourceLocation)
+        ignoredLocations = grades.rows.map(\.submission).filter(\.isRemark).map(\.sourceLocation)
 
         var indicesByKey: [String: Int] = [:]
         for row in grades.rows where !row.submission.isRemark {
@@ -76,6 +86,8 @@ struct StudentTable {
         }
     }
 
+    /// Returns a text that is equal for the submissions of one student. `studentKey` removes
+    /// differences in case and spacing.
     private static func groupingKey(of submission: Submission) -> String {
         let id = submission.id.studentKey
         if !id.isEmpty { return "id \(id)" }
@@ -112,7 +124,9 @@ struct StudentTable {
         var reasons: [String] = []
         for row in countedRows(of: student) where row.verdict != .solved && !row.remark.isEmpty {
             let location = row.submission.sourceLocation
-            let place = row.submission.file.isEmpty ? "line \(location)" : location
+            // In a folder of files, the location is like `ada.txt:1`, and otherwise a bare number.
+            let isFromFolder = !row.submission.file.isEmpty
+            let place = isFromFolder ? location : "line \(location)"
             reasons.append("\(place): \(row.remark)")
         }
         return reasons.joined(separator: "; ")
@@ -190,8 +204,8 @@ struct StudentTable {
     /// Sentences about lines that count for one student but may be from several, or for none.
     var warnings: [String] {
         var warnings = students.compactMap(Self.warningAboutGrouping)
-        if !remarkLocations.isEmpty {
-            let lines = remarkLocations.listed(atMost: 10, separator: ", ")
+        if !ignoredLocations.isEmpty {
+            let lines = ignoredLocations.listed(atMost: 10, separator: ", ")
             warnings.append("Lines that count for no student: \(lines).")
         }
         return warnings
@@ -201,7 +215,7 @@ struct StudentTable {
     ///
     /// 1. They have one ID, but different names.
     /// 2. They have only a name in common, and two of them answer the same puzzle. This applies
-    ///    only if the whole class is in one file, and not in a folder of files.
+    ///    only if the whole class is in one file. A folder has a file or folder for each student.
     private static func warningAboutGrouping(of student: Student) -> String? {
         let lines = student.locations.listed(atMost: 6, separator: ", ")
 
@@ -212,7 +226,9 @@ struct StudentTable {
         }
 
         let isFromFolder = !student.rows[0].submission.file.isEmpty
-        guard student.id.isEmpty, student.locations.count > 1, !isFromFolder else { return nil }
+        if isFromFolder { return nil }
+        let areLinesGroupedByName = student.id.isEmpty && student.locations.count > 1
+        guard areLinesGroupedByName else { return nil }
 
         let solutions = student.rows.filter { $0.verdict != .absent }
         let repeatsPuzzle = Set(solutions.map(\.puzzleName)).count < solutions.count
