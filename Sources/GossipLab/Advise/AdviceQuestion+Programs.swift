@@ -2,16 +2,23 @@ import Engine
 import Formats
 import Search
 
-/// The same question for a *program* that is built on memberlist, such as Alertmanager.
+/// The search of `advise` for a *program* that is built on the gossip library memberlist, such as
+/// Alertmanager.
 ///
-/// A program has its own defaults, and *exposes* only some of memberlist's settings to its users.
-/// So it gets a smaller search of its own, near the answer for memberlist itself. An *axis* of a
-/// search is one setting with the values to try. The `restrictedAxes` are those whose values the
-/// user has chosen.
+/// The question's own `search` finds the cheapest settings of memberlist that meet the goals.
+/// But a program has its own defaults, and *exposes* only some settings to its users. So it gets a
+/// smaller search, near the answer for memberlist itself.
+///
+/// - An *axis* of a search is one setting with the values to try. The `restrictedAxes` are those
+///   whose values the user has given.
+/// - The goals must be met under each *condition*, such as with 100 and with 1000 nodes.
+/// - Memberlist gossips each value a few times, as its *retransmit multiplier* decides. A periodic
+///   exchange of the whole state, *push-pull*, delivers the values that gossip has missed.
 extension AdviceQuestion {
     /// The programs that the question may apply to; empty unless the protocol is memberlist.
     var programs: [MemberlistProgram] {
-        guard conditionScenarios[0].usesMemberlist else { return [] }
+        let firstScenario = conditionScenarios[0]
+        guard firstScenario.usesMemberlist else { return [] }
         return MemberlistProgram.all(
             for: conditionScenarios, isAboutFailureDetection: isAboutFailureDetection)
     }
@@ -25,16 +32,14 @@ extension AdviceQuestion {
     /// True if all goals are latency goals and bandwidth is unlimited. A program is then never
     /// advised to gossip less often than by default, even if probes or push-pull would suffice.
     private var wantsSpeed: Bool {
-        guard !isAboutFailureDetection, search.goals.allSatisfy(\.metric.isTime) else {
-            return false
-        }
-        return conditionScenarios.allSatisfy {
-            $0.network.nodeBandwidth == nil && $0.network.linkBandwidth == nil
-        }
+        if isAboutFailureDetection { return false }
+        if conditionScenarios.contains(where: \.network.hasBandwidthLimit) { return false }
+        return search.goals.allSatisfy(\.metric.isTime)
     }
 
-    /// Returns a search over the settings that `program` exposes. They start from `given`; all
-    /// others keep the program's defaults. `answer` has the best settings for memberlist itself.
+    /// Returns a search over the settings that `program` exposes. A setting that is not
+    /// searched has the user's value in `given` if the program exposes it, or else the program's
+    /// default. `answer` has the best settings for memberlist itself.
     func search(
         for program: MemberlistProgram, near answer: [SearchSpace.SettingChoice],
         given: MemberlistProgram.SettingValues
@@ -43,7 +48,8 @@ extension AdviceQuestion {
             valuesToTry(on: axis, for: program, near: answer)
         }
 
-        // The search may turn on periodic rejoining if the cluster would otherwise stay split.
+        // If the cluster would stay split, the search may turn on rejoining: periodic attempts to
+        // contact dead nodes. An interval of "0s" means that the program makes none.
         let isRejoiningOff =
             given["rejoin-interval"] == nil && program.defaults["rejoin-interval"] == "0s"
         space.mayAddRejoinInterval =
@@ -55,17 +61,20 @@ extension AdviceQuestion {
             return axis.withValue(allowedDefault ?? axis.values[0])
         }
 
-        // The closure turns a choice of settings into a scenario for each condition under which the
-        // goals must be met, such as 100 and 1000 nodes; nil if the settings are inconsistent.
+        // - `keepsCurrent`: the first settings win if they meet the goals, even at a higher cost.
+        // - `isBrief`: the result has fewer intervals next to the best one.
+        // - The closure turns a choice of settings into a scenario for each condition; nil if the
+        //   settings are inconsistent.
         return SettingSearch(
             space, current: baselineSettings, keepsCurrent: true, goals: search.goals,
             cost: search.cost, seedCount: search.seedCount, isBrief: true
         ) { [conditions, conditionScenarios, base] settings in
             let values = program.values(given: given, chosen: settings)
-            return try? zip(conditions, conditionScenarios).map { condition, baseline in
-                let fitted = MemberlistProgram.clampingFanout(values, nodeCount: baseline.nodeCount)
-                let pairs = fitted.map { (name: $0.key, value: $0.value) }
-                return try condition.scenario(adding: pairs, baseline: baseline, base: base)
+            return try? zip(conditions, conditionScenarios).map { condition, scenario in
+                let clamped = MemberlistProgram.clampingFanout(
+                    values, nodeCount: scenario.nodeCount)
+                let pairs = clamped.map { (name: $0.key, value: $0.value) }
+                return try condition.scenario(adding: pairs, to: scenario, defaults: base)
             }
         }
     }
@@ -85,7 +94,7 @@ extension AdviceQuestion {
         on axis: SearchSpace.Axis, for program: MemberlistProgram,
         near answer: [SearchSpace.SettingChoice]
     ) -> [String]? {
-        let isVariedForMemberlist = axis.values.count > 1
+        // This is empty for a setting that memberlist lacks, such as the topology.
         let onlyDefault = program.defaults[axis.name].map { [$0] } ?? []
         let isPeriod = axis.name == search.space.period.name
 
@@ -95,7 +104,7 @@ extension AdviceQuestion {
         // 2. The user's values.
         if restrictedAxes.contains(where: { $0.name == axis.name }) { return axis.values }
 
-        // 3. The period.
+        // 3. The values of the period are in ascending order.
         if isPeriod {
             guard wantsSpeed, let defaultIndex = axis.values.firstIndex(where: onlyDefault.contains)
             else { return axis.values }
@@ -103,14 +112,17 @@ extension AdviceQuestion {
         }
 
         // 4. Without a higher multiplier, only push-pull can deliver missed values sooner.
+        // Our name for the push-pull interval is `gossip-interval`.
         let isPushPullInterval = axis.name == "gossip-interval"
+        let isVariedForMemberlist = axis.values.count > 1
         if isPushPullInterval && (isVariedForMemberlist || !program.exposes("retransmit-mult")) {
             let others = SearchSpace.antiEntropyIntervals.filter { !onlyDefault.contains($0) }
             return onlyDefault + others
         }
 
-        // 5. Not varied.
-        if axis.values.count == 1 { return onlyDefault }
+        // 5. The search for memberlist has no choice here.
+        let hasSingleValue = axis.values.count == 1
+        if hasSingleValue { return onlyDefault }
 
         // 6. The default, the answer and the maximum.
         let inAnswer = answer.filter { $0.name == axis.name }.map(\.text)

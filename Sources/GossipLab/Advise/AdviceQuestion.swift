@@ -3,20 +3,24 @@ import Engine
 import Formats
 import Search
 
-/// The input of `advise`: the cluster, the conditions under which the goals must be met, and the
-/// settings that may change.
+/// The input of `advise`, which searches for the cheapest settings that meet some goals. By default
+/// these are the settings of memberlist, the gossip library of Consul and other programs.
 ///
 ///     gossip-lab advise --node-count 100,1000 --gossip-nodes 3,4 --goal 'p99 <= 1s'
 ///
-/// Here the fan-out is a setting that the search may change, so its list *restricts* the search to
-/// 3 and 4. Any other list gives *conditions*: the goal must be met with 100 and with 1000 nodes.
+/// An *axis* is an option with its list of values. The search may change `--gossip-nodes`, so that
+/// axis *restricts* the search to 3 and 4. Any other list gives *conditions*: the goal must be met
+/// with 100 and with 1000 nodes.
 ///
-/// A scenario is built in layers, each of which adds to the one before:
+/// The goals are either about *dissemination*, how values spread, or about *failure detection*, how
+/// the nodes notice a crash.
 ///
-///     base           the defaults
-///     baseline       the options with a single value
-///     `scenarios`    the values of one condition, such as `--node-count 100`
-///     trial          the settings that the search tries, such as `--gossip-nodes 4`
+/// A *scenario*, the full description of a run, is built in layers. Each adds to the one before:
+///
+///     base                 the defaults
+///     baseline             the options with a single value
+///     condition scenario   the values of one condition, such as `--node-count 100`
+///     trial scenario       the settings that the search tries, such as `--gossip-nodes 4`
 struct AdviceQuestion {
     /// The search among all settings of the protocol.
     let search: SettingSearch
@@ -50,7 +54,7 @@ struct AdviceQuestion {
 
     /// Creates the question from `arguments`, the options of a scenario, whose values may be lists.
     /// The goals must also be met under `faults`, the value of `--under`. `seedCount` is the number
-    /// of runs per estimate; nil for the default.
+    /// of runs per estimate; nil for the default. `cost` is the quantity to minimize.
     ///
     /// Throws a `ValidationError` about the first mistake.
     init(
@@ -59,8 +63,7 @@ struct AdviceQuestion {
         let isAboutFailureDetection = goals.contains(where: \.isAboutFailureDetection)
         self.isAboutFailureDetection = isAboutFailureDetection
 
-        // 1. Each option is an axis with its list of values. Those with a single value describe
-        // the baseline that all conditions start from.
+        // 1. The options with a single value describe the baseline that all conditions start from.
         let axes = try SweepAxis.axes(of: arguments)
         let singleValued = axes.filter { $0.argumentsPerValue.count == 1 }
         let given = try GivenSettings.parsing(singleValued.flatMap(\.argumentsPerValue))
@@ -101,15 +104,15 @@ struct AdviceQuestion {
             space.mayAddRejoinInterval = Self.isRejoinIntervalFree(
                 axes: axes, scenarios: conditionScenarios)
         }
-        let baselineSettings = space.axes.map { axis in axis.withValue(baseline.text(of: axis.name))
-        }
+        let baselineSettings = space.axes.map { $0.withValue(baseline.text(of: $0.name)) }
         let defaultSeedCount = isAboutFailureDetection ? 60 : 10
+        // With `keepsCurrent`, the baseline wins if it meets the goals, even at a higher cost.
         search = SettingSearch(
             space, current: baselineSettings, keepsCurrent: baseline.usesMemberlist,
             goals: goals, cost: cost, seedCount: seedCount ?? defaultSeedCount,
             scenarios: { [conditions, conditionScenarios, base] settings in
                 Self.trialScenarios(
-                    with: settings, under: conditions, conditionScenarios, base: base)
+                    with: settings, under: conditions, scenarios: conditionScenarios, base: base)
             })
     }
 
@@ -117,11 +120,11 @@ struct AdviceQuestion {
     /// settings are inconsistent. `scenarios` are those of the conditions without the settings.
     private static func trialScenarios(
         with settings: [SearchSpace.SettingChoice], under conditions: [GivenSettings],
-        _ scenarios: [Scenario], base: Scenario
+        scenarios: [Scenario], base: Scenario
     ) -> [Scenario]? {
         let values = settings.map { (name: $0.name, value: $0.text) }
         return try? zip(conditions, scenarios).map { condition, scenario in
-            try condition.scenario(adding: values, baseline: scenario, base: base)
+            try condition.scenario(adding: values, to: scenario, defaults: base)
         }
     }
 
@@ -141,7 +144,8 @@ struct AdviceQuestion {
         return base
     }
 
-    /// Throws a `ValidationError` unless `scenario` has values, and an interval to search for.
+    /// Throws a `ValidationError` unless clients send values in `scenario`, and its protocol has an
+    /// interval to search for.
     private static func checkSearchable(_ scenario: Scenario) throws {
         guard scenario.workload.timeLimit != nil, scenario.workload.rate > 0 else {
             throw ValidationError(
@@ -161,7 +165,7 @@ struct AdviceQuestion {
     private static func restriction(
         _ axis: SweepAxis, of scenario: Scenario
     ) throws -> SearchSpace.Axis {
-        // An option with its value is a pair, such as `["--gossip-nodes", "3"]`.
+        // An option with its value is a pair, such as `["--gossip-nodes", "3"]`; a flag is not.
         let optionsWithValue = axis.argumentsPerValue.filter { $0.count == 2 }
         let values = try optionsWithValue.map { arguments in
             try GivenSettings.parsing([arguments]).scenario(base: scenario).text(of: axis.name)
@@ -200,7 +204,8 @@ struct AdviceQuestion {
     }
 
     /// Returns the `given` settings of memberlist, with the values that they have in `scenario`,
-    /// such as `["probe-interval": "2s", "probes": "on"]`. `--tcp` is not among them.
+    /// such as `["probe-interval": "2s", "probes": "on"]`. `--tcp` is not among them: it decides
+    /// which programs get advice, and each program has its own value for it.
     private static func memberlistValues(
         of given: GivenSettings, in scenario: Scenario
     ) -> MemberlistProgram.SettingValues {
@@ -220,74 +225,14 @@ struct AdviceQuestion {
         return values
     }
 
-    /// Returns true if the user has given no rejoin interval, and one would apply in all
-    /// `scenarios`.
+    /// Returns true if the search may add a rejoin interval, at which nodes try to contact dead
+    /// nodes: the user has given none, and it would have an effect in all `scenarios`.
     private static func isRejoinIntervalFree(axes: [SweepAxis], scenarios: [Scenario]) -> Bool {
         let name = "rejoin-interval"
         if axes.contains(where: { $0.name == name }) { return false }
-        return scenarios.allSatisfy { Setting.named(name)?.inactiveReason(in: $0) == nil }
-    }
-}
-
-// MARK: Conditions
-
-extension GivenSettings {
-    /// Parses options such as `[["--node-count", "100"], ["--tcp"]]`.
-    fileprivate static func parsing(_ options: [[String]]) throws -> GivenSettings {
-        try ScenarioOptions.parse(reading: options.flatMap(\.self)).given
-    }
-
-    /// Returns the scenario for these settings plus `values`. `baseline` is the scenario without
-    /// `values`, and `base` supplies the defaults. Unless it is given, the time-out of a probe
-    /// follows the probe interval.
-    func scenario(
-        adding values: [(name: String, value: String)], baseline: Scenario, base: Scenario
-    ) throws -> Scenario {
-        let chosen = try values.map { try Setting.parser(of: $0.name)($0.value) }
-        let all = adding(GivenSettings(chosen))
-        var scenario = try all.scenario(base: base)
-
-        if !all.contains("probe-timeout") {
-            scenario.membership.probeTimeout = baseline.membership.probeTimeout(
-                following: scenario.membership.probeInterval)
+        return scenarios.allSatisfy { scenario in
+            let reasonForNoEffect = Setting.named(name)?.inactiveReason(in: scenario)
+            return reasonForNoEffect == nil
         }
-        return scenario
-    }
-
-    /// Returns the settings for a question about failure detection. With `--under pause`, which
-    /// `faults` holds, an eighth of the nodes stall.
-    ///
-    /// Throws a `ValidationError` if the goals or the scenario do not allow such a question.
-    fileprivate func forFailureDetection(
-        goals: [Goal], under faults: String?, base: Scenario
-    ) throws -> GivenSettings {
-        guard goals.allSatisfy(\.isAboutFailureDetection) else {
-            throw ValidationError(
-                "'detect' and 'false-deaths' cannot be combined with other goals: run "
-                    + "'advise' once for each kind.")
-        }
-
-        let scenario = try scenario(base: base)
-        guard scenario.detectsFailures else {
-            throw ValidationError("failure detection needs memberlist with probes.")
-        }
-        guard scenario.nodeCount > 2, scenario.nodeCount <= 300 else {
-            throw ValidationError(
-                "'--node-count' must be 3 to 300 here, not \(scenario.nodeCount): the cost is "
-                    + "quadratic.")
-        }
-
-        guard let faults else { return self }
-        guard faults == "pause" else {
-            throw ValidationError(
-                "'--under' must be 'pause' with such goals; give other faults as --fault "
-                    + "'cut n3|* at 10s for 20s'.")
-        }
-
-        let pausedCount = max(1, scenario.nodeCount / 8)
-        let last = NodeID(pausedCount - 1)
-        // There are no clients, but faults must end before they would stop.
-        let pause = ["--fault", "pause n0-\(last) at 10s for 5s", "--stall", "--time-limit", "20"]
-        return adding(try GivenSettings.parsing([pause]))
     }
 }

@@ -11,8 +11,10 @@ import Text
 ///     ▶ 200ms                    830  ████████████████████    │         30.10  yes
 ///       300ms                   1076  ████████████████████████│▒        23.02  no
 ///
-/// The bars show the first time goal, or else the first goal, and the vertical line is its limit.
-/// The other goals and the cost follow as numbers. The arrow marks the answer.
+/// Each row is a *trial*: a choice of settings with the results of its runs. A *goal* such as
+/// `p99 <= 1s` limits a *quantity*, here `p99`. The bars show the first goal on a time, or else the
+/// first goal, and the vertical line is its limit. The quantities of the other goals follow as
+/// numbers, and last the *cost* that the search minimizes. The arrow marks the answer.
 extension AdviceReport {
     func chartLines(isUTF8: Bool) -> [String] {
         let goal = search.goals.first(where: \.metric.isTime) ?? search.goals[0]
@@ -20,15 +22,17 @@ extension AdviceReport {
         let otherNames = otherQuantities.map { name(of: $0) }
         let columns = ChartColumns(numberNames: otherNames)
 
-        // The scale extends a quarter beyond the limit.
+        // The scale extends a quarter beyond the limit. Without a limit, it ends at the highest
+        // mean. A trial has no mean if its result is infinite or unmeasured; its bar is then full.
         let means = advice.trials.map { estimate(of: goal.quantity, in: $0).mean }
-        let scaleEnd = goal.upperLimit.map { $0 * 1.25 } ?? means.compactMap(\.self).max() ?? 1
+        let highestMean = means.compactMap(\.self).max()
+        let scaleEnd = goal.upperLimit.map { $0 * 1.25 } ?? highestMean ?? 1
         let bar = Bar(
             upTo: scaleEnd, width: columns.barWidth, limit: goal.upperLimit, isUTF8: isUTF8)
 
-        // The first setting of each trial is its interval.
+        // The heading has the simulated library's name for the interval, such as `gossip_interval`.
         let intervalName = SearchSpace.libraryName(
-            of: advice.trials[0].settings[0].name, for: baselineScenario)
+            of: advice.trials[0].intervalSetting.name, for: baselineScenario)
         let goalName = goal.quantity.text + (goal.metric.isTime ? ", ms" : "")
         let heading = columns.row(
             interval: intervalName, mean: goalName, bar: "", numbers: otherNames)
@@ -38,7 +42,7 @@ extension AdviceReport {
         for (index, trial) in advice.trials.enumerated() {
             let mark = index == advice.bestIndex ? arrow : " "
             let row = columns.row(
-                interval: trial.settings[0].text,
+                interval: trial.intervalSetting.text,
                 mean: Self.numberText(means[index], of: goal.quantity),
                 bar: bar.text(means[index] ?? scaleEnd),
                 numbers: otherQuantities.map { cellText(for: $0, in: trial) })
@@ -61,6 +65,11 @@ extension AdviceReport {
         if trial.meetsGoals { return "yes" }
         return trial.isUndecided ? "unsure" : "no"
     }
+}
+
+extension Trial {
+    /// The interval between messages, which is always the first setting.
+    fileprivate var intervalSetting: SearchSpace.SettingChoice { settings[0] }
 }
 
 /// The widths of the chart's columns. The bar gives up room to the numbers after it.

@@ -7,6 +7,10 @@ import Search
 ///     Consul       keep the defaults (p99 830 ms (792 to 880))
 ///                  (meets the goal in 31 of 40 runs)
 ///     Mimir, Loki  -memberlist.gossip-interval=150ms -memberlist.retransmit-factor=6
+///
+/// `advice` is the result of the search for the memberlist library itself, and `programAdvice` has
+/// the result for each program. A *trial* is a choice of settings with the results of its runs. A
+/// `Fact` is a name with a text beside it, as above; an empty name continues the fact before it.
 extension AdviceReport {
     /// The headline and a blank line, if the answer is to change nothing:
     /// `Keep the defaults of Consul: they suffice in 31 of 40 runs.`
@@ -18,14 +22,17 @@ extension AdviceReport {
 
         let hasGivenSettings = !question.givenValues.isEmpty
         var subject = hasGivenSettings ? "these settings" : "the defaults"
-        // A single program is always named, because the others were left out, as with `--tcp`.
+        // With `--tcp`, only Mimir and Loki are simulated. The headline then names them, because it
+        // may not be true of the other programs.
         let holdsForAllPrograms = unchanged.count == programAdvice.count && programAdvice.count > 1
         if !holdsForAllPrograms {
             let names = unchanged.map(\.program.name).joined(separator: ", ")
             subject += hasGivenSettings ? " in \(names)" : " of \(names)"
         }
 
-        let runs = lowestShareText(among: [shownTrial] + unchanged.compactMap(\.recommendedTrial))
+        let memberlistTrial = shownTrial
+        let programTrials = unchanged.compactMap(\.recommendedTrial)
+        let runs = lowestShareText(among: [memberlistTrial] + programTrials)
         return ["Keep \(subject): they suffice\(runs).", ""]
     }
 
@@ -62,17 +69,22 @@ extension AdviceReport {
     /// --cluster.peer options, such as one DNS name`; nil if there is none.
     func caveat(for result: ProgramAdvice) -> String? {
         guard result.isSimulated, let caveat = result.program.defaultsCaveat else { return nil }
-        let applies = question.conditionScenarios.contains { $0.nodeCount >= caveat.nodeCount }
-        return applies ? caveat.words : nil
+        let minNodeCount = caveat.nodeCount
+        let isClusterLargeEnough = question.conditionScenarios.contains {
+            $0.nodeCount >= minNodeCount
+        }
+        return isClusterLargeEnough ? caveat.words : nil
     }
 
     /// Returns why a program has no line to copy, by the first case that applies:
     ///
-    /// 1. It meets the goals as it is.
-    /// 2. It was not simulated.
-    /// 3. The user's settings keep it from meeting the goals.
-    /// 4. It cannot meet the goals.
+    /// 1. It meets the goals with its defaults, so the line would be empty.
+    /// 2. It was not simulated, because it would not gossip values of this size.
+    /// 3. It misses the goals with the user's settings, but meets them with its defaults.
+    /// 4. It cannot meet the goals with the settings that its users can change.
     private func reasonForNoConfiguration(_ result: ProgramAdvice) -> String {
+        // The result for the first goal, such as ` (p99 830 ms (792 to 880))`. If no settings meet
+        // the goals, it is the result before the search.
         var measured = ""
         if let trial = result.recommendedTrial ?? result.baselineTrial {
             measured = " (\(quantityText(search.goals[0].quantity, of: trial)))"
@@ -86,17 +98,18 @@ extension AdviceReport {
             return "not simulated: it sends a change of over \(maxBytes) bytes to all peers by TCP"
         }
 
+        // `goalWords` is "the goal" or "all goals".
         let failure =
             result.isTunable
             ? "none of its settings meet \(goalWords)"
             : "does not meet \(goalWords)\(measured), and has no settings for that"
         if result.defaultsSuffice { return "\(failure) with your settings, but its defaults do" }
 
-        // Name the settings that are best for memberlist itself, but that the program's users
-        // cannot change.
+        // Of the best settings for memberlist itself, take those that the search was free to
+        // choose. Name those that the program's configuration does not offer.
         let bestSettings = advice.bestTrial?.settings ?? []
-        let changeable = bestSettings.filter { question.changeableSettingNames.contains($0.name) }
-        let unexposed = result.unexposedSettings(from: changeable)
-        return unexposed.isEmpty ? failure : "\(failure); it would need \(text(of: unexposed))"
+        let chosen = bestSettings.filter { question.changeableSettingNames.contains($0.name) }
+        let lacking = result.unexposedSettings(from: chosen)
+        return lacking.isEmpty ? failure : "\(failure); it would need \(text(of: lacking))"
     }
 }

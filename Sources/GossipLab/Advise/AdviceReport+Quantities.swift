@@ -5,8 +5,10 @@ import Text
 
 /// The measurements of a trial in words: `p99 830 ms (792 to 880), 30.10 msgs/op`.
 ///
-/// A *quantity* is what a goal limits, or the cost that the search minimizes. A trial has runs
-/// under each *condition*, such as each node count in a list.
+/// - A *trial* is a choice of settings that `advise` has tried. It has runs under each *condition*,
+///   such as each node count in a list. A condition is identified by its index.
+/// - A *quantity* is what a goal limits, such as `p99`, or the cost that the search minimizes. Its
+///   `metric` has its unit and its formatting.
 extension AdviceReport {
     /// The quantities of the goals, and last the cost.
     var quantities: [Quantity] {
@@ -32,7 +34,9 @@ extension AdviceReport {
         let condition = hardestCondition(for: quantity, in: trial)
         let estimate = trial.estimate(of: quantity, under: condition)
         guard let mean = estimate.mean else {
-            let reason = estimate.count > 0 ? Self.infinityText(of: quantity) : "nothing to measure"
+            // An estimate has no mean if its samples are mostly infinite, or if it has none.
+            let hasSamples = estimate.count > 0
+            let reason = hasSamples ? Self.infinityText(of: quantity) : "nothing to measure"
             return "\(name): \(reason)"
         }
 
@@ -64,25 +68,33 @@ extension AdviceReport {
         return trial.hardestCondition(for: goal)
     }
 
-    /// Returns the words for an infinite result. If the metric is about the values and messages of
-    /// a run, infinity means that values did not arrive. Other metrics have their own words.
+    /// Returns the words for an infinite result. For a latency, it means that some values never
+    /// arrive. Other metrics, such as those of failure detection, have their own words.
     private static func infinityText(of quantity: Quantity) -> String {
-        quantity.metric.subject == .run ? "not all arrive" : quantity.metric.text(of: .infinity)
+        quantity.metric.isAboutValuesOrMessages
+            ? "not all arrive" : quantity.metric.text(of: .infinity)
     }
 
-    /// Returns `value` without the quantity's name: `830`, `30.10`, `never`. Nil stands for an
-    /// estimate that has no mean.
+    /// Returns `value` without the quantity's name: `830`, `30.10`, `never`. If `value` is nil,
+    /// the estimate has no mean, and the text is a short form of `infinityText`.
     static func numberText(_ value: Double?, of quantity: Quantity) -> String {
         let metric = quantity.metric
         guard let value else {
-            return metric.subject == .run ? "not all" : metric.text(of: .infinity)
+            return metric.isAboutValuesOrMessages ? "not all" : metric.text(of: .infinity)
         }
         guard value.isFinite else { return "never" }
 
+        // A mean of counts, such as 0.25 false deaths per run, keeps its decimals.
         let isFractionalCount = metric.unit == .count && value != value.rounded()
         if isFractionalCount { return value.fixed(2) }
 
         let number = metric.tableCellText(value)
-        return metric.unit == .share ? "\(number) %" : number
+        let isPercentage = metric.unit == .share
+        return isPercentage ? "\(number) %" : number
     }
+}
+
+extension Metric {
+    /// True for a latency or a message count; false for a metric of the failure detector, say.
+    fileprivate var isAboutValuesOrMessages: Bool { subject == .run }
 }

@@ -4,7 +4,7 @@ import Formats
 import Search
 import Text
 
-/// The result of `advise`, as one screen of text.
+/// The result of `advise`, the search for the cheapest settings that meet some goals, as text.
 ///
 ///     goal         99 % of the values are at all nodes within 1 s
 ///     cluster      30 nodes, links 20 ms, 20 requests/s (assumed: --rate)
@@ -19,11 +19,15 @@ import Text
 /// - A *trial* is a choice of settings with the results of its runs under each *condition*, such as
 ///   each node count in a list.
 /// - The *baseline* is the user's scenario, before the search has changed any setting.
-/// - A `Fact` is one line of the screen: a name such as `cluster`, and the text beside it.
+/// - A `Fact` is one line of the screen: a name such as `cluster`, and the text beside it. An empty
+///   name continues the fact before it.
+/// - A question *about failure detection* asks how fast nodes notice a crash, rather than how fast
+///   values spread. The nodes then only *probe* each other, at an interval and with a time-out.
 struct AdviceReport {
+    /// The trials at intervals near the best one, and which of them is the answer, if any.
     let advice: Advice
     let question: AdviceQuestion
-    /// The advice for each program that the question may apply to.
+    /// The advice for each program, such as Consul, that the question may apply to.
     let programAdvice: [ProgramAdvice]
 
     /// Runs the search. Throws a `CancellationError` if `runs` stops it.
@@ -83,13 +87,15 @@ struct AdviceReport {
         let nodeCounts = Set(question.conditionScenarios.map(\.nodeCount)).sorted()
         var parts = [nodeCounts.map(String.init).joined(separator: " and ") + " nodes"]
 
+        // Phrases for the faults, the network, the load and the seed, such as `links 20 ms, ideal`.
         let phrases = baselineScenario.nonProtocolPhrases(
             isBrief: !question.isAboutFailureDetection)
         parts += phrases.compactMap(clusterPhrase(for:))
 
-        let familiesPerCondition = question.conditionScenarios.map(\.nemesis.families)
-        if let families = familiesPerCondition.first(where: { !$0.isEmpty }) {
-            parts.append("also with " + families.map(\.rawValue).joined(separator: ","))
+        // A scenario's `nemesis` injects random faults, of kinds such as `partition`.
+        let faultKindsPerCondition = question.conditionScenarios.map(\.nemesis.families)
+        if let faultKinds = faultKindsPerCondition.first(where: { !$0.isEmpty }) {
+            parts.append("also with " + faultKinds.map(\.rawValue).joined(separator: ","))
         }
         return parts.joined(separator: ", ")
     }
@@ -101,12 +107,14 @@ struct AdviceReport {
         // The failure detector runs without clients.
         if question.isAboutFailureDetection && phrase.hasSuffix(rateUnit) { return nil }
 
-        // The delivery model, as in `links 20 ms, ideal`, is not shown.
+        // `links 20 ms, ideal` becomes `links 20 ms`: the name of the network model is left out.
         let text = phrase.replacing(", ideal", with: "")
         let isAssumedRate = question.isRateAssumed && text.hasSuffix(rateUnit)
         return isAssumedRate ? "\(text) (assumed: --rate)" : text
     }
 
+    /// The protocol's name with a remark. Its `rule` passes on new values. *Anti-entropy* is a
+    /// periodic exchange that repairs losses; the textbook's `push` and `pull` use nothing else.
     private var protocolText: String {
         let rule = baselineScenario.broadcastProtocol.rule
         if baselineScenario.usesMemberlist { return "\(rule.name); change it with --protocol" }
@@ -122,7 +130,8 @@ struct AdviceReport {
         let settings = textWithProbeTimeout(of: shownTrial.settings)
         let results = Fact("", resultsText)
 
-        guard advice.bestIndex != nil else {
+        let hasAnswer = advice.bestIndex != nil
+        guard hasAnswer else {
             var facts = [
                 Fact("NONE", "no settings meet \(goalWords). Nearest: \(settings)"), results,
             ]
@@ -143,10 +152,11 @@ struct AdviceReport {
     private var resultsText: String {
         var text = quantitiesText(of: shownTrial)
         if !question.isAboutFailureDetection {
-            // A goal on the max latency has put a `max` into the text: that of the median run. The
-            // worst run then needs another label.
-            let showsMedianOfMax = quantities.contains { $0.metric == .timeToAllNodes(1) }
-            let label = showsMedianOfMax ? "at worst" : "max"
+            // With a goal such as `max <= 5s`, the text already has a `max`: the median of the
+            // runs' maxima. The highest maximum then needs another label.
+            let maxLatency = Metric.timeToAllNodes(1)  // The quantile 1 is the maximum.
+            let hasGoalOnMax = quantities.contains { $0.metric == maxLatency }
+            let label = hasGoalOnMax ? "at worst" : "max"
             text += ", \(label) \(maxLatencyText)"
         }
         return text + ", from \(shownTrial.runCountOfFirstCondition) runs"
@@ -199,9 +209,9 @@ struct AdviceReport {
 
     /// A caution if the failure detector's baseline settings suffice under the given faults.
     private var longerPauseNote: Fact? {
-        guard question.isAboutFailureDetection, advice.keepsCurrent,
-            !baselineScenario.faults.isEmpty
-        else { return nil }
+        let isBaselineTheAnswer = advice.keepsCurrent
+        let hasFaults = !baselineScenario.faults.isEmpty
+        guard question.isAboutFailureDetection, isBaselineTheAnswer, hasFaults else { return nil }
         return Fact(
             "note",
             "a longer pause may still cause false positives: try --fault 'pause n0-n3 at "
@@ -221,12 +231,14 @@ struct AdviceReport {
     func command(repeating scenario: Scenario, of trial: Trial) -> String {
         let runOptions =
             question.isAboutFailureDetection ? [] : ["--runs", "\(trial.runCountOfFirstCondition)"]
-        return search.scenarioForRun(0, of: scenario).command(extraOptions: runOptions)
+        let firstRun = search.scenarioForRun(0, of: scenario)
+        return firstRun.command(extraOptions: runOptions)
     }
 
     // MARK: Settings
 
-    /// Returns `settings` under the library's names: `gossip_interval 200ms, gossip_nodes 3`.
+    /// Returns `settings` under the names that the simulated library has for them:
+    /// `gossip_interval 200ms, gossip_nodes 3`.
     func text(of settings: [SearchSpace.SettingChoice]) -> String {
         settings.map { text(ofSetting: $0.name, value: $0.text) }.joined(separator: ", ")
     }
@@ -249,7 +261,11 @@ struct AdviceReport {
     }
 
     /// Returns the time-out that goes with the probe interval among `settings`: half the baseline's
-    /// interval implies half its time-out. Nil if there is no time-out to mention.
+    /// interval implies half its time-out. Returns nil if:
+    ///
+    /// - the user has fixed the time-out,
+    /// - `settings` have no probe interval, or
+    /// - `settings` are the `shownTrial`'s and keep the baseline's interval, so nothing changes.
     private func probeTimeout(impliedBy settings: [SearchSpace.SettingChoice]) -> TimeSpan? {
         let hasUserGivenTimeout = question.givenValues["probe-timeout"] != nil
         if hasUserGivenTimeout { return nil }

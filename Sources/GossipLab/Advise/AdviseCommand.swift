@@ -6,8 +6,8 @@ import Search
 
 /// `gossip-lab advise`: finds the cheapest settings with which a cluster meets some goals.
 ///
-/// People paste the advice into production, so it is conservative: a program keeps its defaults if
-/// they meet the goals, and a goal that the runs cannot confirm counts as missed.
+/// People paste the advice into production, so it is conservative: a program such as Consul keeps
+/// its defaults if they meet the goals, and a goal that the runs cannot confirm counts as missed.
 struct AdviseCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "advise",
@@ -63,6 +63,7 @@ struct AdviseCommand: ParsableCommand {
         transform: GoalText.parse)
     var goalLists: [[Goal]] = []
 
+    /// The goals of all `--goal` options, each of which may have several.
     var goals: [Goal] { goalLists.flatMap(\.self) }
 
     @Option(
@@ -90,8 +91,8 @@ struct AdviseCommand: ParsableCommand {
                 + "'run' instead.", valueName: "scenario options"))
     var arguments: [String] = []
 
-    /// The question; nil before validation. It is kept for `run`, because the options may name a
-    /// file that is a pipe, which can be read only once.
+    /// The question; nil before validation. `run` must not build it again, because an option such
+    /// as `--latency-map /dev/stdin` may name a pipe, which can be read only once.
     private var question: AdviceQuestion?
     private var warnings: [String] = []
 
@@ -101,7 +102,8 @@ struct AdviseCommand: ParsableCommand {
     }
 
     mutating func validate() throws {
-        // Turn memberlist's names of settings into ours.
+        // Turn memberlist's names of settings into ours, such as `--gossip-nodes` into
+        // `--dissemination-fanout`. Messages get the user's names back.
         let translated = try TranslatedArguments(
             arguments,
             isAboutFailureDetection: goals.contains(where: \.isAboutFailureDetection))
@@ -135,6 +137,7 @@ struct AdviseCommand: ParsableCommand {
         }
 
         try format.write(answer.text(), answer.json)
-        if answer.advice.bestIndex == nil { throw ExitCode.invalidRun }
+        let areGoalsMet = answer.advice.bestIndex != nil
+        if !areGoalsMet { throw ExitCode.invalidRun }
     }
 }

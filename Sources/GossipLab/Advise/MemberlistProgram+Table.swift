@@ -1,13 +1,18 @@
 import Engine
 
-/// The defaults of all programs, from the sources of memberlist 1b4c746, Serf a24f620, dskit
-/// 0682988 and Alertmanager 68fb2d5, Consul's `agent/config/default.go` and `nomad/config.go`.
+/// The programs that are built on the gossip library memberlist, with their defaults. These come
+/// from the sources of memberlist 1b4c746, Serf a24f620, dskit 0682988 and Alertmanager 68fb2d5,
+/// Consul's `agent/config/default.go` and `nomad/config.go`.
 ///
 /// The keys are our names of the settings. Beware that our `batch-interval` is memberlist's gossip
-/// interval, and our `gossip-interval` is its push-pull interval. Each pair in `exposedSettings`
-/// has our name first, and then the program's.
+/// interval, and our `gossip-interval` is its push-pull interval. The other arguments are:
+///
+///     exposedSettings       what users can change, each as (our name, the program's name)
+///     syntax                a named block in a configuration file, or flags with a prefix
+///     maxGossipValueBytes   the size of the largest update that the program spreads by gossip
+///     defaultsCaveat        an assumption to mention for clusters of at least `nodeCount` nodes
 extension MemberlistProgram {
-    /// Returns the programs that a question about `scenarios` may apply to.
+    /// Returns the programs that could run in clusters like those of `scenarios`.
     static func all(for scenarios: [Scenario], isAboutFailureDetection: Bool) -> [MemberlistProgram]
     {
         // Only Mimir and Loki open a connection for each packet.
@@ -74,9 +79,11 @@ extension MemberlistProgram {
             ("rejoin-interval", "rejoin-interval"),
         ], syntax: .flags("-memberlist."))
 
-    /// Alertmanager's fan-out is half the number of `--cluster.peer` options, and at least 3. Its
-    /// own updates use that number as their retransmit multiplier too. Membership updates, on which
-    /// failure detection depends, use the library's multiplier of 4.
+    /// Alertmanager's fan-out is half the number of `--cluster.peer` options, and at least 3. The
+    /// defaults here assume a fan-out of 3.
+    ///
+    /// Alertmanager's own updates have the fan-out as their retransmit multiplier. Membership
+    /// updates, on which failure detection depends, have the library's multiplier of 4.
     private static func alertmanager(isAboutFailureDetection: Bool) -> MemberlistProgram {
         MemberlistProgram(
             name: "Alertmanager",

@@ -1,6 +1,7 @@
 import Engine
 
-/// The flags for dskit, the library of Mimir and Loki, which opens a TCP connection per packet.
+/// The extra flags that `advise` recommends for Grafana's Mimir and Loki. Their library, dskit,
+/// opens a TCP connection for each gossip packet.
 ///
 /// Over slow links, its defaults would drop packets that the simulation delivers:
 ///
@@ -11,7 +12,7 @@ import Engine
 /// The same flags must suit both programs. So a flag is needed if the lower default is too low, and
 /// its value is never below the higher default.
 extension MemberlistProgram {
-    /// Returns the flags that the slowest of `scenarios` need; none without such connections.
+    /// Returns the flags that the slowest of `scenarios` need; empty if none uses such connections.
     static func transportFlags(for scenarios: [Scenario]) -> [Assignment] {
         let withConnections = scenarios.filter(\.network.opensConnections)
         let writerCount = withConnections.map(neededWriterCount(in:)).max() ?? 0
@@ -41,6 +42,7 @@ extension MemberlistProgram {
             flags.append(Assignment(name: "packet-dial-timeout", value: timeout))
         }
 
+        // `stream-timeout` limits a longer exchange over TCP, such as a push-pull of the state.
         let lowerStreamTimeoutMilliseconds = 2_000
         if neededMilliseconds > lowerStreamTimeoutMilliseconds {
             flags.append(Assignment(name: "stream-timeout", value: timeout))
@@ -50,6 +52,8 @@ extension MemberlistProgram {
 
     /// Returns the number of packets that a node must be able to write at the same time.
     private static func neededWriterCount(in scenario: Scenario) -> Int {
+        // In each gossip interval, a node sends a packet to each of `fanout` peers. The fallbacks
+        // are for protocols other than memberlist, which may have no fan-out or no interval.
         let packetsPerInterval = scenario.broadcastProtocol.rule.fanout ?? 0
         let intervalMilliseconds = scenario.broadcastProtocol.batching.interval?.inMilliseconds ?? 1
 

@@ -2,8 +2,8 @@ import Engine
 import Formats
 import Search
 
-/// A program built on memberlist: its defaults, the settings that its users can change, and the way
-/// to write them.
+/// A program built on the gossip library memberlist: its defaults, the settings that it *exposes*
+/// for its users to change, and the way to write them.
 ///
 /// For example, the setting that we call `batch-interval` is `gossip_interval` in Consul's
 /// configuration file, and the flag `-memberlist.gossip-interval` of Mimir.
@@ -13,7 +13,8 @@ struct MemberlistProgram: Sendable {
 
     /// The form of a program's configuration.
     enum Syntax: Sendable {
-        /// A block of HCL with this name: `gossip_lan = { gossip_interval = "100ms" }`.
+        /// A block with this name in HCL, HashiCorp's configuration language:
+        /// `gossip_lan = { gossip_interval = "100ms" }`.
         case block(String)
         /// Flags with this prefix: `--cluster.gossip-interval=100ms`.
         case flags(String)
@@ -45,8 +46,11 @@ struct MemberlistProgram: Sendable {
     /// True if users can change the setting that we call `name`.
     func exposes(_ name: String) -> Bool { exposedSettings.contains { $0.name == name } }
 
-    /// Returns the defaults, changed by the `given` values that the program can have, and then by
-    /// the `chosen` ones. Unless it is given, the time-out of a probe follows a chosen interval.
+    /// Returns the defaults, overridden first by the exposed settings that the user has `given`,
+    /// and then by the settings that a search has `chosen`.
+    ///
+    /// Nodes probe each other to detect failures. Unless the user has given the probe time-out, it
+    /// is scaled with a chosen probe interval: half the interval gives half the time-out.
     func values(given: SettingValues, chosen: [SearchSpace.SettingChoice]) -> SettingValues {
         let exposedGiven = given.filter { exposes($0.key) }
         let baseline = defaults.merging(exposedGiven) { _, new in new }
@@ -54,10 +58,11 @@ struct MemberlistProgram: Sendable {
         var values = baseline
         for setting in chosen { values[setting.name] = setting.text }
 
-        if given["probe-timeout"] == nil, let probes = Self.probeTiming(in: baseline),
+        let hasGivenTimeout = given["probe-timeout"] != nil
+        if !hasGivenTimeout, let baselineProbes = Self.probeTiming(in: baseline),
             let interval = Self.timeSpan("probe-interval", in: values)
         {
-            values["probe-timeout"] = "\(probes.probeTimeout(following: interval))"
+            values["probe-timeout"] = "\(baselineProbes.probeTimeout(following: interval))"
         }
         return values
     }
@@ -89,10 +94,11 @@ struct MemberlistProgram: Sendable {
         return values
     }
 
-    /// Returns the text that changes the defaults to `values`, with which the program runs in
-    /// `scenarios`; empty if nothing changes.
+    /// Returns the configuration that changes the defaults to `values`, such as
+    /// `--cluster.gossip-interval=100ms`; empty if nothing changes. `scenarios` describe the
+    /// clusters in which the program is to run.
     func configurationLine(for values: SettingValues, in scenarios: [Scenario]) -> String {
-        // A fan-out needs no change if it has the same effect as the default in this cluster.
+        // Compare fan-outs by their effect: among 4 nodes, 3 and 5 both reach all the other nodes.
         let nodeCount = scenarios.map(\.nodeCount).max() ?? 1
         let effectiveDefaults = Self.clampingFanout(defaults, nodeCount: nodeCount)
         let effectiveValues = Self.clampingFanout(values, nodeCount: nodeCount)
@@ -103,7 +109,7 @@ struct MemberlistProgram: Sendable {
             changes.append(Assignment(name: nameInProgram, value: values[name] ?? ""))
         }
 
-        // Over TCP, slow links may need more writers or longer time-outs.
+        // With a TCP connection per packet, slow links may need flags such as a longer time-out.
         changes += Self.transportFlags(for: scenarios)
         if changes.isEmpty { return "" }
 

@@ -1,23 +1,27 @@
 import Engine
 import Search
 
-/// The answer for one of the programs that are built on memberlist, such as
-/// `--cluster.pushpull-interval=1s` for Alertmanager.
+/// The settings with which a program that is built on the gossip library memberlist meets the
+/// user's goals, such as `--cluster.pushpull-interval=1s` for Alertmanager.
 ///
-/// A *trial* is one choice of settings with the results of its runs.
+/// - A program *exposes* only some of memberlist's settings for its users to change.
+/// - A *trial* is one choice of settings with the results of its runs.
+/// - A search has an *axis* for each setting, with the values to try. It starts from its `current`
+///   settings, which are the *baseline*.
+/// - *Push-pull* is a periodic exchange of the whole state, which repairs what gossip has missed.
 ///
 /// The advice is simulated exactly as it is printed, with the program's defaults from
 /// `MemberlistProgram+Table.swift` for everything else. `PastedAdviceTests` parses the printed
 /// lines, and checks them with other seeds and its own copy of the defaults.
 struct ProgramAdvice {
     let program: MemberlistProgram
-    /// False if the program does not use gossip for updates of this size.
+    /// False if the program does not use gossip for values as large as those in the question.
     let isSimulated: Bool
     /// True if the program has a setting that the search may change.
     let isTunable: Bool
     /// The trial with the program's defaults, overridden by the user's settings.
     private(set) var baselineTrial: Trial?
-    /// The settings that meet the goals; nil if none do.
+    /// The trial with the settings that meet the goals; nil if none do.
     private(set) var recommendedTrial: Trial?
     /// True if the program misses the goals with the user's settings, but meets them with its
     /// defaults.
@@ -45,12 +49,14 @@ struct ProgramAdvice {
         let gossipsAllValues = question.conditionScenarios.allSatisfy {
             $0.workload.valueSize <= program.maxGossipValueBytes
         }
+        // Failure detection sends no values, so their size does not matter there.
         isSimulated = question.isAboutFailureDetection || gossipsAllValues
         guard isSimulated else { return }
 
         baselineTrial = try search.trial(of: search.current, with: runs)
         recommendedTrial = try recommendation(in: search, best: best, with: runs)
-        guard recommendedTrial == nil else { return }
+        let canMeetGoals = recommendedTrial != nil
+        if canMeetGoals { return }
 
         // Nothing meets the goals. Find out whether the user's own settings are the cause.
         let baselineValues = program.values(given: given, chosen: search.current)
@@ -112,13 +118,14 @@ struct ProgramAdvice {
     /// change; nil if there is none.
     ///
     /// Unless the user has listed the intervals, the default comes first, and then the others from
-    /// the longest down. A full search would go straight to the shortest, because that costs only a
-    /// few extra messages.
+    /// the longest down. So the advice is the longest interval that suffices. A full search, in
+    /// contrast, would pick the shortest, which costs only a few extra messages.
     private static func tuningPushPull(in search: SettingSearch, with runs: RunCache) throws
         -> Trial?
     {
-        let pushPullInterval = "gossip-interval"
-        guard let axis = search.space.others.first(where: { $0.name == pushPullInterval }) else {
+        let ourNameForPushPullInterval = "gossip-interval"
+        let axes = search.space.others
+        guard let axis = axes.first(where: { $0.name == ourNameForPushPullInterval }) else {
             return nil
         }
         for interval in axis.values {
@@ -140,7 +147,8 @@ struct ProgramAdvice {
         return program.configurationLine(for: values, in: recommendedTrial.scenarios)
     }
 
-    /// True if the program meets the goals with the user's settings on top of its defaults.
+    /// True if the program meets the goals with the user's settings on top of its defaults, and
+    /// needs no other configuration.
     var givenSettingsSuffice: Bool {
         guard let recommendedTrial else { return false }
 

@@ -2,20 +2,22 @@ import ArgumentParser
 import Engine
 import Formats
 
-/// The arguments of `advise`, with memberlist's names of settings translated to ours:
-/// `-memberlist.gossip-interval=200ms` becomes `--batch-interval=200ms`.
+/// The arguments of `advise`, with the names that the gossip library memberlist has for its
+/// settings translated to ours: `-memberlist.gossip-interval=200ms` becomes
+/// `--batch-interval=200ms`.
 ///
 /// In a question about memberlist, its names take precedence over ours, so that a setting copied
 /// from Consul's documentation works: `--gossip-interval` is the time between packets, not between
-/// anti-entropy exchanges. The other commands keep our meaning, because stored scenarios rely on
-/// it.
+/// *anti-entropy* exchanges, the periodic repairs of missed values. The other commands keep our
+/// meaning, because stored scenarios rely on it.
 struct TranslatedArguments {
     private(set) var arguments: [String]
     /// Each translated option, with the spelling that the user gave.
     private var spellings: [(ours: String, users: String)] = []
 
     /// Throws a `ValidationError` for a configuration file, or for a memberlist setting that does
-    /// not affect the question. Probe settings are accepted only if `isAboutFailureDetection`.
+    /// not affect the question. Settings such as `--probe-interval` affect only a question about
+    /// failure detection.
     init(_ arguments: [String], isAboutFailureDetection: Bool = false) throws {
         // A word without an option gets one first: `heap` becomes `--topology heap`.
         let original = try BareWord.insertingOptions(arguments)
@@ -30,7 +32,8 @@ struct TranslatedArguments {
     }
 
     /// Replaces the shorthand in `--fanout 3`, because the search knows settings only by their full
-    /// names.
+    /// names. It means the peers of an anti-entropy round if only anti-entropy spreads values, and
+    /// otherwise the peers to which a new value is sent.
     private mutating func translateFanout(in original: [String]) {
         let ours = Self.isAboutAntiEntropy(original) ? "--gossip-fanout" : "--dissemination-fanout"
         for (index, word) in original.enumerated() where Self.option(in: word) == "--fanout" {
@@ -52,12 +55,13 @@ struct TranslatedArguments {
             // anti-entropy interval.
             if option == "--gossip-interval" && hasBatchInterval { continue }
 
+            // `--probe_interval` becomes `--probe-interval`.
             if isAboutFailureDetection, let name = MemberlistNames.probeSettingName(of: option) {
                 arguments[index] = Self.replacingOption(in: word, with: "--\(name)")
                 continue
             }
 
-            // A setting that has no translation, such as `-memberlist.bind-port`.
+            // A setting such as `-memberlist.bind-port`, or a probe setting in any other question.
             if MemberlistNames.isOtherMemberlistOption(option) {
                 throw ValidationError(
                     "'\(option)' does not affect how fast changes spread. These do: "
@@ -65,6 +69,7 @@ struct TranslatedArguments {
                         + "--push-pull-interval and --rejoin-interval.")
             }
 
+            // Options such as `--node-count`, and those that already have our name, stay.
             guard let name = MemberlistNames.settingName(of: option) else { continue }
             let ours = "--\(name)"
             guard option != ours else { continue }
@@ -129,11 +134,13 @@ struct TranslatedArguments {
             return optionName.hasPrefix("config") ? refusal(ofFile: word) : nil
         }
 
+        // A word such as `0.5` is a number, not a path.
         let startsWithDigit = word.first?.isNumber ?? false
         let isPath = !startsWithDigit && word.contains { $0 == "." || $0 == "/" }
         if isPath { return refusal(ofFile: word) }
 
         guard isFirst else { return nil }
+        // These are the names that may stand without an option, such as `heap`.
         if let name = word.closestMatch(among: BareWord.allNames) {
             return "'\(word)' names nothing; did you mean '\(name)'?"
         }
@@ -153,14 +160,19 @@ struct TranslatedArguments {
     /// Returns true for `--protocol memberlist`, `--protocol swim` or a preset such as
     /// `--preset memberlist-wan`, and if no option chooses a protocol.
     private static func isAboutMemberlist(_ arguments: [String]) -> Bool {
-        let rule =
+        // `--dissemination` chooses a protocol too.
+        let protocolName =
             value(of: "--protocol", in: arguments) ?? value(of: "--dissemination", in: arguments)
-        if let rule { return ["memberlist", "swim"].contains(rule) }
+        if let protocolName { return ["memberlist", "swim"].contains(protocolName) }
 
         if let preset = value(of: "--preset", in: arguments) {
             return preset.hasPrefix("memberlist")
         }
-        return ["--gossip-mode", "--topology"].allSatisfy { value(of: $0, in: arguments) == nil }
+
+        let impliesOtherProtocol = ["--gossip-mode", "--topology"].contains {
+            value(of: $0, in: arguments) != nil
+        }
+        return !impliesOtherProtocol
     }
 
     /// Returns true for `--protocol none`, for textbook gossip such as `--protocol push-pull`, and
@@ -169,7 +181,8 @@ struct TranslatedArguments {
         guard let name = value(of: "--protocol", in: arguments) else {
             return value(of: "--gossip-mode", in: arguments) != nil
         }
-        return name == "none" || BareWord.gossipOptions(called: String(name)) != nil
+        let isTextbookGossip = BareWord.gossipOptions(called: String(name)) != nil
+        return name == "none" || isTextbookGossip
     }
 
     /// Returns true if one of the times in a list such as `1s,0ms` is 0, with or without a unit. Of

@@ -1,13 +1,12 @@
 import ArgumentParser
 import Engine
 import Formats
-import Maelstrom
-import Text
 
 /// `gossip-lab bench`: measures the engine's speed on this machine, and checks its counts.
 ///
 /// In a *flood*, each node forwards a new value to its neighbours. Theory gives the exact number of
-/// messages that this takes, so a measurement also shows whether the engine is right.
+/// messages that this takes, so a measurement also shows whether the engine is right. A *preset*
+/// is a built-in scenario with a name, such as `maelstrom-grid`.
 struct BenchCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "bench",
@@ -38,7 +37,7 @@ struct BenchCommand: ParsableCommand {
         let valueCount: Int
     }
 
-    /// Each flood has about three million deliveries.
+    /// Each flood has about three million deliveries of a message.
     private static let usualFloods = [
         FloodSize(nodeCount: 25, valueCount: 50_000),
         FloodSize(nodeCount: 1_000, valueCount: 1_000),
@@ -87,6 +86,7 @@ struct BenchCommand: ParsableCommand {
 
     func run() throws {
         if let protocolFile {
+            // `typed` loads the file at a path that the user has typed.
             var file = try ProtocolFile.typed(protocolFile)
             file.hasLegacyCopying = legacyCopying
             let benchmark = try ProtocolBenchmark(file)
@@ -99,6 +99,7 @@ struct BenchCommand: ParsableCommand {
         if !report.isExact { throw ExitCode.invalidRun }
     }
 
+    /// Measures a single flood if `--node-count` is given, and otherwise all floods and presets.
     private func measureEngine() -> Report {
         if let nodeCount {
             let flood = FloodMeasurement(
@@ -119,13 +120,13 @@ struct BenchCommand: ParsableCommand {
             }
         }
 
-        let preset = Self.median(by: \.seconds) { PresetRun() }
+        let maelstromGrid = Self.median(by: \.seconds) { PresetRun() }
 
         let ethereumNodeCounts = large ? [1_000, 10_000] : [1_000]
         let ethereum = ethereumNodeCounts.map { nodeCount in
             Self.median(by: \.seconds) { EthereumRun(nodeCount: nodeCount) }
         }
-        return Report(floods: floods, preset: preset, ethereum: ethereum)
+        return Report(floods: floods, preset: maelstromGrid, ethereum: ethereum)
     }
 
     /// Measures `roundCount` times, and returns the measurement with the median time.
@@ -134,174 +135,5 @@ struct BenchCommand: ParsableCommand {
     ) -> Measurement {
         let measurements = (0..<roundCount).map { _ in measure() }
         return measurements.sorted { seconds($0) < seconds($1) }[roundCount / 2]
-    }
-}
-
-extension BenchCommand {
-    /// A flood of a graph, timed from the first broadcast to the last delivery.
-    struct FloodMeasurement {
-        let graph: Graph
-        /// A checksum of the links, with which another simulator can confirm the same graph.
-        let linkChecksum: Int
-        let nodeCount: Int
-        let valueCount: Int
-        /// The number of messages that arrived.
-        let deliveryCount: Int
-        /// The number of messages that must arrive according to theory.
-        let expectedDeliveryCount: Int
-        /// The number of values that reached every node.
-        let completeCount: Int
-        /// The wall time, without building the cluster.
-        let seconds: Double
-
-        init(nodeCount: Int, valueCount: Int, graph: Graph = .grid) {
-            var flood = GridFlood(
-                nodeCount: nodeCount, valueCount: valueCount, topology: graph.topology)
-            linkChecksum = flood.linkChecksum
-
-            let start = ContinuousClock.now
-            flood.run()
-            seconds = (ContinuousClock.now - start) / .seconds(1)
-
-            self.graph = graph
-            self.nodeCount = nodeCount
-            self.valueCount = valueCount
-            deliveryCount = flood.deliveryCount
-            expectedDeliveryCount = flood.expectedDeliveryCount
-            completeCount = flood.completeCount
-        }
-
-        /// True if every value reached every node, with exactly the expected number of messages.
-        var isExact: Bool { deliveryCount == expectedDeliveryCount && completeCount == valueCount }
-
-        var deliveriesPerSecond: Double { Double(deliveryCount) / seconds }
-
-        fileprivate var json: JSONValue {
-            [
-                "node-count": JSONValue(nodeCount),
-                "topology": .string(graph.rawValue),
-                "link-checksum": JSONValue(linkChecksum),
-                "value-count": JSONValue(valueCount),
-                "complete-count": JSONValue(completeCount),
-                "delivery-count": JSONValue(deliveryCount),
-                "seconds": JSONValue(seconds),
-                "deliveries-per-second": JSONValue(deliveriesPerSecond),
-                "valid?": .bool(isExact),
-            ]
-        }
-    }
-
-    /// The preset `maelstrom-grid`, timed from its cluster to its report.
-    struct PresetRun {
-        /// The number of messages with which a value floods the preset's grid of 25 nodes.
-        static let expectedMessagesPerBroadcast = 56
-
-        let name: String
-        /// The number of messages between nodes per broadcast; nil if there was no broadcast.
-        let messagesPerBroadcast: Double?
-        /// True if every value reached every node.
-        let isValid: Bool
-        /// The wall time, without starting the program.
-        let seconds: Double
-
-        init() {
-            let preset = NamedScenario.maelstromGrid
-
-            let start = ContinuousClock.now
-            let report = Experiment(preset.scenario).run()
-            seconds = (ContinuousClock.now - start) / .seconds(1)
-
-            name = preset.name
-            messagesPerBroadcast = report.traffic.messagesPerBroadcast
-            isValid = report.isValid
-        }
-
-        /// True if nothing was lost, and each broadcast took the expected number of messages.
-        var isExact: Bool {
-            isValid && messagesPerBroadcast == Double(Self.expectedMessagesPerBroadcast)
-        }
-
-        fileprivate var json: JSONValue {
-            [
-                "name": .string(name),
-                "msgs-per-broadcast": JSONValue(messagesPerBroadcast ?? .nan),
-                "seconds": JSONValue(seconds),
-                "valid?": .bool(isExact),
-            ]
-        }
-    }
-
-    /// All measurements.
-    struct Report {
-        let floods: [FloodMeasurement]
-        /// Nil if only a single flood was requested.
-        let preset: PresetRun?
-        var ethereum: [EthereumRun] = []
-
-        /// True if every count is as theory predicts.
-        var isExact: Bool {
-            if let preset, !preset.isExact { return false }
-            return floods.allSatisfy(\.isExact) && ethereum.allSatisfy(\.isValid)
-        }
-
-        /// The report as text: one measurement per line, then any mismatches, and the verdict last.
-        var text: String {
-            var lines = floodLines
-            if let preset {
-                lines.append("\(preset.name)   \((1_000 * preset.seconds).fixed(1)) ms")
-            }
-            lines += ethereum.map { $0.text(relativeTo: preset) }
-
-            lines += mismatchLines
-            lines.append(isExact ? "valid: every count is exact" : "INVALID: the engine is wrong")
-            return lines.joined(separator: "\n")
-        }
-
-        /// A table with rows such as `25 nodes   2800000 deliveries   36.3 million/s   grid`.
-        private var floodLines: [String] {
-            let rows = floods.map { flood in
-                [
-                    "\(flood.nodeCount) nodes", "\(flood.deliveryCount) deliveries",
-                    "\((flood.deliveriesPerSecond / 1e6).fixed(1)) million/s",
-                ]
-            }
-            let widths = (0..<3).map { column in rows.map { $0[column].count }.max() ?? 0 }
-
-            return zip(rows, floods).map { row, flood in
-                let cells = zip(row, widths).map { cell, width in cell.rightAligned(to: width) }
-                return (cells + [flood.graph.rawValue]).joined(separator: "   ")
-            }
-        }
-
-        /// A line for each measurement whose counts differ from theory.
-        private var mismatchLines: [String] {
-            var lines: [String] = []
-            for flood in floods where !flood.isExact {
-                lines.append(
-                    "\(flood.nodeCount) nodes: \(flood.deliveryCount) deliveries instead of "
-                        + "\(flood.expectedDeliveryCount), \(flood.completeCount) of "
-                        + "\(flood.valueCount) values everywhere")
-            }
-            if let preset, !preset.isExact {
-                let expected = PresetRun.expectedMessagesPerBroadcast
-                lines.append("\(preset.name): not \(expected) messages per broadcast, or a loss")
-            }
-            for run in ethereum where !run.isValid {
-                lines.append("\(run.name): a value is missing")
-            }
-            return lines
-        }
-
-        /// The report as a JSON object, whose members are named like options and Maelstrom's
-        /// results.
-        var json: JSONValue {
-            [
-                "version": .string(Release.version),
-                "floods": .array(floods.map(\.json)),
-                "preset": preset?.json ?? .null,
-                "ethereum": .array(ethereum.map { $0.json(relativeTo: preset) }),
-                "valid?": .bool(isExact),
-            ]
-        }
     }
 }

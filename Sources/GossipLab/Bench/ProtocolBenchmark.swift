@@ -8,9 +8,9 @@ import Text
 /// The speed of a protocol that is written in a Python file, which `gossip-lab bench --protocol`
 /// prints.
 ///
-/// The file runs in a Python process, which gets the nodes' events over a pipe. The *bare echo*
-/// sends that process empty requests, and so measures the pipes alone. Two runs of the protocol
-/// follow, in a small and in a large cluster.
+/// The file runs in a Python process, which gets the nodes' *events*, such as messages and timers,
+/// over a pipe. The *bare echo* sends that process empty requests, and so measures the pipes alone.
+/// Two runs of the protocol follow, in a small and in a large cluster.
 struct ProtocolBenchmark {
     /// A timed part of the benchmark.
     private struct Part {
@@ -27,6 +27,7 @@ struct ProtocolBenchmark {
         let echoCount = 10_000
         let echoSeconds = try Self.seconds { try file.echo(count: echoCount) }
 
+        // Each cluster is given by command-line options. The defaults are 25 nodes at 100 op/s.
         let defaultCluster = ""
         let largeCluster =
             "--topology random-regular:8 --node-count 10000 --until-converged --network ideal"
@@ -41,12 +42,14 @@ struct ProtocolBenchmark {
     private static func run(_ name: String, of file: ProtocolFile, with options: String) throws
         -> Part
     {
+        // A file's runner handles the nodes' events by calling the Python code.
         let counter = CountingRunner(file.runner)
         var countedFile = file
         countedFile.runner = counter
 
         var scenario = try GivenSettings(arguments: options.shellWords()).scenario()
-        scenario.broadcastProtocol.switchRule(DisseminationRule(countedFile))
+        let protocolInFile = DisseminationRule(countedFile)
+        scenario.broadcastProtocol.switchRule(protocolInFile)
 
         let seconds = seconds { _ = Experiment(scenario).run() }
         return Part(
@@ -95,6 +98,7 @@ private final class CountingRunner: ProtocolRunner {
         return try runner.handle(event, at: &node)
     }
 
+    /// Lets the runner compute coming events early. They are counted when they reach `handle`.
     func prefetch(_ events: [ExpectedEvent]) -> Int { runner.prefetch(events) }
 
     func fields(of node: NodeContext) -> [ProtocolField] { runner.fields(of: node) }

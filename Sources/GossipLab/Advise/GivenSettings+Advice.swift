@@ -1,0 +1,73 @@
+import ArgumentParser
+import Engine
+import Formats
+
+/// The steps by which `advise` turns options into *scenarios*, the full descriptions of its runs.
+///
+/// `GivenSettings` holds only what was given, such as `--node-count 100`. Every other setting of a
+/// scenario comes from a *base* scenario with the defaults. In *failure detection*, each node sends
+/// a periodic *probe* to a peer, and suspects the peer if no reply comes within a time-out.
+extension GivenSettings {
+    /// Parses options such as `[["--node-count", "100"], ["--tcp"]]`.
+    static func parsing(_ options: [[String]]) throws -> GivenSettings {
+        try ScenarioOptions.parse(reading: options.flatMap(\.self)).given
+    }
+
+    /// Returns the scenario for these settings plus `values`. `baseline` is the scenario without
+    /// `values`. Unless it is given, the probe time-out is scaled with the probe interval: half the
+    /// baseline's interval gives half its time-out.
+    func scenario(
+        adding values: [(name: String, value: String)], to baseline: Scenario,
+        defaults base: Scenario
+    ) throws -> Scenario {
+        let chosen = try values.map { try Setting.parser(of: $0.name)($0.value) }
+        let all = adding(GivenSettings(chosen))
+        var scenario = try all.scenario(base: base)
+
+        if !all.contains("probe-timeout") {
+            scenario.membership.probeTimeout = baseline.membership.probeTimeout(
+                following: scenario.membership.probeInterval)
+        }
+        return scenario
+    }
+
+    /// Returns the settings for a question about failure detection. `faults` is the value of
+    /// `--under`. If it is `pause`, an eighth of the nodes stall: they neither send nor receive,
+    /// but their timers keep running.
+    ///
+    /// Throws a `ValidationError` if the goals or the scenario do not allow such a question.
+    func forFailureDetection(
+        goals: [Goal], under faults: String?, base: Scenario
+    ) throws -> GivenSettings {
+        guard goals.allSatisfy(\.isAboutFailureDetection) else {
+            throw ValidationError(
+                "'detect' and 'false-deaths' cannot be combined with other goals: run "
+                    + "'advise' once for each kind.")
+        }
+
+        let scenario = try scenario(base: base)
+        guard scenario.detectsFailures else {
+            throw ValidationError("failure detection needs memberlist with probes.")
+        }
+        guard scenario.nodeCount > 2, scenario.nodeCount <= 300 else {
+            throw ValidationError(
+                "'--node-count' must be 3 to 300 here, not \(scenario.nodeCount): the cost is "
+                    + "quadratic.")
+        }
+
+        guard let faults else { return self }
+        guard faults == "pause" else {
+            throw ValidationError(
+                "'--under' must be 'pause' with such goals; give other faults as --fault "
+                    + "'cut n3|* at 10s for 20s'.")
+        }
+
+        let pausedCount = max(1, scenario.nodeCount / 8)
+        let lastPaused = NodeID(pausedCount - 1)
+        // A fault must end before the clients' time limit, even though these runs have no clients.
+        let pause = [
+            "--fault", "pause n0-\(lastPaused) at 10s for 5s", "--stall", "--time-limit", "20",
+        ]
+        return adding(try GivenSettings.parsing([pause]))
+    }
+}
