@@ -1,10 +1,11 @@
 import Engine
 
-/// Explains why no message with a value was sent to a node, as far as the value's journey and the
-/// topology show it. An example is `n2, which has a link to it, never had it`.
+/// Explains why no message with a value was sent to a node that lacks the value. An example is
+/// `n2, which has a link to it, never had it`.
 ///
-/// An *absence* is a node that lacks the value, and a *learning* is the event in which a node got
-/// the value.
+/// The evidence is the topology and the `ValueJourney`, the record of how the value spread. In that
+/// record, an *absence* is a node that lacks the value, and a *learning* is the event in which a
+/// node got the value. The first learning is at the *origin*, which got the value from a client.
 struct AbsenceCauses {
     private let journey: ValueJourney
     private let learningsOfNode: [NodeID: [ValueJourney.Learning]]
@@ -13,6 +14,7 @@ struct AbsenceCauses {
     private let linkSources: [[NodeID]]
     /// The nodes that receive values, but pass none on.
     private let silentNodes: NodeSet
+    /// True if the protocol is a flood: nodes forward a new value to their neighbours, once.
     private let floods: Bool
     /// The protocol's own words for why a node with the value did not send it to a neighbour.
     private let reasonForNotSending: String?
@@ -26,13 +28,14 @@ struct AbsenceCauses {
         reasonForNotSending = broadcastProtocol.traits.wording.reasonForNotSending
 
         // The links can be the reason only if the value travels along them. It does in a flood, and
-        // in acked-flood, GossipSub and protocol files. Those three are recognized by having a
-        // repair of their own for some losses, such as retries.
+        // in acked-flood, GossipSub and protocol files. Those three are recognized by their
+        // `partialRepair`, a way of their own to make up for some losses, such as retries.
         let hasOwnRepair = broadcastProtocol.traits.recovery.partialRepair != nil
         let followsLinks = floods || hasOwnRepair
 
-        // If no node has the value, none could send it.
-        let canBlameLinks = followsLinks && journey.heldCount > 0
+        // If no node has the value, none could send it, whatever the links.
+        let isHeldByAnyNode = journey.heldCount > 0
+        let canBlameLinks = followsLinks && isHeldByAnyNode
         linkSources = canBlameLinks ? Self.linkSources(in: scenario) : []
     }
 
@@ -53,10 +56,11 @@ struct AbsenceCauses {
     /// 1. The node had the value, and lost it in a crash. That is a reason only in a flood, which
     ///    never sends a value again.
     /// 2. A fault was in the way while the value spread, and the protocol is not a flood.
-    /// 3. No neighbour ever had the value.
+    /// 3. The node has no neighbour, or no neighbour ever had the value.
     /// 4. Neighbours had the value, but did not send it.
     func cause(of absence: ValueJourney.Absence) -> String? {
-        guard !linkSources.isEmpty else { return nil }
+        let canBlameLinks = !linkSources.isEmpty
+        guard canBlameLinks else { return nil }
 
         let wasLostInCrash = absence.forgottenAt != nil
         if wasLostInCrash { return floods ? "a flood passes only once" : nil }
@@ -83,6 +87,9 @@ struct AbsenceCauses {
         // The extra microsecond gives the span a length even if only the origin had the value.
         let spreading = first.at...(last.at + .microseconds(1))
         let origin = first.node
+
+        // A blockage is a cut between the two nodes, or a crash or a pause of either. Its `node` is
+        // nil for a cut that isolated neither of them.
         guard let fault = journey.faults.blockage(from: origin, to: node, during: spreading),
             let struckNode = fault.node
         else { return nil }
@@ -107,9 +114,8 @@ struct AbsenceCauses {
         if haveAllCrashed { return "\(firstHolder) crashed before it had sent it to anyone" }
 
         // The protocol itself is the reason only if no drop, crash or cut is to blame.
-        guard journey.state == .diedOut(isCutOff: false), let reasonForNotSending else {
-            return nil
-        }
+        let hasStoppedWithoutFault = journey.state == .diedOut(isCutOff: false)
+        guard hasStoppedWithoutFault, let reasonForNotSending else { return nil }
         let holders = learnings.count == 1 ? "\(firstHolder)" : "each neighbour with the value"
         return "\(holders) \(reasonForNotSending)"
     }

@@ -1,21 +1,20 @@
 import ArgumentParser
-import Checkers
 import Engine
 import Files
 import Formats
 import Harness
 import Maelstrom
 import Text
-import Workloads
 
 /// `gossip-lab explain`: explains how one value of a run spread, as in `gossip-lab explain 17`.
 ///
-/// The run is simulated from the options, or read from a trace or from the log of a test of real
-/// nodes. In each case, its events are folded into a `ValueJourney`, which an `Explanation` puts
-/// into words. With `--lost` or `--slowest`, a first pass over the run finds the value.
+/// The run is simulated from the options, or read from a file (`ExplainCommand+StoredRun`): either
+/// the trace of a simulated run, or the log of a test of real nodes. In each case, the run's events
+/// are collected in a `ValueJourney`, which an `Explanation` puts into words.
 ///
-/// `validate` sorts out the arguments. Then `answer(showing:)` leads to one of the two extensions
-/// below: for a simulated run, or for a run in a file.
+/// With `--lost` or `--slowest`, the user asks for a *notable* value, which a first pass over the
+/// run must find. A *bare word* is an argument without an option, such as `17` or `heap`. A
+/// *session* is a run that was saved from the interactive dashboard.
 struct ExplainCommand: ParsableCommand {
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case text, csv
@@ -49,7 +48,7 @@ struct ExplainCommand: ParsableCommand {
             after Ctrl-C, which ends the run with what happened so far, or the reading of a log.
             """)
 
-    /// The first word, which `validate` sorts out with the others. It need not be the value.
+    /// The first bare word. The help calls it the value, but `validate` accepts any order.
     @Argument(
         help: ArgumentHelp(
             "The value: 0 for the first one that a client broadcast, 1 for the next … (default: 0)",
@@ -63,7 +62,7 @@ struct ExplainCommand: ParsableCommand {
     private var number: ValueID?
 
     /// True if value 0 is explained because the user chose none.
-    private var isValueAssumed: Bool { number == nil && notable == nil }
+    var isValueAssumed: Bool { number == nil && notable == nil }
 
     @Option(
         help: ArgumentHelp(
@@ -80,7 +79,8 @@ struct ExplainCommand: ParsableCommand {
     @OptionGroup(title: "A session of the dashboard")
     var repetition: SessionOptions
 
-    /// The run. It is kept because a pipe can be read only once.
+    /// The run that the options describe. `validate` keeps it, because the options may name a pipe,
+    /// which can be read only once.
     private var request = RunRequest()
 
     /// The properties that come from the command line. `validate` sets the others.
@@ -96,10 +96,11 @@ struct ExplainCommand: ParsableCommand {
         var words = repetition.words
         if let first { words.insert(first, at: 0) }
 
+        // A test's folder is short for `--trace`.
         if trace == nil, let index = words.firstIndex(where: Self.isPathOfTest) {
             trace = words.remove(at: index)
         }
-        if let path = words.first(where: { $0.contains("/") && BareWord.option(for: $0) == nil }) {
+        if let path = words.first(where: Self.isUnknownPath) {
             throw ValidationError(
                 "there is no run in '\(path)': give the folder that 'gossip-lab test' has printed.")
         }
@@ -114,20 +115,36 @@ struct ExplainCommand: ParsableCommand {
             throw ValidationError(
                 "'--trace \(trace)' has a scenario of its own: leave its options out.")
         }
+
+        // Standard output must not be redirected to the file that is read.
         try checkFilesDiffer(inputs: [trace].compactMap(\.self))
     }
 
     /// Returns true for the folder or the log of a test: `store/latest`, `store/latest/log.ndjson`.
     private static func isPathOfTest(_ word: String) -> Bool {
-        guard Int(word) == nil, !BareWord.allNames.contains(word) else { return false }
-        return word.hasSuffix("/log.ndjson") || RunStore.logPath(in: word) != word
+        let isNumberOrSettingName = Int(word) != nil || BareWord.allNames.contains(word)
+        if isNumberOrSettingName { return false }
+        if word.hasSuffix("/log.ndjson") { return true }
+
+        let isFolderWithLog = RunStore.logPath(in: word) != word
+        return isFolderWithLog
+    }
+
+    /// Returns true for a word with a slash that stands for no option, as a protocol file would.
+    private static func isUnknownPath(_ word: String) -> Bool {
+        word.contains("/") && !standsForOption(word)
+    }
+
+    /// Returns true for a word such as `heap`, which is short for `--topology heap`.
+    private static func standsForOption(_ word: String) -> Bool {
+        BareWord.option(for: word) != nil
     }
 
     /// Returns true for `17` or `slowest`, and for a word such as `1x` that is more likely a
     /// mistyped value than a mistyped name of a setting.
     private static func isMeantAsValue(_ word: String) -> Bool {
         if Int(word) != nil { return true }
-        if BareWord.option(for: word) != nil { return false }
+        if standsForOption(word) { return false }
         if NotableValue(rawValue: word) != nil { return true }
 
         let looksLikeName = word.count > 3 && (word.first?.isLetter ?? false)
@@ -165,7 +182,7 @@ struct ExplainCommand: ParsableCommand {
         let answer = try answer(showing: ProgressLine())
         try StandardOutput.writeLine(answer.text)
 
-        // A partial run need not have been interrupted: the end of a session also leaves one.
+        // A session that ends early also gives a partial answer. Only Ctrl-C changes the status.
         if answer.isPartial && ProgressLine.isInterrupted { throw ExitCode.interrupted }
     }
 
@@ -173,6 +190,7 @@ struct ExplainCommand: ParsableCommand {
         defer { progressLine.clear() }
         guard let trace else { return try simulatedAnswer(showing: progressLine) }
 
+        // The run is in a file.
         var value = number ?? ValueID(0)
         if let notable {
             let found = try notable.findValue(inFileAt: trace, showing: progressLine)
@@ -184,12 +202,13 @@ struct ExplainCommand: ParsableCommand {
     }
 
     /// Returns `explanation` in the chosen format. Throws if no client has broadcast the value.
-    private func formattedAnswer(from explanation: Explanation) throws -> Answer {
+    func formattedAnswer(from explanation: Explanation) throws -> Answer {
         guard !explanation.isUnknownValue else { throw InputFailure(explanation.unknownValueText) }
 
         switch format {
         case .text: return Answer(text: explanation.text, isPartial: explanation.isPartial)
         case .csv:
+            // A value is hidden if it could not be found in the messages of real nodes.
             if explanation.isValueHidden {
                 return emptyAnswer(noting: Explanation.hiddenValueFact.line)
             }
@@ -219,6 +238,7 @@ extension ExplainCommand {
     private func simulatedAnswer(showing progressLine: ProgressLine) throws -> Answer {
         request.printWarnings()
         let experiment = Experiment(request.scenario)
+        // `update` shows the progress, and returns false after Ctrl-C.
         let shouldContinue = { (progress: RunProgress) in progressLine.update { progress.text } }
 
         var value = number ?? ValueID(0)
@@ -239,7 +259,7 @@ extension ExplainCommand {
         progressLine.clear()
         request.printResultWarnings(journey.scriptResult, digest: journey.digest)
 
-        // The user chose no value, and value 0 may not show what went wrong with the others.
+        // If value 0 is only the default and has reached every node, others may still be missing.
         if isValueAssumed, journey.state == .complete, journey.valueCount > 1 {
             let report = experiment.run(while: shouldContinue)
             explanation.remarks = Self.remarks(onMissingValuesIn: report)
@@ -249,7 +269,7 @@ extension ExplainCommand {
 
     /// Returns a remark such as `3 other values are missing: add '--lost' to explain one`, or none.
     private static func remarks(onMissingValuesIn report: RunReport) -> [Fact] {
-        let count = report.missingValues.reduce(0) { $0 + $1.count }
+        let count = report.missingValues.reduce(0) { sum, group in sum + group.count }
         guard count > 0, !ProgressLine.isInterrupted else { return [] }
 
         let values = count.groupedWithNoun("other value is", plural: "other values are")
@@ -258,134 +278,15 @@ extension ExplainCommand {
     }
 }
 
-// MARK: - A run in a file
+// MARK: - A test of real nodes
 
 extension ExplainCommand {
-    /// Reads a trace or the log of a test. The first line tells which it is.
-    private func storedAnswer(
-        on value: ValueID, inFileAt path: String, showing progressLine: ProgressLine
-    ) throws -> Answer {
-        var lines = try NumberedLines(path: RunStore.logPath(in: path))
-        let firstLine = try lines.readFirstEntry()
-
-        guard let json = try? JSONValue(parsing: firstLine.bytes[...]),
-            TestRecord.Reader.canRead(json)
-        else {
-            var file = try TraceFile(firstLine, followedBy: lines)
-            return try formattedAnswer(
-                from: explanation(of: value, inTrace: &file, showing: progressLine))
-        }
-
-        let log = try TestLog(json, followedBy: lines)
-        progressLine.stopCatchingInterrupts()
-        if log.record.plan.workload.hasKeys {
-            return Answer(text: try history(ofKey: value, in: log, showing: progressLine))
-        }
-        return try formattedAnswer(
-            from: explanation(of: value, inTestLog: log, showing: progressLine))
-    }
-
-    /// Returns the explanation of a value in the trace of a simulated run.
-    private func explanation(
-        of value: ValueID, inTrace file: inout TraceFile, showing progressLine: ProgressLine
-    ) throws -> Explanation {
-        var journey = ValueJourney(of: value, in: file.scenario)
-        // The other values are measured only for the remark on a missing value.
-        var measurements = isValueAssumed ? Measurements(nodeCount: file.scenario.nodeCount) : nil
-        func take(_ entry: TimedEvent) {
-            journey.fold(entry.event, at: entry.instant)
-            measurements?.fold(entry.event, at: entry.instant)
-        }
-
-        do {
-            if file.canBeRepeated {
-                _ = try file.verify(
-                    while: { progress in progressLine.update { progress.text } }, take)
-
-                // The reason why a value is missing depends on the nodes' plans, which a trace
-                // does not contain. A new run has them.
-                if !ProgressLine.isInterrupted, !journey.absences.isEmpty {
-                    let repeated = Experiment(file.scenario).journey(of: value)
-                    journey.state = repeated.state
-                    journey.timerDueAfterEnd = repeated.timerDueAfterEnd
-                }
-            } else {
-                try file.read(while: { number in progressLine.update { "line \(number)" } }, take)
-            }
-        } catch {
-            // The same Ctrl-C may have ended the program that writes into a pipe.
-            guard ProgressLine.isInterrupted else { throw error }
-        }
-
-        var explanation = Explanation(
-            scenario: file.scenario, journey: journey, isInterrupted: ProgressLine.isInterrupted)
-        explanation.remarks = remarks(onMissing: measurements?.ledger.firstMissingValue)
-        return explanation
-    }
-
-    /// Returns the explanation of a value that real nodes spread.
-    private func explanation(
-        of value: ValueID, inTestLog log: consuming TestLog, showing progressLine: ProgressLine
-    ) throws -> Explanation {
-        let plan = log.record.plan
-        var journey = ValueJourney(of: value, nodeCount: plan.nodeNames.count)
-        var reads = LastReads(of: value, nodeCount: plan.nodeNames.count)
-        var controlMessageCount = 0
-        var usesServices = false
-        let messages = try log.readValues(showing: progressLine) { entry, clientMessage, outcome in
-            if case .delivered(let message) = entry.event, outcome == .control,
-                message.content.carries(value)
-            {
-                controlMessageCount += 1
-            }
-            // Services, such as `lin-kv`, are numbered after the nodes.
-            if case .sent(let message) = entry.event, message.source.index >= plan.nodeNames.count {
-                usesServices = true
-            }
-            journey.fold(entry.event, at: entry.instant)
-            reads.record(entry, clientMessage, in: plan)
-        }
-
-        // The protocol of real nodes is not known, so plain anti-entropy stands in for it.
+    /// Returns the scenario with which a test of real nodes is explained. An `Explanation` needs a
+    /// protocol, but that of real nodes is not known, so plain anti-entropy stands in for it.
+    static func standInScenario(for plan: TestPlan) -> Scenario {
         var scenario = plan.scenario
         scenario.broadcastProtocol.rule = .antiEntropyOnly
         scenario.broadcastProtocol.antiEntropy = AntiEntropy(.push, every: .seconds(5), fanout: 1)
-
-        let names = usesServices ? plan.addresses : plan.nodeNames
-        let hasDefaultNames = names == names.indices.map { "n\($0)" }
-        var explanation = Explanation(
-            scenario: scenario, journey: journey, realRunSummary: plan.summary,
-            realNodeNames: hasDefaultNames ? [] : names, lastReads: reads)
-        explanation.isValueHidden = messages.mayHideValue(value)
-        explanation.controlMessageCount = controlMessageCount
-        explanation.remarks = reads.findings(of: log.record)
-        explanation.remarks += remarks(onMissing: log.record.firstMissingValue)
-        return explanation
-    }
-
-    /// Returns the history of a key in a test of real nodes. In a workload with keys, the `17` of
-    /// `explain 17` is a key, although it was parsed as a `ValueID`.
-    private func history(
-        ofKey key: ValueID, in log: consuming TestLog, showing progressLine: ProgressLine
-    ) throws -> String {
-        guard format == .text else {
-            throw InputFailure("the history of a key is no table: leave out '--format csv'.")
-        }
-
-        try log.read(showing: progressLine)
-        guard let history = log.record.keyHistory(ofKey: "\(key.index)") else {
-            throw InputFailure("no client has used key \(key): give another one.")
-        }
-        return Evidence.lines(of: history, naming: log.record.plan.name(ofProcess:))
-            .joined(separator: "\n")
-    }
-
-    /// Returns a remark for a user who chose no value, if another `value` than 0 is missing. It
-    /// gives the number, because `--lost` cannot search a pipe.
-    private func remarks(onMissing value: ValueID?) -> [Fact] {
-        guard isValueAssumed, let value, value != ValueID(0), !ProgressLine.isInterrupted else {
-            return []
-        }
-        return [Fact("caution", "value \(value) is missing: add its number to explain it")]
+        return scenario
     }
 }

@@ -10,12 +10,16 @@ import Text
 ///     missing      2 nodes (n2 n3) lack value 0 in the end. A message was lost, and no
 ///                  node sends the value again.
 ///
-/// An *absence* is a node that lacks the value, and its *mishaps* are the dropped messages that
-/// would have brought the value there. A node is *excused* if it is down in the end, and only live
-/// nodes count. A value is *hidden* if it was not found in all messages that carried it, so that
-/// its times and its path are unknown.
+/// Each paragraph is a `Fact`. All come from `journey`, the record of how the value spread:
+///
+/// - A *learning* is the event in which a node got the value, and a *carrier* is a message with it.
+/// - The *completion* is the moment when every live node first had the value, and the *propagation*
+///   is the time that this took.
+/// - An *absence* is a node that lacks the value, and its *mishaps* are the dropped messages that
+///   would have brought the value there.
 extension Explanation {
     var answerFacts: [Fact] {
+        // In a run that is judged by its live nodes, those that are down in the end are excused.
         let excused = excusedNodes
         let absences = journey.absences.filter { !excused.contains($0.node) }
 
@@ -27,6 +31,8 @@ extension Explanation {
         var facts = readFailures
         facts.append(missingFact(for: absences))
         facts += adviceFacts
+        // A value is hidden if it was not found in all the messages of real nodes that carried it.
+        // Its times and its path are then unknown.
         if !isValueHidden { facts += reasonFacts(for: absences) }
         return facts
     }
@@ -41,7 +47,8 @@ extension Explanation {
         var text = "value \(journey.value) reached \(nodes)"
         guard !isValueHidden else { return [Fact("arrived", text)] }
 
-        // There are no hops to count if a crash, and not a message, has completed the value.
+        // The completion has no learning, and so no hops, if the last nodes without the value
+        // crashed.
         let hops = completion.learning.map { self.hops(along: journey.path(to: $0)) } ?? []
         text += " in \(propagation.adaptiveUnitText)"
         if !hops.isEmpty { text += " and \(hops.count.withNoun("hop"))" }
@@ -57,6 +64,7 @@ extension Explanation {
         guard let hop = hops.first(where: { $0.totalTime * 2 > total }) else { return nil }
 
         var causes = delayNotes(on: hop)
+        // An exchange is a repair such as anti-entropy. The first sending of a value is in none.
         if hop.waitAtSender > hop.transitTime, let exchange = exchangeName(of: hop.carrier) {
             causes.append("the value waited for \(exchange)")
         }
@@ -78,24 +86,28 @@ extension Explanation {
             case journey.nodeCount: "all \(journey.nodeCount) nodes lack"
             default: "\(absences.count) \(live)nodes (\(names)) lack"
             }
-        let when = isPartial ? "so far" : "in the end"
+        let wasRunEndedEarly = isPartial
+        let when = wasRunEndedEarly ? "so far" : "in the end"
 
         let sentences = ["\(nodesLack) value \(journey.value) \(when)"] + causes(of: absences)
         return Fact("missing", sentences.map { "\($0)." }.joined(separator: " "))
     }
 
-    /// The advice on a protocol file that may be to blame.
+    /// The advice on mistakes in the user's own protocol file, if the run has used one.
     private var adviceFacts: [Fact] {
         guard !isPartial else { return [] }
+        let sendsOnlyMessagesWithoutValues = journey.deliveryCount > 0 && !journey.hasSentValues
         return Fact.adviceOnFile(
-            in: scenario, sendsNoValues: journey.deliveryCount > 0 && !journey.hasSentValues,
+            in: scenario, sendsNoValues: sendsOnlyMessagesWithoutValues,
             lateTimer: journey.timerDueAfterEnd)
     }
 
     /// Returns the causes as sentences without a full stop. If the topology is not connected, that
     /// explains the nodes to which no path leads. The value's state explains all others.
     private func causes(of absences: [ValueJourney.Absence]) -> [String] {
+        // Commands may have changed the topology between the start of the run and the broadcast.
         let scenario = journey.scenarioAtBroadcast ?? scenario
+
         // The topology is blamed only if the value spreads no further. `disconnection` is nil if
         // the topology is connected, or if the protocol does not send along its links.
         guard journey.state.hasStopped, let disconnection = scenario.unreachableNodesWarning,
@@ -115,21 +127,24 @@ extension Explanation {
 
     /// Returns the sentence for the value's state, such as `Every node that had it has crashed`.
     private func causesInState(of absences: [ValueJourney.Absence]) -> [String] {
-        let sentence = "It \(journey.state.verbPhrase())"
+        let generalSentence = "It \(journey.state.verbPhrase())"
         switch journey.state {
         case .complete: return []
         case .unknown: return observedDrops(before: absences)
-        // `.lost` is a value that nobody will send again. Its payload says what stopped it.
+        // The state `.lost` means that nobody will send the value again. Its payload is the fault
+        // to blame: a cut link, a message that the network lost, or a node that was down.
         case .lost where journey.heldCount == 0: return ["Every node that had it has crashed"]
         case .lost(.cut):
             return ["A cut stopped it\(cutText(for: absences))\(lackOfRepair)"]
         case .lost(.lost): return ["A message was lost\(lackOfRepair)"]
         case .lost(.down): return ["A crash erased or stopped it\(lackOfRepair)"]
-        case .diedOut: return [sentence + lackOfRepair]
-        case .splitBrain: return ["\(sentence); '--rejoin-interval' would reunite them"]
+        // Nobody will send the value again, although no message was dropped.
+        case .diedOut: return [generalSentence + lackOfRepair]
+        // The nodes with the value and those without have declared each other dead.
+        case .splitBrain: return ["\(generalSentence); '--rejoin-interval' would reunite them"]
         case .inFlight where scenario.network.hasBandwidthLimit:
-            return ["\(sentence), because the uplinks had not sent all copies"]
-        case .inFlight, .waiting, .blocked, .unreachable: return [sentence]
+            return ["\(generalSentence), because the uplinks had not sent all copies"]
+        case .inFlight, .waiting, .blocked, .unreachable: return [generalSentence]
         }
     }
 
@@ -150,7 +165,8 @@ extension Explanation {
         let drops = absences.flatMap(\.mishaps).filter { $0.reason == .cut }
         guard let drop = drops.earliest else { return "" }
 
-        // With `.fromAll`, a cut names a node only if it separates that node from all others.
+        // With `.fromAll`, `cut.node` is the end of the link that was cut off from all other nodes.
+        // If there is no such node, the clause names the link instead.
         let cutsOfLink = journey.faults.blockedPeriods(
             from: drop.carrier.source, to: drop.carrier.destination, isolation: .fromAll)
         guard let cut = cutsOfLink.last(where: { $0.period.start <= drop.at }) else { return "" }
@@ -158,7 +174,7 @@ extension Explanation {
     }
 
     /// The end of a sentence about a value that has stopped spreading: `, and no node sends the
-    /// value again`.
+    /// value again`. If the protocol repairs some losses, it says instead what that cannot recover.
     private var lackOfRepair: String {
         let finalScenario = PlannedRun(scenario).successiveScenarios.last ?? scenario
         let limit = finalScenario.broadcastProtocol.repairLimitClause

@@ -5,8 +5,12 @@ import Text
 ///
 ///     n1>n2        170 ms; the link was clogged by 70 ms; one of its two copies
 ///
-/// A *carrier* is a message with the value, and a *learning* is the event in which a node got the
-/// value.
+/// The source is `journey`, the record of how the value spread. In it, a *carrier* is a message
+/// with the value, and a *learning* is the event in which a node got the value. A *clog* is a fault
+/// that slows a link, and a *cut* is one that blocks it.
+///
+/// A message either *disseminates* a new value, or belongs to an *exchange* that repairs losses,
+/// such as anti-entropy.
 extension Explanation {
     /// One message of the path, from the time when its sender learned the value until its receiver
     /// learned it.
@@ -15,12 +19,14 @@ extension Explanation {
     ///            ├── waitAtSender ──┼── transitTime ──┤
     struct Hop {
         let carrier: Carrier
+        /// The sender's learning.
         let start: ValueJourney.Learning
+        /// The receiver's learning.
         let end: ValueJourney.Learning
-        /// The link's mean latency, if the message arrived only when its paused receiver resumed;
-        /// otherwise nil. With a latency of 100 ms, a transit of 900 ms then counts as 100 ms of
-        /// flight and 800 ms of pause.
-        var latencyBeforePause: TimeSpan?
+        /// The part of the transit that counts as flight, if the message had to wait for its paused
+        /// receiver to resume; otherwise nil. It is the link's mean latency: with 100 ms, a transit
+        /// of 900 ms counts as 100 ms of flight and 800 ms of pause.
+        var flightTimeBeforePause: TimeSpan?
 
         var senderLearnedAt: Instant { start.at }
         var waitAtSender: TimeSpan { carrier.sentAt - senderLearnedAt }
@@ -28,7 +34,7 @@ extension Explanation {
         var totalTime: TimeSpan { end.at - senderLearnedAt }
         var isRepair: Bool { carrier.isRepair }
 
-        /// The `totalTime`, split into finer parts.
+        /// The `totalTime`, split into validation, waiting, queue, upload, flight and pause.
         var times: HopTimes {
             // A node does not validate a value that it has from a client.
             let isFromOrigin = start.carrier == nil
@@ -36,7 +42,7 @@ extension Explanation {
                 knownAt: senderLearnedAt, sentAt: carrier.sentAt, arrivedAt: end.at,
                 transmission: carrier.departure.transmission,
                 validationTime: isFromOrigin ? .zero : carrier.departure.validationTime)
-            if let latencyBeforePause { times.countPause(beyond: latencyBeforePause) }
+            if let flightTimeBeforePause { times.countPause(beyond: flightTimeBeforePause) }
             return times
         }
     }
@@ -50,7 +56,7 @@ extension Explanation {
             let endsWithPause = endOfPauseText(of: end.node, at: end.at) != nil
             if endsWithPause {
                 let latency = scenario.network.latency(from: start.node, to: end.node)
-                hop.latencyBeforePause = latency.mean
+                hop.flightTimeBeforePause = latency.mean
             }
             return hop
         }
@@ -58,9 +64,9 @@ extension Explanation {
 
     // MARK: The wait at the sender
 
-    /// The general name for messages that have values, but are not part of their dissemination:
-    /// `anti-entropy`. If the protocol works towards a goal, such as push-sum's average, these
-    /// messages serve that computation, and are named after the protocol.
+    /// The name of an exchange that has no name of its own: usually `anti-entropy`. In a protocol
+    /// that computes a result (its `goal`), such as push-sum's average, the exchanges serve that
+    /// computation, and are named after the protocol.
     var exchangeName: String {
         let traits = scenario.broadcastProtocol.traits
         return traits.goal == nil ? "anti-entropy" : traits.name
@@ -73,7 +79,8 @@ extension Explanation {
         return carrier.departure.protocolExchangeName ?? exchangeName
     }
 
-    /// The event for which a node keeps a new value; nil if it has no schedule.
+    /// The event that a node waits for before it sends a new value on: `round` or `batch`. It is
+    /// nil if nodes send at once.
     var awaitedEventName: String? {
         let broadcastProtocol = scenario.broadcastProtocol
         if broadcastProtocol.rule.roundInterval != nil { return "round" }
@@ -134,10 +141,11 @@ extension Explanation {
     /// the wait at the sender.
     private func cutText(before hop: Hop) -> String? {
         let carrier = hop.carrier
+        // `min` keeps the range valid, whatever the order of the two times.
         let wait = min(hop.senderLearnedAt, carrier.sentAt)...carrier.sentAt
 
-        // With `.fromAll`, the fault names a node only if that was cut off from all others.
-        // Otherwise the clause is about the link.
+        // A blockage is a cut, a crash or a pause. With `.fromAll`, the `node` of a cut is the end
+        // of the link that was cut off from all other nodes. If it is nil, the link is named.
         let fault = journey.faults.blockage(
             from: carrier.source, to: carrier.destination, during: wait, isolation: .fromAll)
 
@@ -145,8 +153,9 @@ extension Explanation {
         return fault.period.clause(about: fault.node, or: "the link")
     }
 
-    /// Returns the time that the message waited in its receiver's queue, in Maelstrom's network:
-    /// `150 ms of it in n1's queue behind a message from n0`.
+    /// Returns the time that the message waited in its receiver's queue: `150 ms of it in n1's
+    /// queue behind a message from n0`. Such queues exist only in the network that imitates the
+    /// test tool Maelstrom, where a slow message holds up all later ones to the same node.
     ///
     /// The wait is certain only if the flight took longer than the link's longest latency, its
     /// `clog` and the usual delay of delivery together. Otherwise the result is nil.
@@ -165,7 +174,8 @@ extension Explanation {
         let leastWait = (flight - longestLatency - clog).adaptiveUnitText
         let wait = latency.distribution == .constant ? leastWait : "at least \(leastWait)"
 
-        // If the hop's time is shown in several parts, "it" would not say which is meant.
+        // With a bandwidth limit or a validation time, the hop's time is shown in several parts, so
+        // "it" would not say which is meant.
         let flightName = hop.carrier.hasTimeBreakdown ? "the flight" : "it"
         var text = "\(wait) of \(flightName) in \(hop.end.node)'s queue"
         if let forerunner = hop.end.behind { text += " \(Self.text(of: forerunner))" }

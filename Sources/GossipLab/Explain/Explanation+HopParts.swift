@@ -2,9 +2,12 @@ import Engine
 import Text
 
 /// The table that splits each hop of a path into its parts, for a run with a bandwidth limit or a
-/// validation time. `HopTimes` defines the parts. A hop's *carrier* is its message.
+/// validation time. A *hop* is one message (its `carrier`) on the path of a value. `HopTimes` has
+/// its parts: the sender validates the value, may wait for its turn to send, queues the message and
+/// uploads it; the message is in flight, and may then wait for a paused receiver.
 ///
-/// Each line is a `Fact`: a name, such as the link `n1>n0`, and a text with the numbers.
+/// Each line is a `Fact`: a name, such as the link `n1>n0`, and a text with the numbers. A fact
+/// pads a short name to `Fact.nameWidth` columns.
 ///
 ///     in ms        validation  queue  upload  flight  total
 ///     n1>n0               0.0    0.0   100.1   100.0  200.1
@@ -33,8 +36,8 @@ extension Explanation {
     /// Returns a heading, a row for each of `hops` with the causes of its delays, and a row with
     /// the `sum` over the whole path.
     func hopTableFacts(of hops: [Hop], sum: HopTimes) -> [Fact] {
-        // The facts say `n1>n0`, and the user's own node names replace those only later. The layout
-        // must leave room for them already.
+        // If the topology names its nodes, `n1>n0` is printed as, say, `Paris>Rome`. The names are
+        // put in after this layout, so measure the links as they will be printed.
         let nodeNames = scenario.overlay.nodeNames
         let linkWidths = hops.map { nodeNames.naming($0.carrier.linkText).displayWidth }
         let table = HopTable(times: hops.map(\.times), sum: sum, nameWidths: linkWidths)
@@ -46,7 +49,8 @@ extension Explanation {
         }
         facts.append(Fact("sum", table.row(of: sum)))
 
-        // Say what a sender waited for, a `round` or a `batch`, unless the hop repaired a loss.
+        // Explain the column `waiting`: a sender waits for its next `round` or `batch`. That does
+        // not apply to a hop that repaired a loss, as anti-entropy does.
         let hasScheduledWait = hops.contains { !$0.isRepair && $0.times[.waiting] > .zero }
         if hasScheduledWait, let awaitedEventName {
             facts.append(Fact("waiting", "for the sender's next \(awaitedEventName)"))
@@ -64,17 +68,19 @@ extension Explanation {
         let paddedLinkWidth = max(Fact.nameWidth, linkWidth)
         let lineWidth = paddedLinkWidth + 1 + row.count + 2 + causes.count
         guard lineWidth <= 80 else { return [Fact(link, row), Fact("", causes)] }
+
+        // One of the two spaces is non-breaking, so that wrapping does not merge them.
         return [Fact(link, "\(row)\(Fact.nonBreakingSpace) \(causes)")]
     }
 
     /// Returns notes such as `by IHAVE and IWANT` and `n0 was down from 0.010 s to 0.510 s`.
     private func causes(of hop: Hop) -> [String] {
         var causes: [String] = []
-        if let exchange = exchangeName(of: hop.carrier) { causes.append("by \(exchange)") }
+        if let repairName = exchangeName(of: hop.carrier) { causes.append("by \(repairName)") }
 
         // The receiver may have been down or paused while the value waited at the sender. If the
-        // message then waited for the end of a pause, that is left to `delayNotes`.
-        let arrivedAtEndOfPause = hop.latencyBeforePause != nil
+        // message then waited for the end of a pause, `delayNotes` below reports the pause.
+        let arrivedAtEndOfPause = hop.flightTimeBeforePause != nil
         if hop.times[.waiting] > .zero, !arrivedAtEndOfPause,
             let outagesOfReceiver = outagesText(
                 of: hop.end.node, from: hop.senderLearnedAt, to: hop.carrier.sentAt)
@@ -87,7 +93,8 @@ extension Explanation {
     }
 
     /// Returns the messages that were ahead in the sender's queue: `behind 3 copies and 2 other
-    /// messages`. It is nil if the queue took at most 1 % of the hop.
+    /// messages`, where a copy is a message with the same value. It is nil if the queue took at
+    /// most 1 % of the hop.
     private func queueCause(of hop: Hop) -> String? {
         guard hop.times[.queue] * 100 > hop.totalTime else { return nil }
         let ahead = hop.carrier.departure.queueAhead
@@ -121,6 +128,7 @@ private struct HopTable {
         fractionDigits = sum.total < .seconds(10) ? 1 : 0
         nameColumnWidth = nameWidths.reduce(Fact.nameWidth, max)
 
+        // Each column is as wide as its title or its widest cell.
         columnWidths = titles.map(\.count)
         for row in times + [sum] {
             for (column, cell) in cells(of: row).enumerated() {
@@ -144,7 +152,8 @@ private struct HopTable {
 
     /// Returns the aligned `cells` as one word, so that the line is never wrapped.
     private func line(of cells: [String], afterNameOfWidth nameWidth: Int) -> String {
-        // A `Fact` pads its name only to `Fact.nameWidth`. The indent adds the rest of the column.
+        // A `Fact` pads its name only to `Fact.nameWidth`. If another row has a longer name, indent
+        // this row's cells by the difference.
         let paddedNameWidth = max(Fact.nameWidth, nameWidth)
         let indent = "".padded(to: nameColumnWidth - paddedNameWidth)
         let aligned = zip(cells, columnWidths).map { cell, width in cell.rightAligned(to: width) }

@@ -1,8 +1,8 @@
 import Engine
 import Text
 
-/// The value's latency: the true latency, and Maelstrom's estimate with the reads that determine
-/// it.
+/// The lines of an explanation about a value's latency: the true latency, and the estimate that the
+/// test tool Maelstrom would make from the clients' reads.
 ///
 /// The true latency, or *propagation*, is the time from accepting the value until every live node
 /// has it. Maelstrom's checker sees only the clients' operations. For it, a value is *known* once
@@ -18,6 +18,7 @@ extension Explanation {
 
     /// A text such as `300 ms from accepting it until every node had it, at 0.312 s`.
     var propagationText: String {
+        // The completion is the moment when every live node first had the value.
         guard let completion = journey.completion, let propagation = journey.propagation else {
             return isPartial
                 ? "not at every node yet" : "never at every node: some live node always lacked it"
@@ -25,6 +26,7 @@ extension Explanation {
         let latency = propagation.adaptiveUnitText
         let time = completion.at.text
 
+        // Either the last node learned the value then, or the last nodes without it crashed.
         let wasCompletedByCrash = completion.learning == nil
         if wasCompletedByCrash {
             return "\(latency) until every live node had it: those that lacked it crashed "
@@ -45,7 +47,8 @@ extension Explanation {
         case .stable(let latency):
             // Clients that send values at a fixed interval do not read in between, so the stable
             // latency would mean nothing.
-            guard scenario.workload.valueInterval == nil else { return [] }
+            let sendsAtFixedInterval = scenario.workload.valueInterval != nil
+            if sendsAtFixedInterval { return [] }
             return [Fact("stable", stableText(latency))]
         case .lost: return [Fact("LOST", lostText)]
         case .neverRead: return [Fact("unread", unreadText)]
@@ -57,16 +60,19 @@ extension Explanation {
     ///     150 ms: known at 0.012 s, when n0 acknowledged it; the last read without it was asked at
     ///     0.162 s, of n3, which learned it at 0.312 s from n2, hop 3
     private func stableText(_ latency: TimeSpan) -> String {
-        let lastAbsent = journey.reads.lastAbsent
+        let lastReadWithoutValue = journey.reads.lastAbsent
         let milliseconds = latency.microseconds / 1_000
         var text = "\(milliseconds)\(Fact.nonBreakingSpace)ms: \(knownText); "
-        if let lastAbsent, latency > .zero {
-            text += "the last read without it was \(describe(readWithoutValue: lastAbsent))"
+        if let lastReadWithoutValue, latency > .zero {
+            text +=
+                "the last read without it was \(describe(readWithoutValue: lastReadWithoutValue))"
         } else {
             text += "no read asked after that lacked it"
         }
 
-        let endOfEstimate = latency > .zero ? lastAbsent?.invokedAt : journey.reads.known?.at
+        // A latency of zero ends where it begins: when the value became known.
+        let endOfEstimate =
+            latency > .zero ? lastReadWithoutValue?.invokedAt : journey.reads.known?.at
         text += underestimateText(latency, endingAt: endOfEstimate ?? .zero)
         return text + notLostText
     }
@@ -98,21 +104,25 @@ extension Explanation {
     private var notLostText: String {
         // A run that is judged by its live nodes excuses the nodes that are down at its end.
         let isMissing = journey.heldCount + excusedNodes.count < journey.nodeCount
-        guard !isPartial, isMissing, let lastPresent = journey.reads.lastPresent else { return "" }
+        guard !isPartial, isMissing, let lastReadWithValue = journey.reads.lastPresent else {
+            return ""
+        }
         return ". Maelstrom does not call it lost, because a later read of "
-            + "\(lastPresent.node) showed it"
+            + "\(lastReadWithValue.node) showed it"
     }
 
+    /// The evidence that the value is lost, as in the example at the top of this file.
     private var lostText: String {
-        let lastAbsent = journey.reads.lastAbsent.map(describe(readWithoutValue:)) ?? ""
-        guard let lastPresent = journey.reads.lastPresent else {
-            return "\(knownText); no read ever showed it, not even the last, \(lastAbsent)"
+        let lackingRead = journey.reads.lastAbsent.map(describe(readWithoutValue:)) ?? ""
+        guard let lastReadWithValue = journey.reads.lastPresent else {
+            return "\(knownText); no read ever showed it, not even the last, \(lackingRead)"
         }
         return "\(knownText); the last read that showed it was asked at "
-            + "\(lastPresent.invokedAt.text), of \(lastPresent.node); "
-            + "a later one lacked it, \(lastAbsent)"
+            + "\(lastReadWithValue.invokedAt.text), of \(lastReadWithValue.node); "
+            + "a later one lacked it, \(lackingRead)"
     }
 
+    /// The reason why no read says whether the value is stable or lost.
     private var unreadText: String {
         guard journey.reads.known != nil else {
             return "nobody knows of it: no client was told that it was accepted, and no read "
@@ -138,12 +148,16 @@ extension Explanation {
         "asked at \(read.invokedAt.text), of \(read.node), which \(reasonForLack(in: read))"
     }
 
+    /// Returns the first that applies: the node learned the value only after the read, had
+    /// forgotten it in a crash, or never had it.
     private func reasonForLack(in read: ValueReads.Read) -> String {
+        // A learning is an event in which the node got the value. Its `text` is like `at 0.312 s
+        // from n2`, and its `carrier` is the message.
         let learnings = journey.learnings.filter { $0.node == read.node }
 
         if let next = learnings.first(where: { $0.at >= read.completedAt }) {
-            if let carrier = next.carrier, let exchange = exchangeName(of: carrier) {
-                return "learned it \(next.text) by \(exchange)"
+            if let carrier = next.carrier, let repairName = exchangeName(of: carrier) {
+                return "learned it \(next.text) by \(repairName)"
             }
             return "learned it \(next.text), hop \(next.hop)"
         }

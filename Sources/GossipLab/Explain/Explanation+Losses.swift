@@ -7,10 +7,13 @@ import Text
 ///     forgotten    n3 forgot it when it crashed at 2.000 s
 ///     n19          no message that carried it arrived: n24>n19 cut at 1.657 s
 ///
-/// `journey` is the record of the value. In it, a *carrier* is a message with the value, a
-/// *learning* is a node getting the value, and a *mishap* is a dropped message to a node that
-/// lacked it. An *exchange* is a repair such as anti-entropy, as opposed to the *dissemination* of
-/// new values.
+/// They come from `journey`, the record of how the value spread. In it:
+///
+/// - A *carrier* is a message with the value, and a *learning* is a node getting the value.
+/// - An *absence* is a node that lacks the value, and a *mishap* is a dropped carrier to such a
+///   node: stopped by a *cut* link, *lost* by the network, or delivered to a node that was *down*.
+/// - An *exchange* is a repair such as anti-entropy, as opposed to the *dissemination* of new
+///   values.
 extension Explanation {
     /// The most dropped messages that a line lists for all nodes, and for one node.
     private static let maxListedDrops = 4
@@ -31,6 +34,8 @@ extension Explanation {
         let counts = journey.carriers
         guard counts.sentCount > 0 else { return "none carried it" }
 
+        // A message is useful if its receiver lacked the value. Control messages that list the
+        // value, such as acknowledgements, are among the redundant ones, but are shown apart.
         let fates: [(count: Int, name: String)] = [
             (counts.usefulCount, "useful"),
             (counts.redundantCount - controlMessageCount, "redundant"),
@@ -57,7 +62,8 @@ extension Explanation {
             return ", \(share) by \(exchange)"
         }
 
-        // The protocol's own exchanges have names. The remaining messages get the general name.
+        // The protocol's own exchanges have names, such as `IHAVE and IWANT`. The other exchanges
+        // share `exchangeName`, which is usually `anti-entropy`.
         var text = ""
         var remainingCount = counts.exchangeCount
         for (name, count) in counts.protocolExchangeCounts.sorted(by: { $0.key < $1.key }) {
@@ -71,14 +77,14 @@ extension Explanation {
     ///
     ///     cut          1 message to nodes that got it later: n1>n2 at 0.412 s
     private var dropFacts: [Fact] {
-        let madeUpFor = journey.mishaps.filter { mishap in
+        let repairedMishaps = journey.mishaps.filter { mishap in
             journey.learnings.contains { learning in
                 learning.node == mishap.carrier.destination && learning.at >= mishap.at
             }
         }
 
         func fact(_ name: String, on reason: DropReason, verb: String) -> Fact? {
-            let mishaps = madeUpFor.filter { $0.reason == reason }
+            let mishaps = repairedMishaps.filter { $0.reason == reason }
             guard !mishaps.isEmpty else { return nil }
 
             let drops = mishaps.lazy.map { "\($0.carrier.linkText) at \($0.at.text)".nonBreaking }
@@ -98,6 +104,8 @@ extension Explanation {
     ///
     ///     repair       anti-entropy brought it to n3, from n2 at 2.100 s
     private var repairFacts: [Fact] {
+        // Only protocols that forward values once, or with a limited repair such as retries, get
+        // these lines. If anti-entropy alone spreads the values, for example, it is not a repair.
         let broadcastProtocol = scenario.broadcastProtocol
         let hasDisseminationToRepair =
             broadcastProtocol.rule.forwardsWithoutRetries || broadcastProtocol.partialRepair != nil
@@ -165,14 +173,15 @@ extension Explanation {
 
     // MARK: Nodes that lack the value
 
-    /// The nodes that are down at the end of a simulated run that is judged by its live nodes.
+    /// The nodes that need not have the value: those that are down at the end of a simulated run,
+    /// if that run is judged only by its live nodes.
     var excusedNodes: NodeSet {
         // Only runs of real nodes record their last reads.
         let isSimulated = lastReads == nil
         return scenario.convergesOnLiveNodes && isSimulated ? journey.outages.downNodes : NodeSet()
     }
 
-    /// The `excusedNodes`: `2 nodes do not count: n3 n7`.
+    /// The line that names the `excusedNodes`: `2 nodes do not count: n3 n7`.
     var downFacts: [Fact] {
         let nodes = Array(excusedNodes)
         guard !nodes.isEmpty else { return [] }
@@ -187,6 +196,7 @@ extension Explanation {
         let causes = AbsenceCauses(scenario: scenario, journey: journey)
         var groups = absences.grouped { fullReason(for: $0, causes) }
 
+        // Each group has a reason as its `key`, and the absences with that reason as `elements`.
         // Of many reasons, only a few are given in full, preferably those with dropped messages.
         // The other nodes are grouped by their brief reasons.
         if groups.count > Self.maxReasons {
@@ -211,7 +221,8 @@ extension Explanation {
     /// Returns the brief reason, followed by the dropped messages, or by why none was sent.
     private func fullReason(for absence: ValueJourney.Absence, _ causes: AbsenceCauses) -> String {
         let brief = briefReason(for: absence)
-        if absence.underWayCount > 0 { return brief }
+        let isValueInFlight = absence.underWayCount > 0
+        if isValueInFlight { return brief }
         if absence.mishaps.isEmpty { return Self.joinedClauses(brief, causes.cause(of: absence)) }
 
         let drops = absence.mishaps.prefix(Self.maxListedDropsOfNode).map { mishap in
@@ -234,8 +245,9 @@ extension Explanation {
     }
 }
 
+/// The words for the time during which a cut, a crash or a pause lasted.
 extension FaultLog.Period {
-    /// The fault as a predicate: `cut off from 4.000 s to 6.000 s`.
+    /// The words that follow "n3 was": `cut off from 4.000 s to 6.000 s`.
     var text: String { "\(obstacle.adjective) \(times)" }
 
     /// Returns a cut as a clause about the `node` that it isolated, or else about the `link`:

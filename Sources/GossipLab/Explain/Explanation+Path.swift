@@ -1,7 +1,13 @@
 import Engine
 import Text
 
-/// The path on which the value reached the last node. It has the first of three forms that applies:
+/// The lines of an explanation about the path on which a value reached the last node.
+///
+/// The path comes from `journey`, the record of how the value spread. It is a chain of *learnings*,
+/// the events in which a node got the value. A *hop* leads from one learning to the next, by a
+/// message that is called its `carrier`.
+///
+/// The path is shown in the first of three forms that applies:
 ///
 /// 1. A table (`Explanation+HopParts`), if there is a bandwidth limit or a validation time.
 /// 2. One line, if the hops are alike:
@@ -41,7 +47,8 @@ extension Explanation {
             lastNode: hadForgotten ? "\(lastNode), which had forgotten it" : "\(lastNode)",
             detour: detourText(from: origin, to: lastNode, by: hops))
 
-        if hops.contains(where: \.carrier.hasTimeBreakdown) { return tableFacts(of: hops, heading) }
+        let hasBandwidthLimitOrValidation = hops.contains(where: \.carrier.hasTimeBreakdown)
+        if hasBandwidthLimitOrValidation { return tableFacts(of: hops, heading) }
         if let fact = singleLineFact(of: hops, along: path, heading) { return [fact] }
         return hopByHopFacts(of: hops, heading)
     }
@@ -62,11 +69,13 @@ extension Explanation {
     private func singleLineFact(
         of hops: [Hop], along path: [ValueJourney.Learning], _ heading: PathHeading
     ) -> Fact? {
+        // The hops may differ by the few milliseconds that the network adds to any delivery.
+        let tolerance = scenario.network.delivery.longestUsualDelay
         let times = hops.map(\.totalTime)
-        guard let shortest = times.min(), let longest = times.max(),
-            longest - shortest <= scenario.network.delivery.longestUsualDelay
+        guard let shortest = times.min(), let longest = times.max(), longest - shortest <= tolerance
         else { return nil }
 
+        // A plain hop was sent at once, not by a repair such as anti-entropy, and met no fault.
         let areAllPlain = hops.allSatisfy { hop in
             hop.waitAtSender == .zero && !hop.isRepair && delayNotes(on: hop).isEmpty
         }
@@ -119,12 +128,12 @@ extension Explanation {
 
     // MARK: The heading
 
-    /// The end of the path, as an index in `journey.learnings`, the events in which a node learned
-    /// the value. It is the later of these two; nil if there is neither:
+    /// The end of the path, as an index in `journey.learnings`; nil if no path is shown.
     ///
-    /// - The event that completed the value, by which every live node had it.
-    /// - The last event in which a node learned it for the first time, but only if that message was
-    ///   subject to a bandwidth limit or a validation time.
+    /// Usually it is the *completing* learning, with which every live node first had the value.
+    /// With a bandwidth limit or a validation time, the last first arrival at a node is taken
+    /// instead if it is later, or if no learning completed the value. So the table is shown even
+    /// for a value that never reached all nodes.
     private var lastLearningIndex: Int? {
         let completing = journey.completion?.learning
         guard let lastFirstArrival = firstArrivalIndices.last,
@@ -135,6 +144,8 @@ extension Explanation {
         return max(lastFirstArrival, completing)
     }
 
+    /// Returns `last` or `last live` if the learning at `index` is the completing one, and
+    /// otherwise `last reached`.
     private func nameOfPath(toLearningAt index: Int) -> String {
         guard let completion = journey.completion, completion.learning == index else {
             return "last reached"
@@ -144,7 +155,7 @@ extension Explanation {
     }
 
     /// Returns a clause with the number of hops that a flood took beyond the shortest path; empty
-    /// if there are none.
+    /// if there are none. Other protocols, and repairs, need not follow the topology's links.
     private func detourText(from origin: NodeID, to last: NodeID, by hops: [Hop]) -> String {
         guard scenario.broadcastProtocol.rule.floods, !hops.contains(where: \.isRepair) else {
             return ""

@@ -14,14 +14,18 @@ import Text
 /// this file), the path to the last node (`Explanation+Path`), the messages and crashes
 /// (`Explanation+Losses`), and the latencies with Maelstrom's verdict (`Explanation+Latency`).
 ///
-/// All are read from the value's `journey`, in which a *learning* is the event in which a node got
-/// the value. In the first learning, a node *accepts* the value from a client.
+/// All are read from `journey`, the record of how the value spread. In it, a *learning* is the
+/// event in which a node got the value, and a *carrier* is a message with the value. In the first
+/// learning, a node *accepts* the value from a client.
+///
+/// The run was either simulated, or a test of *real* nodes: programs that ran as processes.
 struct Explanation {
     let scenario: Scenario
     let journey: ValueJourney
-    /// The run in one line; nil for a simulated run of `scenario`.
+    /// A test of real nodes in one line; nil for a simulated run of `scenario`.
     var realRunSummary: String?
-    /// The names of real nodes, and of services if they use any; empty if they are n0, n1 ….
+    /// The names of real nodes, and of the services that they call, such as a key-value store. It
+    /// is empty if the names are n0, n1 ….
     var realNodeNames: [String] = []
     /// The last reads of real nodes; nil for a simulated run, in which a node keeps what it gets.
     var lastReads: LastReads?
@@ -30,7 +34,7 @@ struct Explanation {
     var isValueHidden = false
     /// The number of control messages, such as acknowledgements, that listed the value.
     var controlMessageCount = 0
-    /// True if Ctrl-C ended the run, possibly before the end of its script.
+    /// True if Ctrl-C ended the run.
     var isInterrupted = false
     /// The remarks on other values and on the whole run, which follow the answer.
     var remarks: [Fact] = []
@@ -38,7 +42,7 @@ struct Explanation {
     /// True if the run was ended early, so that missing values may still have been in flight.
     var isPartial: Bool { journey.phase != .finished }
 
-    /// True if no client of the whole run broadcast the value.
+    /// True if the run is complete, and no client broadcast the value.
     var isUnknownValue: Bool { journey.broadcast == nil && !isPartial }
 
     /// The error about a value that no client broadcast.
@@ -62,9 +66,11 @@ struct Explanation {
         func wrap(_ facts: [Fact]) -> [String] { facts.flatMap { $0.withNodeNames(names).lines() } }
 
         var lines = wrap(headFacts)
+        // The notice warns if the run uses the protocol model of an earlier release.
         if isSimulated { lines += LegacyNotice(on: [scenario]).lines() }
         lines += wrap(detailFacts)
-        lines += journey.curve?.lines ?? []
+        let tableOfRounds = journey.curve?.lines ?? []
+        lines += tableOfRounds
         lines += Fact("scenario", realRunSummary ?? scenario.summary).lines()
         return lines.joined(separator: "\n")
     }
@@ -89,6 +95,7 @@ struct Explanation {
     private var detailFacts: [Fact] {
         guard journey.broadcast != nil else { return [] }
 
+        // Real nodes get a summary of their last reads, and simulated ones the checker's verdict.
         let readsOrVerdict = lastReads.map { [$0.summary] } ?? verdictFacts
         let sections: [[Fact]] =
             if journey.acceptedAt == nil {
@@ -109,18 +116,20 @@ struct Explanation {
     private var partialFacts: [Fact] {
         guard isPartial else { return [] }
 
+        // The run was ended either by its script, the user's timed commands, or by Ctrl-C.
         var text: String
         if !isInterrupted, let scriptEnd = scenario.script?.end {
             text = scenario.earlyEndText(after: scriptEnd.sinceStart)
         } else {
-            let isSimulated = lastReads == nil
-            let unit = isSimulated ? "simulated seconds" : "s"
+            let hasRealNodes = lastReads != nil
+            let unit = hasRealNodes ? "s" : "simulated seconds"
             text = "ended after \(journey.now.sinceStart.inSeconds.fixed(3)) \(unit)"
         }
 
+        let isMissingAtSomeNode = journey.heldCount < journey.nodeCount
         if journey.broadcast == nil {
             text += ", before any client broadcast value \(journey.value)"
-        } else if journey.heldCount < journey.nodeCount, !journey.state.hasStopped {
+        } else if isMissingAtSomeNode, !journey.state.hasStopped {
             text += ": missing values may still have been on their way"
         }
         return [Fact("PARTIAL", text)]
@@ -152,6 +161,7 @@ struct Explanation {
         let wait = acceptance.at - broadcast.invokedAt
         if wait == .zero { return "\(request) and accepted at once" }
 
+        // The node was paused, or the request was `behind` a slow message in the node's queue.
         let pause = endOfPauseText(of: node, at: acceptance.at)
         let queue = acceptance.behind.map { earlierMessage in
             "the request waited in \(node)'s queue \(Self.text(of: earlierMessage))"
@@ -183,10 +193,12 @@ struct Explanation {
     /// The nodes that first learned the value at each hop, and the time since the value was
     /// accepted. If there are many hops, several share a line.
     private var hopFacts: [Fact] {
+        // Hop 0 is the node that accepted the value.
         let arrivals = firstArrivalIndices.map { journey.learnings[$0] }.filter { $0.hop > 0 }
         guard let hopCount = arrivals.map(\.hop).max() else { return [] }
 
-        // In a large cluster, the table of the path needs the room.
+        // With a bandwidth limit or a validation time, a table of the last path follows. In a large
+        // cluster, this list is then kept brief, to leave room for the table.
         let hasPathTable = arrivals.last?.carrier?.hasTimeBreakdown ?? false
         let isBrief = journey.nodeCount > 100 && hasPathTable
         let hopsPerLine = Self.hopsPerLine(hopCount: hopCount, isBrief: isBrief)

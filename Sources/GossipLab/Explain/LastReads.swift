@@ -3,7 +3,8 @@ import Harness
 import Maelstrom
 import Workloads
 
-/// The last read of each real node, and whether it contained a given value.
+/// The last read of each node in a test of real programs, and whether it contained a given value.
+/// A *read* is a client's request for all the values that a node has.
 ///
 /// A node may drop a value that it was sent, so only reads show what it holds. `explain` uses them
 /// for facts such as this:
@@ -38,7 +39,7 @@ struct LastReads {
 
     // MARK: Recording
 
-    /// Adds an event of the run with the client's message that belongs to it.
+    /// Adds an event of the run. If the event completes a read, `message` is the node's reply.
     mutating func record(_ entry: TimedEvent, _ message: ClientMessage?, in run: TestPlan) {
         switch entry.event {
         case .invoked(let operation) where operation.action == .read:
@@ -61,10 +62,12 @@ struct LastReads {
 
     /// Returns true if the reply to a read contains the value.
     private func showsValue(_ message: ClientMessage, in run: TestPlan) -> Bool {
-        // The reply has its list either as a set that is already parsed, or in its JSON.
-        if case .values(let values, _, _) = message { return values.contains(value) }
-        return run.workload.values(shownBy: message.reply ?? JSONObject(), to: .read)
-            .contains(JSONValue(value.index))
+        // The reply's list may have been parsed into a set already.
+        if case .values(let parsedValues, _, _) = message { return parsedValues.contains(value) }
+
+        // Otherwise the list is still in the reply's JSON, where a value is its number.
+        let listedValues = run.workload.values(shownBy: message.reply ?? JSONObject(), to: .read)
+        return listedValues.contains(JSONValue(value.index))
     }
 
     // MARK: Facts
@@ -87,8 +90,11 @@ struct LastReads {
         return Fact("last reads", text)
     }
 
-    /// Returns the facts about nodes that were sent the value, as `journey` records, but did not
-    /// show it. Either the value came too late for the read, or the node did not keep it.
+    /// Returns the facts about nodes that were sent the value but did not show it. Either the value
+    /// came too late for the read, or the node did not keep it.
+    ///
+    /// `journey` is the record of the messages with the value. It counts a node as holding the
+    /// value (`isHeld`) once the value has reached the node, whatever the program did with it.
     func failureFacts(in journey: ValueJourney) -> [Fact] {
         let lacking = nodes(showingValue: false)
         let late = lacking.filter { cameTooLate(to: $0, in: journey) }
@@ -111,8 +117,8 @@ struct LastReads {
         return facts
     }
 
-    /// Returns what the test's own report says, if a last read lacks the value: its warning about a
-    /// busy machine, and the first mistake that explains a wrong result.
+    /// Returns two findings from the test's own report, if a last read lacks the value: the warning
+    /// that the machine was busy, and the first mistake of the program that can be the cause.
     func findings(of record: TestRecord) -> [Fact] {
         guard !nodes(showingValue: false).isEmpty else { return [] }
 
@@ -126,7 +132,7 @@ struct LastReads {
     }
 
     /// Returns true if the value reached `node` after its last read was invoked, or was still in
-    /// flight when the run ended.
+    /// flight when the run ended. It is false for a run that did not finish.
     private func cameTooLate(to node: NodeID, in journey: ValueJourney) -> Bool {
         guard let read = reads[node.index], journey.phase == .finished else { return false }
         guard journey.isHeld(by: node) else {
@@ -134,7 +140,7 @@ struct LastReads {
             return journey.absences.contains { $0.node == node && $0.underWayCount > 0 }
         }
 
-        // A node may learn a value more than once, if it loses it in a crash.
+        // A learning is an arrival of the value. A node that crashes in between may have several.
         guard let arrival = journey.learnings.last(where: { $0.node == node }) else { return false }
         return arrival.at >= read.askedAt
     }

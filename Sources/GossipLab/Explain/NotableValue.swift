@@ -6,8 +6,12 @@ import Formats
 import Harness
 import Workloads
 
-/// A value that `explain` finds without its number, in a first pass over the run. The user asks
-/// for it with `--lost` or `--slowest`.
+/// The flags `--lost` and `--slowest` of `gossip-lab explain`, which choose a broadcast value
+/// without its number. A first pass over the run finds the value.
+///
+/// The run is simulated, or read from a file: the *trace* of a simulated run, or the *log* of a
+/// test of real programs. The events of a file are added (`fold`) to `Measurements`, whose `ledger`
+/// knows which nodes hold each value, and how long each took to spread.
 enum NotableValue: String, EnumerableFlag {
     case lost
     case slowest
@@ -27,7 +31,8 @@ enum NotableValue: String, EnumerableFlag {
         }
     }
 
-    /// Returns that answer for a simulated run, with the notices that qualify it.
+    /// Returns `notFoundFact` for a simulated run, with a notice if the run ended early, or if it
+    /// used the protocol model of an earlier release.
     func notFoundText(in report: RunReport) -> String {
         let scenario = report.scenario
         var lines = [notFoundFact.line]
@@ -40,7 +45,8 @@ enum NotableValue: String, EnumerableFlag {
 
     // MARK: Finding the value
 
-    /// The result for a run in which nothing was broadcast. Its explanation tells the user so.
+    /// The value that is "found" in a run without any broadcast. The attempt to explain it then
+    /// fails with the message that the clients broadcast no values at all.
     private static let valueOfEmptyRun = ValueID(0)
 
     /// Returns the value in a simulated run; nil if the run has none.
@@ -52,18 +58,22 @@ enum NotableValue: String, EnumerableFlag {
 
     /// Reads a trace or the log of a test, and returns the value; nil if the run has none.
     func findValue(inFileAt path: String, showing progressLine: ProgressLine) throws -> ValueID? {
-        guard path != "-", !TextFile.mayBlock(path: RunStore.logPath(in: path)) else {
+        // Standard input (`-`), a pipe or a device could not be read again for the explanation.
+        let canBeReadTwice = path != "-" && !TextFile.mayBlock(path: RunStore.logPath(in: path))
+        guard canBeReadTwice else {
             throw InputFailure(
                 "'--\(rawValue)' reads the trace twice: give a regular file, or a value's number.")
         }
 
+        // `opened` is nil if the file is not a log.
         if var log = try TestLog.opened(at: path) {
             return try value(in: &log, showing: progressLine)
         }
         return try value(inTraceAt: path, showing: progressLine)
     }
 
-    /// Repeats the run of a trace if that is possible, and otherwise measures the trace's events.
+    /// Simulates the trace's scenario again if this release gives the same run, and otherwise
+    /// measures the trace's events.
     private func value(inTraceAt path: String, showing progressLine: ProgressLine) throws
         -> ValueID?
     {
@@ -80,7 +90,7 @@ enum NotableValue: String, EnumerableFlag {
 
         var measurements = Measurements(nodeCount: file.scenario.nodeCount)
         try file.read(
-            while: { number in progressLine.update { "line \(number)" } },
+            while: { lineNumber in progressLine.update { "line \(lineNumber)" } },
             { entry in measurements.fold(entry.event, at: entry.instant) })
 
         let ledger = measurements.ledger
@@ -91,6 +101,7 @@ enum NotableValue: String, EnumerableFlag {
     /// Returns the value in a test of real nodes; nil if the run has none.
     private func value(in log: inout TestLog, showing progressLine: ProgressLine) throws -> ValueID?
     {
+        // The clients of a key-value store, for example, use keys and broadcast no values.
         guard !log.record.plan.workload.hasKeys else {
             throw InputFailure("this workload has keys, not values: give the number of a key.")
         }

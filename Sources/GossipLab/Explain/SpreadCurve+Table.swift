@@ -2,10 +2,13 @@ import Engine
 import Formats
 import Text
 
-/// The informed nodes and the messages of one value as a table: as CSV for `explain --format csv`,
-/// and as text with a row for each round of gossip, below this heading:
+/// The spread of one value as a table: as CSV for `explain --format csv`, and as text below this
+/// heading:
 ///
 ///     after round     informed  of the live     messages
+///
+/// Each of the curve's `points` is a row. It has the number of *informed* nodes, which have the
+/// value, the number of *live* nodes, which are not down, and the messages so far.
 extension SpreadCurve {
     static let csvHeader = ["round", "milliseconds", "informed", "live", "messages"].csvRow
 
@@ -25,9 +28,11 @@ extension SpreadCurve {
     /// The lines of the table; none unless gossip runs in rounds. A long table skips rounds.
     var lines: [String] {
         let points = points
-        guard let last = points.last, last.round != nil else { return [] }
+        guard let last = points.last else { return [] }
+        let runsInRounds = last.round != nil
+        guard runsInRounds else { return [] }
 
-        // Take every `step`-th round, and always the last.
+        // Take every `step`-th point, and always the last.
         let step = (points.count + Self.maxRowCount - 1) / Self.maxRowCount
         let shown = stride(from: 0, to: points.count - 1, by: step).map { points[$0] } + [last]
 
@@ -43,6 +48,7 @@ extension SpreadCurve {
         return [heading] + rows
     }
 
+    /// Returns a row. `Fact` pads the `title` to the width of the report's first column.
     private static func line(_ title: String, _ cells: [String]) -> String {
         Fact(title, cells.map { $0.rightAligned(to: 11) }.joined(separator: "  ")).line
     }

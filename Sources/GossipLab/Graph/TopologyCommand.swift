@@ -8,7 +8,8 @@ import Text
 /// `gossip-lab topology`: describes a graph, or writes it as DOT.
 ///
 /// For example, `gossip-lab topology heap --node-count 100` prints a `TopologyReport`. The options
-/// are read as those of a run, so the graph is the same that a run with them would use.
+/// are read as those of a simulated run, into a `Scenario`, whose `overlay` is the topology. So the
+/// graph is the same that a run with these options would use.
 struct TopologyCommand: ParsableCommand {
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case text, json, ndjson, dot
@@ -80,7 +81,7 @@ struct TopologyCommand: ParsableCommand {
         arguments += ["--topology", topology]
         if let topologyFormat { arguments += ["--topology-format", topologyFormat] }
         if let linkLatency { arguments += ["--link-latency", linkLatency] }
-        // Without clients, the limits on a run's values do not apply.
+        // A rate of 0 means no clients, so the limits on a run's number of values do not apply.
         arguments += ["--rate", "0"]
 
         let given = try GivenSettings(arguments: arguments)
@@ -91,6 +92,8 @@ struct TopologyCommand: ParsableCommand {
         }
     }
 
+    /// Warns about the graph's file, about an edit of a link that changes nothing, and about
+    /// missing or unused latencies if `--link-latency` was given.
     private func printWarnings(about scenario: Scenario) {
         var warnings = scenario.overlay.metadata.warnings
         if let editWarning = scenario.editWarning { warnings.append(editWarning) }
@@ -102,6 +105,7 @@ struct TopologyCommand: ParsableCommand {
     /// Returns the graph with a position for every node. Unless the graph has positions of its own,
     /// they are in Graphviz's points, with links about 100 long.
     private static func laidOut(_ graph: TopologyGraph) -> TopologyGraph {
+        // `positions` is empty, or has an entry for each node, which is nil if it has no position.
         let givenPoints = graph.positions.map { position in
             position.map { LayoutPoint(x: $0.x, y: $0.y) }
         }

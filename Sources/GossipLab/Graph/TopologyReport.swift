@@ -10,7 +10,8 @@ import Text
 ///     cut vertices none
 ///     flood        56 messages per value, of which 32 redundant
 ///
-/// A *cut vertex* is a node, and a *bridge* is a link, whose loss would split the graph.
+/// A *cut vertex* is a node, and a *bridge* is a link, whose loss would split the graph. A *flood*
+/// spreads a value by having each node forward it to all neighbours but its sender.
 struct TopologyReport {
     /// The most items that a list in the text names.
     private static let maxListedCount = 8
@@ -20,7 +21,8 @@ struct TopologyReport {
     private let statistics: GraphStatistics
     /// The lengths of the shortest paths; nil if the graph is not connected.
     private let hops: HopStatistics?
-    /// The scenario with the graph, for the facts about its file.
+    /// The settings that the graph was made from. They tell the format of the graph's file (in
+    /// `overlay`) and the latencies of its links (in `network`).
     var scenario = Scenario()
 
     /// Measures `graph`. If all its shortest paths would take more than `stepLimit` steps to find,
@@ -91,6 +93,7 @@ struct TopologyReport {
             ]
         }
 
+        // The radius is the fewest hops in which some node, the `center`, reaches all others.
         let diameter = hops.diameter.groupedWithNoun("hop")
         let radius = "\(hops.radius.groupedWithNoun("hop")), from \(labeledName(of: hops.center))"
         if hops.isExact {
@@ -152,14 +155,18 @@ struct TopologyReport {
 
         // Each node but the origin needs one message.
         let redundantCount = count - (statistics.nodeCount - 1)
+
+        // The flood starts at node 0. Only in a directed graph does the count depend on the origin.
         let origin = statistics.isDirected ? " from \(labeledName(of: NodeID(0)))" : ""
         return "\(count.groupedWithNoun("message")) per value\(origin), of which "
             + "\(redundantCount.grouped) redundant"
     }
 
-    /// The links' own latencies, or the ways to get them; nil if the file has none.
+    /// The links' own latencies if they are in use, or else the values of `--link-latency` that
+    /// would take them from the graph's file; nil if the file offers none.
     private var latencyText: String? {
-        guard scenario.network.hasSingleMeanLatency else { return scenario.network.latencyPhrase }
+        let haveLinksOwnLatencies = !scenario.network.hasSingleMeanLatency
+        if haveLinksOwnLatencies { return scenario.network.latencyPhrase }
 
         let choices = scenario.linkLatencyChoices.map(\.shellQuoted)
         guard !choices.isEmpty else { return nil }
@@ -223,6 +230,7 @@ struct TopologyReport {
 
     private func id(of node: NodeID) -> JSONValue { .string(name(of: node)) }
 
+    /// Returns `count`, or JSON's null if it is nil.
     private func number(_ count: Int?) -> JSONValue { count.map { JSONValue($0) } ?? .null }
 
     /// Returns `mean` with at most four decimals.

@@ -1,0 +1,151 @@
+import Checkers
+import Engine
+import Files
+import Formats
+import Harness
+import Maelstrom
+import Text
+import Workloads
+
+/// The part of `gossip-lab explain` that explains a value of a run in a file. The file is either
+/// the *trace* of a simulated run, or the *log* of a test of real programs. Both have a first line
+/// that describes the run, followed by the run's events.
+///
+/// Each event is added (`fold`) to a `ValueJourney`, the record of how the value spread, which an
+/// `Explanation` puts into words. If the user has chosen no value (`isValueAssumed`), value 0 is
+/// explained, and a remark points to another value that is missing.
+extension ExplainCommand {
+    /// Reads a trace or a log. The first line tells which it is. For a log, `path` may be the
+    /// test's folder.
+    func storedAnswer(
+        on value: ValueID, inFileAt path: String, showing progressLine: ProgressLine
+    ) throws -> Answer {
+        var lines = try NumberedLines(path: RunStore.logPath(in: path))
+        let firstLine = try lines.readFirstEntry()
+
+        guard let json = try? JSONValue(parsing: firstLine.bytes[...]),
+            TestRecord.Reader.canRead(json)
+        else {
+            // The line is not the start of a log, so the file is taken for a trace.
+            var file = try TraceFile(firstLine, followedBy: lines)
+            return try formattedAnswer(
+                from: explanation(of: value, inTrace: &file, showing: progressLine))
+        }
+
+        let log = try TestLog(json, followedBy: lines)
+        // From here on, Ctrl-C ends the program at once, without a partial explanation.
+        progressLine.stopCatchingInterrupts()
+
+        // Some workloads, such as that of a key-value store, have keys and spread no values.
+        if log.record.plan.workload.hasKeys {
+            return Answer(text: try history(ofKey: value, in: log, showing: progressLine))
+        }
+        return try formattedAnswer(
+            from: explanation(of: value, inTestLog: log, showing: progressLine))
+    }
+
+    /// Returns the explanation of a value in the trace of a simulated run.
+    private func explanation(
+        of value: ValueID, inTrace file: inout TraceFile, showing progressLine: ProgressLine
+    ) throws -> Explanation {
+        var journey = ValueJourney(of: value, in: file.scenario)
+        // The other values are measured only for the remark on a missing value.
+        var measurements = isValueAssumed ? Measurements(nodeCount: file.scenario.nodeCount) : nil
+        func record(_ entry: TimedEvent) {
+            journey.fold(entry.event, at: entry.instant)
+            measurements?.fold(entry.event, at: entry.instant)
+        }
+
+        do {
+            if file.canBeRepeated {
+                // Run the scenario again, and check that its events are those in the file.
+                _ = try file.verify(
+                    while: { progress in progressLine.update { progress.text } }, record)
+
+                // Why a value is missing depends on what the nodes still intend to send, which a
+                // trace does not contain. A further run of the scenario supplies that.
+                var isMissingAtSomeNode: Bool { !journey.absences.isEmpty }
+                if !ProgressLine.isInterrupted, isMissingAtSomeNode {
+                    let repeated = Experiment(file.scenario).journey(of: value)
+                    journey.state = repeated.state
+                    journey.timerDueAfterEnd = repeated.timerDueAfterEnd
+                }
+            } else {
+                try file.read(while: { number in progressLine.update { "line \(number)" } }, record)
+            }
+        } catch {
+            // Ctrl-C may also have ended a program that pipes the trace here. The trace then breaks
+            // off, which is no error.
+            guard ProgressLine.isInterrupted else { throw error }
+        }
+
+        var explanation = Explanation(
+            scenario: file.scenario, journey: journey, isInterrupted: ProgressLine.isInterrupted)
+        explanation.remarks = remarks(onMissing: measurements?.ledger.firstMissingValue)
+        return explanation
+    }
+
+    /// Returns the explanation of a value that real nodes spread.
+    private func explanation(
+        of value: ValueID, inTestLog log: consuming TestLog, showing progressLine: ProgressLine
+    ) throws -> Explanation {
+        let plan = log.record.plan
+        var journey = ValueJourney(of: value, nodeCount: plan.nodeNames.count)
+        var reads = LastReads(of: value, nodeCount: plan.nodeNames.count)
+        var controlMessageCount = 0
+        var usesServices = false
+        let reader = try log.readValues(showing: progressLine) { entry, clientMessage, outcome in
+            // A control message, such as an acknowledgement, may list the value as well.
+            if case .delivered(let message) = entry.event, outcome == .control,
+                message.content.carries(value)
+            {
+                controlMessageCount += 1
+            }
+            // Services that nodes call, such as the store `lin-kv`, are numbered after the nodes.
+            if case .sent(let message) = entry.event, message.source.index >= plan.nodeNames.count {
+                usesServices = true
+            }
+            journey.fold(entry.event, at: entry.instant)
+            reads.record(entry, clientMessage, in: plan)
+        }
+
+        // The addresses are the names of the nodes and of the services.
+        let names = usesServices ? plan.addresses : plan.nodeNames
+        let hasDefaultNames = names == names.indices.map { "n\($0)" }
+        var explanation = Explanation(
+            scenario: Self.standInScenario(for: plan), journey: journey,
+            realRunSummary: plan.summary,
+            realNodeNames: hasDefaultNames ? [] : names, lastReads: reads)
+        explanation.isValueHidden = reader.mayHideValue(value)
+        explanation.controlMessageCount = controlMessageCount
+        explanation.remarks = reads.findings(of: log.record)
+        explanation.remarks += remarks(onMissing: log.record.firstMissingValue)
+        return explanation
+    }
+
+    /// Returns the history of a key in a test of real nodes. In a workload with keys, the `17` of
+    /// `explain 17` is a key, although it was parsed as a `ValueID`.
+    private func history(
+        ofKey key: ValueID, in log: consuming TestLog, showing progressLine: ProgressLine
+    ) throws -> String {
+        guard format == .text else {
+            throw InputFailure("the history of a key is no table: leave out '--format csv'.")
+        }
+
+        try log.read(showing: progressLine)
+        guard let history = log.record.keyHistory(ofKey: "\(key.index)") else {
+            throw InputFailure("no client has used key \(key): give another one.")
+        }
+        return Evidence.lines(of: history, naming: log.record.plan.name(ofProcess:))
+            .joined(separator: "\n")
+    }
+
+    /// Returns a remark on a missing `value` other than 0, if the user has chosen no value. The
+    /// remark gives the number instead of suggesting `--lost`, which cannot search a pipe.
+    private func remarks(onMissing value: ValueID?) -> [Fact] {
+        guard isValueAssumed, let value, value != ValueID(0), !ProgressLine.isInterrupted else {
+            return []
+        }
+        return [Fact("caution", "value \(value) is missing: add its number to explain it")]
+    }
+}
