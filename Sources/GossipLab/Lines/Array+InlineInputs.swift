@@ -1,13 +1,14 @@
 import Engine
 import Formats
 
-/// The arguments of a sweep, in a form that another command can repeat.
+/// The arguments of a sweep, in a form that another command can repeat. A sweep's options have
+/// lists of values, and it runs each *combination* of them as a scenario.
 ///
 /// An input that cannot be read again, such as a pipe, is written *inline*: its contents take the
 /// place of its name. For example, `--topology ring,/dev/fd/63` becomes `--topology ring,graph:…`.
 extension Array where Element == String {
-    /// Returns the arguments with the contents of each input of the `combinations` that cannot be
-    /// read again.
+    /// Returns the arguments with inputs inline, where needed. Their contents come from the
+    /// `combinations`, which have already read them.
     func withInlineInputs(of combinations: [Scenario]) -> [String] {
         var arguments = self
         for settingName in ["topology", "latency-map", "link-latency"] {
@@ -19,7 +20,7 @@ extension Array where Element == String {
     }
 
     /// Replaces names in the lists of `setting`, in any of three spellings: `--topology=ring,-`,
-    /// `--topology ring,-`, or `ring,-` before the first option.
+    /// `--topology ring,-`, or `ring,-` before the first option. The name `-` is standard input.
     private func replacingValues(of setting: Setting, with contentsByName: [String: String])
         -> [String]
     {
@@ -50,16 +51,18 @@ extension Setting {
     /// Returns the contents of the setting's inputs that cannot be read again, by the names that
     /// were typed for them: `["/dev/fd/63": "graph:…"]`.
     ///
-    /// A name that stands for different contents, such as a column of two graphs, is left out.
+    /// A name is left out if it stands for different contents in different combinations. For
+    /// example, `--link-latency delay` names a column, which differs between two graph files.
     fileprivate func inlineContents(in combinations: [Scenario]) -> [String: String] {
         var contentsByName: [String: Set<String>] = [:]
         for scenario in combinations {
-            // The argument is the input's name if it can be read again, and otherwise its contents.
+            // `argument` is the input's name if it can be read again, and otherwise its contents.
             guard let argument = scenario.fileArgument(of: self.name) else { continue }
             let typedName = scenario.text(of: self.name)
-            guard argument != typedName else { continue }
+            let isInline = argument != typedName
+            guard isInline else { continue }
 
-            // A comma would separate the values of a list.
+            // Percent-encode commas, which would otherwise separate the values of a list.
             contentsByName[typedName, default: []].insert(argument.replacing(",", with: "%2C"))
         }
         return contentsByName.compactMapValues { contents in

@@ -4,8 +4,8 @@ import Formats
 
 /// A line in a file of runs that a sweep or a report cannot use.
 ///
-/// Such a file has a `RunLine` of JSON for each run. The error gives the place, a reason and
-/// advice:
+/// Such a file has a line of JSON for each run. A *sweep*, which runs every combination of some
+/// options, writes the file, and can resume it. The error gives the place, a reason and advice:
 ///
 ///     'a.ndjson', line 7: it is cut off, without a line break at its end: make the run again.
 struct InvalidLine: Error, Equatable {
@@ -18,12 +18,12 @@ struct InvalidLine: Error, Equatable {
         case otherSweep(option: String?)
         /// The same run has a different result elsewhere, such as in `line 7 of a.ndjson`.
         case conflictingResult(at: String)
-        /// The same run has a different result elsewhere because another engine made it. `since`
-        /// is that other place, here and in `corrected`.
-        case changedByEngine(since: String)
-        /// The same run has a different result elsewhere, and `notice` says what was corrected.
-        case corrected(since: String, notice: String)
-        /// A sweep would continue the runs of another engine.
+        /// The same run has a different result elsewhere because another engine made it.
+        case changedByEngine(at: String)
+        /// The same run has a different result elsewhere, from another release of the program.
+        /// `notice` says which behaviour has been corrected since the older release.
+        case corrected(at: String, notice: String)
+        /// The run is from another engine, so a sweep that resumed the file would mix two engines.
         case otherEngine(Provenance)
         /// The file ends within the line.
         case cutOff
@@ -80,8 +80,8 @@ struct InvalidLine: Error, Equatable {
         case .otherSweep, .unusable(.invalidScenario):
             "repeat the command that wrote the file, or name another file"
         case .unusable(let failure) where lineNumber == 1 || failure.isSyntactic:
-            // The first line is not a run, or this line is not even JSON. So the file is taken
-            // for one of another kind.
+            // If even the first line is not a run, or a line is not even JSON (`isSyntactic`), the
+            // user has probably named the wrong file.
             "name a file of lines that a sweep or 'gossip-lab run --format ndjson' wrote"
         case .zeroFilled:
             "if it belongs to a sweep, delete the file and make its runs again"

@@ -5,16 +5,17 @@ import Text
 /// The reading of a file of runs, which has a `RunLine` of JSON for each run.
 ///
 /// The lines are read in batches. Each batch is parsed on all cores, and then handed over in order.
-/// A line can have both runs and a failure, if a run was appended to a line that lacks its end.
+///
+/// A killed job may leave a line without its end, to which the next run is then appended. So one
+/// line can yield both whole runs and a failure.
 extension LineFile {
     private struct NumberedLine {
         let line: LineReader.Line
         let number: Int
     }
 
-    /// The number of other lines before the first run at which the file counts as another kind of
-    /// file.
-    private static let maxLeadingLines = 10_000
+    /// A file is refused as the wrong kind if this many lines were skipped before any run.
+    private static let maxSkippedLinesBeforeFirstRun = 10_000
 
     private static var maxLinesPerBatch: Int { 2_000 }
     private static var maxBytesPerBatch: Int { 4 << 20 }
@@ -22,9 +23,9 @@ extension LineFile {
     /// Parses all lines as runs, on all cores, and passes each run with its line number to `take`,
     /// in order. Returns the lines that are not JSON.
     ///
-    /// A line that only lacks its line break counts as a run. Throws an `InvalidLine` about the
-    /// first line with JSON of another kind or for which `take` throws, and a `SystemFailure` if
-    /// the file cannot be read.
+    /// A whole run in the last line needs no line break. Throws an `InvalidLine` about the first
+    /// line that is JSON but not a run, or for which `take` throws. Throws a `SystemFailure` if the
+    /// file cannot be read. `scenarios` is a cache of parsed scenarios.
     mutating func readRuns(
         with scenarios: ScenarioReader,
         _ take: (_ run: RunLine, _ number: Int) throws(InvalidLine.Flaw) -> Void
@@ -44,13 +45,15 @@ extension LineFile {
                 }
                 if !parsed.runs.isEmpty { fileHasRuns = true }
                 if let failure = parsed.failure {
+                    // `skip` throws if the line is JSON, but not a run.
                     try skipped.skip(
                         numbered.line, number: numbered.number, because: failure,
                         hasRuns: !parsed.runs.isEmpty)
                 }
             }
 
-            let isOtherKindOfFile = !fileHasRuns && skipped.count >= Self.maxLeadingLines
+            let isOtherKindOfFile =
+                !fileHasRuns && skipped.count >= Self.maxSkippedLinesBeforeFirstRun
             if isOtherKindOfFile, let first = skipped.firstInvalidLine { throw first }
         }
         return skipped

@@ -6,6 +6,7 @@ struct RangeList: Hashable, CustomStringConvertible {
     /// Creates the list of `numbers`, which must differ and cannot be empty.
     init(_ numbers: [UInt64]) {
         for number in numbers.sorted() {
+            // A number that directly follows the last range extends it.
             if let last = ranges.last, last.upperBound == number - 1 {
                 ranges[ranges.count - 1] = last.lowerBound...number
             } else {
@@ -14,8 +15,8 @@ struct RangeList: Hashable, CustomStringConvertible {
         }
     }
 
-    /// Parses a `description` such as `1,5,42..61`; nil if `text` is none, or if a range has more
-    /// numbers than a sweep may have runs.
+    /// Parses a `description` such as `1,5,42..61`; nil if `text` has another form, if its ranges
+    /// do not ascend, or if a range has more than a million numbers, the limit on a sweep's runs.
     init?(parsing text: String) {
         for part in text.split(separator: ",", omittingEmptySubsequences: false) {
             guard let range = Self.range(in: part) else { return nil }
@@ -26,6 +27,7 @@ struct RangeList: Hashable, CustomStringConvertible {
 
     /// Parses `42..61`, or `5` for a range of one number.
     private static func range(in text: Substring) -> ClosedRange<UInt64>? {
+        // Splitting drops the empty piece between the two dots. A single number is both ends.
         let ends = text.split(separator: ".")
         guard let firstText = ends.first, let first = UInt64(firstText),
             let lastText = ends.last, let last = UInt64(lastText)

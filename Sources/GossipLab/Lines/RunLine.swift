@@ -1,5 +1,4 @@
 import Engine
-import Files
 import Formats
 import Maelstrom
 import Text
@@ -10,7 +9,7 @@ import Text
 ///
 /// It contains the measurements and everything needed to repeat the run, including any latency map.
 /// Results from several machines can therefore be joined with `cat`, and need only one reader. A
-/// sweep adds a `SweepJob`.
+/// *sweep*, which runs every combination of some options, adds the run's place in it as a `job`.
 struct RunLine {
     /// A reason why this program cannot use a line.
     enum Failure: Error, Equatable, CustomStringConvertible {
@@ -19,7 +18,7 @@ struct RunLine {
         case missingMember(String)
         /// The run was interrupted.
         case partial
-        /// The line is the first of a trace.
+        /// The line is the first of a trace, a file with every event of a single run.
         case traceHeader
         /// The line is the first of a report that is spread over several lines.
         case prettyPrinted
@@ -54,12 +53,14 @@ struct RunLine {
     /// The program that made the run.
     let origin: Provenance
     let scenario: Scenario
-    /// The scenario with the user's commands, in a line of `run --do`; nil for any other line.
+    /// The scenario with the commands that its cluster got while it ran, in a line of `run --do`;
+    /// nil for any other line.
     let session: Session?
     private(set) var outcome: RunOutcome
-    /// The readings that follow from the line's message counts, such as `empty/op`, by their keys.
+    /// Metrics that the line lacks, but that follow from its message counts, by names such as
+    /// `empty/op`.
     let derivedReadings: [String: Double?]
-    /// True if the line has the results of the groups of a latency map.
+    /// True if the line has results for each group of nodes in a latency map, such as a region.
     let hasGroups: Bool
     /// True if the line has failure detection results.
     let hasMembership: Bool
@@ -67,46 +68,6 @@ struct RunLine {
     private(set) var challenge: BroadcastChallenge?
     /// The place of the run in its sweep; nil for a single run, and before version 0.11.0.
     private(set) var job: SweepJob?
-
-    // MARK: Torn lines
-
-    /// The starts of a stored run with and without an engine, with `%` for each number.
-    static let linePrefixPatterns = [
-        #"{"version":"%","engine":%,"scenario":{"#,
-        #"{"version":"%","scenario":{"#,
-    ]
-
-    /// Returns true if `bytes` are the start of a line of any version. They may end anywhere.
-    static func isStartOfRunLine(_ bytes: [UInt8]) -> Bool {
-        linePrefixPatterns.contains {
-            FileKind(prefix: $0).matchesPrefix(bytes, isUnfinished: true)
-        }
-    }
-
-    /// Returns the runs in a line of a file, and the reason why it has anything else.
-    ///
-    /// A killed job may leave a *torn* line, which lacks its end. `cat` and `>>` then put the next
-    /// run into the same line: `{"version":"0.9.0","eng{"version":"0.9.0",…}`.
-    static func parseAll(in text: String, with scenarioReader: ScenarioReader)
-        -> (runs: [RunLine], failure: Failure?)
-    {
-        do {
-            return ([try RunLine(parsing: text, with: scenarioReader)], nil)
-        } catch {
-            guard error.isSyntactic else { return ([], error) }
-
-            // Split the line wherever a run may start, and keep the parts that are whole runs.
-            let runStart = #"{"version":""#
-            let parts = text.split(separator: runStart, omittingEmptySubsequences: false)
-            let candidates = parts.dropFirst()
-            let runs = candidates.compactMap {
-                try? RunLine(parsing: runStart + $0, with: scenarioReader)
-            }
-
-            let hasOnlyRuns = parts[0].isEmpty && runs.count == candidates.count
-            return (runs, hasOnlyRuns ? nil : error)
-        }
-    }
 
     // MARK: Parsing
 
@@ -118,11 +79,12 @@ struct RunLine {
         let json = try Self.reportOfSingleRun(in: text)
         origin = try Self.origin(in: json)
 
-        // A partial run is usable if it is a session, or if its script has ended it. Any other was
-        // interrupted.
+        // A *partial* run was stopped before its regular end. It is usable if it is a session, or
+        // if its script of commands has ended it. Any other partial run was interrupted.
         let isSession = json.value(at: "commands") != nil
         let isPartial = json.value(at: "partial") != nil
-        let wasInterrupted = isPartial && !isSession && json.value(at: RunReport.earlyEndKey) == nil
+        let wasEndedByScript = json.value(at: RunReport.earlyEndKey) != nil
+        let wasInterrupted = isPartial && !(isSession || wasEndedByScript)
         if wasInterrupted { throw .partial }
 
         do {
@@ -135,12 +97,13 @@ struct RunLine {
         }
 
         // Versions 0.9 and 0.10 gave a verdict even to a run that its script had ended early.
+        // `hidesEarlyEnd` recognizes those lines.
         let endsEarly = isPartial || ReportCorrection.hidesEarlyEnd(json, of: scenario)
         outcome = try Self.outcome(in: json, seed: scenario.seed, endsEarly: endsEarly)
         outcome.protocolMetrics = Self.metrics(of: scenario.broadcastProtocol.rule, in: json)
         if let traffic = Self.trafficByKind(in: json) { outcome.trafficByKind = traffic }
 
-        derivedReadings = Self.outcomesPerOperation(in: json)
+        derivedReadings = Self.messageOutcomesPerOperation(in: json)
         hasGroups = json.value(at: "groups") != nil
         hasMembership = json.value(at: "membership") != nil
         challenge = json.challenge
@@ -177,7 +140,8 @@ struct RunLine {
         -> Scenario
     {
         let stored = try scenarioReader.scenario(json.value(at: "scenario") ?? .null)
-        // An earlier release may have simulated the same settings with other models.
+        // An earlier release may have simulated the same settings differently. The line's version
+        // selects the models that reproduce that behaviour.
         return try stored.adoptingModels(impliedBy: json)
     }
 
@@ -198,6 +162,7 @@ struct RunLine {
             isValid = verdict
         }
 
+        // Every line has these metrics, as a number or, if there was nothing to measure, as null.
         for metric in Metric.basicColumns {
             let isMissing = metric.value(inReport: json) == nil && !metric.isNull(inReport: json)
             if isMissing { throw .missingMember(metric.jsonPath.joined(separator: ".")) }
@@ -207,8 +172,8 @@ struct RunLine {
             seed: seed, digest: digest, isValid: isValid, measuring: { $0.value(inReport: json) })
         outcome.endsEarly = endsEarly
 
-        // If the line does not count the values that had stopped spreading, assume that all
-        // incomplete values had.
+        // A broadcast value is *incomplete* if some node lacks it, and *stopped* if no node spreads
+        // it any more either. Without a count of stopped values, count all incomplete values.
         let stoppedCount =
             json.value(at: RunReport.earlyEndKey, "stopped-count")
             ?? json.value(at: "propagation", "incomplete-count")
@@ -216,7 +181,7 @@ struct RunLine {
         return outcome
     }
 
-    /// Returns a protocol's own metrics, which a report has under the protocol's name.
+    /// Returns the own metrics of the protocol `rule`, which a report has under the rule's name.
     private static func metrics(of rule: DisseminationRule, in json: JSONValue)
         -> ProtocolMetricValues
     {
@@ -224,6 +189,8 @@ struct RunLine {
 
         var values: [(ProtocolMetric, Double?)] = []
         for member in object.members {
+            // A built-in protocol declares its metrics. Those of a user's protocol file are
+            // recognized by their names, such as `estimate.mean`.
             let declared = rule.metrics.first { $0.name == member.key }
             guard let metric = declared ?? ProtocolMetric(ofFile: member.key) else { continue }
             values.append((metric, member.value.metricReading))
@@ -243,8 +210,9 @@ struct RunLine {
         }
     }
 
-    /// Returns the messages per operation for each outcome of a message, such as `empty/op`.
-    private static func outcomesPerOperation(in json: JSONValue) -> [String: Double?] {
+    /// Returns the messages per client operation for each `MessageOutcome`, which says what became
+    /// of a message. The keys are names such as `empty/op`.
+    private static func messageOutcomesPerOperation(in json: JSONValue) -> [String: Double?] {
         guard let total = Metric.messages.value(inReport: json),
             let perOperation = Metric.messagesPerOperation.value(inReport: json)
         else { return [:] }

@@ -8,13 +8,16 @@ import Text
 /// move the columns of an earlier one, so options and metrics alternate in groups. `header` and
 /// `row(of:_:by:)` list these groups in the same order.
 ///
-/// A scenario's `csvColumns` are its options in three groups, by age: the oldest (version 0.4.0),
-/// the later and the newest. The last two have grown since metrics were put after them, so those
-/// metrics are inserted in their middle.
+/// A scenario's `csvColumns` are its options in three lists, by age. Two of the lists got further
+/// options after metrics had been put behind them, so those metrics are inserted into the list:
+///
+///     later options    those of version 0.6.0 | reach and rounds | the rest
+///     newest options   those of version 0.9.0 | recorded metrics | the rest
 struct RunTable {
-    /// The statistics of the numbers that protocol files record.
+    /// The statistics of the numbers that a user's protocol records, such as `estimate.mean`.
     private let recordedMetrics: [Metric]
-    /// The quantities of goals and axes that have no other column.
+    /// The user's further measurements that have no other column. A *quantity* is a metric,
+    /// possibly at a given time, such as `reached at 1.5`.
     private let extraQuantities: [Quantity]
 
     private static let reachAndRounds: [Metric] = [.reachedShare, .rounds]
@@ -30,8 +33,12 @@ struct RunTable {
         ]
         var keysWithColumn = Set(usualMetrics.joined().map(\.name))
         var extra: [Quantity] = []
-        for quantity in quantities where quantity.metric.subject != .settings {
-            if keysWithColumn.insert(quantity.readingKey).inserted { extra.append(quantity) }
+        for quantity in quantities {
+            // A setting, which a chart may have as its axis, is among the options already.
+            if quantity.metric.subject == .settings { continue }
+
+            let isNewColumn = keysWithColumn.insert(quantity.readingKey).inserted
+            if isNewColumn { extra.append(quantity) }
         }
         extraQuantities = extra
     }
@@ -90,7 +97,7 @@ struct RunTable {
     private static var indexOfReachAndRounds: Int { 19 }
 
     /// The place of the recorded metrics among the newest options: after those of version 0.9.0.
-    /// The first option that this version lacked is `batch-clock`.
+    /// The first option that 0.9.0 lacked is `batch-clock`.
     private static let indexOfRecordedMetrics = Scenario().csvColumns.newest.prefix {
         $0.name != "batch-clock"
     }.count

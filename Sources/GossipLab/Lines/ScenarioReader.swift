@@ -5,11 +5,11 @@ import Synchronization
 
 /// A caching parser for the scenarios of many runs.
 ///
-/// Scenarios that differ only in their seeds are parsed once, because that dominates the time per
-/// line. A sweep of 3 topologies with 20 seeds has 60 lines, but only 3 such scenarios. Several
-/// threads may use the same reader.
+/// Scenarios that differ only in their seeds are parsed once, because parsing a scenario takes most
+/// of the time to read a stored run. 3 topologies with 20 seeds are 60 runs, but need only 3
+/// scenarios to be parsed. Several threads may use the same reader.
 final class ScenarioReader: Sendable {
-    /// The number of scenarios from which no more are kept. Each takes a few kilobytes.
+    /// The cache stops growing at this number of scenarios. Each takes a few kilobytes.
     private static let capacity = 10_000
 
     /// The parsed scenarios, by the text of their JSON objects with the seed set to 0.
@@ -29,7 +29,8 @@ final class ScenarioReader: Sendable {
     /// Returns the scenario in `json`, such as `{"node-count":25,…,"seed":42}`; throws the same
     /// errors as `Scenario(json)`.
     func scenario(_ json: JSONValue) throws -> Scenario {
-        // Unless the seed is a plain whole number, only the full parser can judge it.
+        // Use the cache only if the seed is in plain digits, such as `42`. The full parser decides
+        // about any other seed, such as `4.2e1` or a missing one.
         guard case .object(var object) = json, case .number(let number) = object["seed"],
             let seed = UInt64(number.text), "\(seed)" == number.text
         else { return try Scenario(json) }

@@ -4,8 +4,8 @@ import Engine
 /// One of several parts of a sweep, which together have each run once: `--shard 3/20` is the
 /// third of 20 parts. A sweep runs each *combination* of its options with each of its seeds.
 ///
-/// The runs are dealt like cards: the largest clusters first, and one combination after the other.
-/// Each machine computes the same deal, so no coordinator is needed.
+/// The runs are put into a *pile*, the most expensive combination first, and dealt to the shards
+/// like cards. Each machine computes the same deal, so no coordinator is needed.
 struct Shard: Hashable, CustomStringConvertible {
     private static let maxCount = 1_000_000
 
@@ -38,8 +38,8 @@ struct Shard: Hashable, CustomStringConvertible {
         // Convert each position in the pile into an index in the sweep.
         let positions = dealtPositions(among: combinations.count * seedCount)
         let indices = positions.map { position in
-            let (rank, seedIndex) = position.quotientAndRemainder(dividingBy: seedCount)
-            return seedIndex * combinations.count + largestFirst[rank]
+            let (combinationRank, seedIndex) = position.quotientAndRemainder(dividingBy: seedCount)
+            return seedIndex * combinations.count + largestFirst[combinationRank]
         }
         return indices.sorted()
     }
@@ -48,9 +48,10 @@ struct Shard: Hashable, CustomStringConvertible {
     /// like cards: in each round, every shard gets one run.
     ///
     /// The rounds begin with different shards. So shard 1/2 gets the positions 0, 3, 4 and 7 of 8,
-    /// and not the even ones. Otherwise it could get only one topology of a sweep with one seed and
-    /// `--topology line,complete`, in whose pile the two alternate. Multiples of the golden ratio
-    /// spread the starts evenly, whatever the lengths of such lists are (Fibonacci hashing).
+    /// and not 0, 2, 4 and 6. That matters if the pile has a repeating pattern: with one seed and
+    /// `--topology line,complete`, the two topologies can alternate, and every other run would be a
+    /// `line`. Multiples of the golden ratio spread the starts evenly, whatever the length of the
+    /// pattern is (Fibonacci hashing).
     func dealtPositions(among runCount: Int) -> [Int] {
         var positions: [Int] = []
         for (round, roundStart) in stride(from: 0, to: runCount, by: count).enumerated() {
@@ -85,9 +86,10 @@ extension Shard {
 }
 
 extension Scenario {
-    /// The approximate number of deliveries, as a measure of the work of a run.
+    /// A measure of the work of a run: the nodes times the values that clients broadcast.
     fileprivate var estimatedWork: Double {
         let seconds = (workload.timeLimit ?? plannedDuration)?.inSeconds ?? 0
-        return Double(nodeCount) * max(1, workload.valueRate * seconds)
+        let valueCount = max(1, workload.valueRate * seconds)
+        return Double(nodeCount) * valueCount
     }
 }

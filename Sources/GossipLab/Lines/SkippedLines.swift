@@ -1,26 +1,30 @@
 import Files
 import Text
 
-/// The lines of a file of runs that are not whole runs: the messages of other programs, the torn
-/// lines of killed jobs, and the zeros that a crash of the machine leaves. A report skips and
-/// counts them, and so does a sweep that resumes a file with runs.
+/// The lines that are skipped in a file with a line of JSON for each run.
+///
+/// They are the messages of other programs, the half-written lines of killed jobs, and the zero
+/// bytes that a crash of the machine leaves. A report skips and counts them, and so does a sweep
+/// that resumes a file with runs.
 struct SkippedLines {
     private(set) var count = 0
-    /// The error about the first such line; nil if there is none.
+    /// The error about the first skipped line; nil if there is none.
     private(set) var firstInvalidLine: InvalidLine?
     /// The last line of the file if it has only the start of a run, or zeros. It is not counted.
     private(set) var unfinishedLastLine: LineReader.Line?
 
-    /// Skips a line that has anything but whole runs, for the reason `failure`. `hasRuns` is true
-    /// if it has some whole runs too.
+    /// Skips a line that could not be read in full, for the reason `failure`. `hasRuns` is true if
+    /// some whole runs were salvaged from it.
     ///
-    /// Throws if the line is JSON of another kind, or the lone `{` that begins an indented report.
-    /// That `{` is the only failure besides `notJSON` that `isSyntactic`.
+    /// Only a line that is not JSON can be skipped. Throws for JSON that is not a run, and for the
+    /// lone `{` with which an indented report begins, unless that `{` is an unfinished last line.
     mutating func skip(
         _ line: LineReader.Line, number: Int, because failure: RunLine.Failure, hasRuns: Bool
     ) throws(InvalidLine) {
+        // Syntactic failures are `notJSON` and the lone `{`.
+        let lacksLineBreak = line.end == .endOfFile
         let isUnfinishedLastLine =
-            line.end == .endOfFile && !hasRuns && failure.isSyntactic
+            lacksLineBreak && !hasRuns && failure.isSyntactic
             && RunLine.isStartOfRunLine(line.withoutTrailingZeros)
         if isUnfinishedLastLine {
             unfinishedLastLine = line
@@ -42,7 +46,8 @@ struct SkippedLines {
     /// Counts the `unfinishedLastLine`, which has this `number`, like any other skipped line.
     mutating func countUnfinishedLine(number: Int) {
         guard let line = unfinishedLastLine.take() else { return }
-        add(InvalidLine(lineNumber: number, flaw: line.bytes.first == 0 ? .zeroFilled : .cutOff))
+        let isZeroFilled = line.bytes.first == 0
+        add(InvalidLine(lineNumber: number, flaw: isZeroFilled ? .zeroFilled : .cutOff))
     }
 
     /// Returns the notice that `count` lines were skipped, the `first` of them in the file at

@@ -5,13 +5,16 @@ import Formats
 ///
 /// Files may have the same run twice, as when a job was repeated. `merge` then keeps one run, and
 /// reports different results with the place of the first line, such as `line 7 of a.ndjson`.
+///
+/// Besides the standard metrics, a run may have *readings*: further measurements that the user has
+/// asked for, such as `reached at 1.5`. Two lines with the same run may have different readings.
 struct StoredRun {
     private(set) var outcome: RunOutcome
     /// The version of the program and of its engine (the simulator) that made the run.
     let origin: Provenance
-    /// The number of the run in its sweep; nil if it is not known.
+    /// The number of the run in its sweep, the set of runs that one command made; nil if unknown.
     let runNumber: Int?
-    /// The goals and axes of its sweep; nil if they are not known.
+    /// The sweep's goals, such as `p99 <= 700ms`, and the axes of its chart; nil if unknown.
     let criteria: SweepCriteriaText?
     private let line: Int
     private let path: String?
@@ -38,8 +41,7 @@ struct StoredRun {
         add(other.outcome.readings)
     }
 
-    /// Adds those of `readings` that the run does not have yet. A *reading* is a further
-    /// measurement that the user has asked for, such as `reached at 1.5`.
+    /// Adds those of `readings` that the run does not have yet.
     mutating func add(_ readings: [String: Double?]) {
         outcome.readings.merge(readings) { own, _ in own }
     }
@@ -52,13 +54,15 @@ struct StoredRun {
     private func conflict(with other: Provenance, in scenario: Scenario) -> InvalidLine.Flaw {
         let place = "line \(line)" + (path.map { " of \($0)" } ?? "")
         guard origin.engine.hasSameEvents(as: other.engine) else {
-            return .changedByEngine(since: place)
+            return .changedByEngine(at: place)
         }
 
         let older = min(origin.release, other.release)
-        guard origin.release != other.release,
-            let notice = older.correctionNotice(for: PlannedRun(scenario))
-        else { return .conflictingResult(at: place) }
-        return .corrected(since: place, notice: notice)
+        let doReleasesDiffer = origin.release != other.release
+        if doReleasesDiffer, let notice = older.correctionNotice(for: PlannedRun(scenario)) {
+            return .corrected(at: place, notice: notice)
+        }
+
+        return .conflictingResult(at: place)
     }
 }

@@ -8,8 +8,8 @@ import Text
 struct SweepAxis: Equatable {
     /// The option, such as `--topology`.
     let option: String
-    /// The command-line arguments for each value, such as `["--topology", "grid"]`; empty for a
-    /// fault that is left out.
+    /// The command-line arguments for each value, such as `["--topology", "grid"]`. The value
+    /// `none` of `--fault` has no arguments.
     private(set) var argumentsPerValue: [[String]]
 
     /// The name of the setting, such as `topology`.
@@ -18,8 +18,9 @@ struct SweepAxis: Equatable {
     /// Returns the axes of a sweep with `arguments`: options of a scenario whose values may be
     /// lists (`grid,heap`) and ranges with a step (`0ms..500ms/50ms`).
     ///
-    /// A flag that is given both ways becomes an axis with two values. Every `--fault` and `--set`
-    /// is an axis of its own. Throws a `ValidationError` about the first mistake.
+    /// A flag that is given both ways, `--idontwant --no-idontwant`, becomes an axis with two
+    /// values. Options that may be repeated, such as `--fault` and `--set`, are a new axis each
+    /// time. Throws a `ValidationError` about the first mistake.
     static func axes(of arguments: [String]) throws -> [SweepAxis] {
         var axes: [SweepAxis] = []
         var rest = spellingOutBareWords(in: arguments)[...]
@@ -52,16 +53,17 @@ struct SweepAxis: Equatable {
         return axes
     }
 
-    /// Returns `arguments` with options for the bare words at their start, as for `race`:
+    /// Returns `arguments` with an option before the values at their start that lack one:
     /// `grid heap plumtree` becomes `--topology grid,heap --protocol plumtree`.
     private static func spellingOutBareWords(in arguments: [String]) -> [String] {
         var rest = arguments[...]
         var bareLists: [(option: String, list: String)] = []
         while let list = rest.first, !list.hasPrefix("-") {
             let firstValue = String(list.prefix { $0 != "," })
-            guard let option = BareWord.option(for: firstValue), option != "--scenario" else {
-                break
-            }
+            guard let option = BareWord.option(for: firstValue) else { break }
+
+            // The file of a saved run, such as `run.json`, is not accepted as a bare word here.
+            if option == "--scenario" { break }
             bareLists.append((option, list))
             rest.removeFirst()
         }
@@ -87,12 +89,13 @@ struct SweepAxis: Equatable {
     /// Parses the `text` after `option`: `grid,heap`, `none;kill n12 at 5s` for `--fault`, or
     /// `fanout=2,4` for `--set`.
     private static func axis(of option: String, in text: String) throws -> SweepAxis {
-        // Each value of `--set` repeats the name: `fanout=2`, `fanout=4`.
-        if option == "--set", let sign = text.firstIndex(of: "=") {
-            let nameAndSign = String(text[...sign])
-            let values = try values(of: option, inList: String(text[sign...].dropFirst()))
+        // `--set` sets a parameter of a user's protocol. Each of its values repeats the parameter's
+        // name: `fanout=2`, `fanout=4`.
+        if option == "--set", let equals = text.firstIndex(of: "=") {
+            let nameAndEquals = String(text[...equals])
+            let values = try values(of: option, inList: String(text[equals...].dropFirst()))
             return SweepAxis(
-                option: option, argumentsPerValue: values.map { [option, nameAndSign + $0] })
+                option: option, argumentsPerValue: values.map { [option, nameAndEquals + $0] })
         }
 
         let argumentsPerValue = try values(of: option, inList: text).map { value in
@@ -112,15 +115,17 @@ struct SweepAxis: Equatable {
                     + "'\(option) \(first)..\(last)/\(step)'.")
         }
 
-        let hasCommas = Setting.named(option.dropFirst(2))?.valuesContainCommas ?? false
-        let items = items(inList: text, valuesHaveCommas: hasCommas)
+        let valuesHaveCommas = Setting.named(option.dropFirst(2))?.valuesContainCommas ?? false
+        let items = items(inList: text, valuesHaveCommas: valuesHaveCommas)
         if items.contains(where: \.isEmpty) {
             throw ValidationError("'\(option) \(text)' lacks a value: a list is such as 'a,b,c'.")
         }
 
-        // A path may begin with '..', which is no range.
-        let mayHaveRanges = !hasCommas && !["--topology", "--protocol"].contains(option)
-        guard mayHaveRanges else { return items }
+        // In a path such as `../net.dot`, two dots are no range. Values with commas of their own,
+        // such as faults, are not expanded either.
+        let mayBePath = ["--topology", "--protocol"].contains(option)
+        if valuesHaveCommas || mayBePath { return items }
+
         do {
             return try items.flatMap { try ValueRange.values(in: $0, of: option) }
         } catch {

@@ -3,6 +3,9 @@ import Formats
 
 /// The goals of a sweep and the axes of its chart, as they were typed, such as
 /// `--goal 'p99 <= 700ms' --x-axis d --y-axis bytes`. `SweepCriteria` is the parsed form.
+///
+/// A *sweep* runs every combination of some options. A *goal* is a condition that a combination
+/// should meet. Goals and axes are about *quantities*: a metric such as `p99`, or a setting.
 struct SweepCriteriaText: Hashable {
     var goals: [String] = []
     var xAxis: String?
@@ -38,7 +41,8 @@ struct SweepCriteria {
         yAxis = try text.yAxis.map { try Quantity(parsing: $0) }
     }
 
-    /// The quantities that each run must have. An axis that is a setting needs no run.
+    /// The quantities to measure in each run. A quantity that is computed from others is replaced
+    /// by those `operands`. An axis that is a setting, such as `d`, needs no measurement.
     var requiredQuantities: [Quantity] {
         let operandsOfAxes = [xAxis, yAxis].compactMap(\.self).flatMap(\.operands)
         let operandsOfGoals = goals.quantities.flatMap(\.operands)

@@ -3,12 +3,14 @@ import Engine
 import Formats
 import Maelstrom
 
-/// A job as the value of `--job`, which `gossip-lab sweep --list-jobs` prints for each run:
+/// A *job*, which is one run of a sweep, as the value of `--job`. `gossip-lab sweep --list-jobs`
+/// prints one for each run:
 ///
 ///     id=9f2c…:combinations=2:seeds=42..61:arguments=+--topology+grid,heap:run=5
 ///
-/// The fields are the job's JSON members, and `+` begins each element of a list. The word needs no
-/// quotes, which a list of jobs would lose in `xargs` or in `$(sed -n 5p jobs)`.
+/// The fields are the job's JSON members, and `+` begins each element of a list. Special characters
+/// are percent-encoded, so the word needs no shell quotes. Quotes would get lost when a list of
+/// jobs passes through `xargs` or `$(sed -n 5p jobs)`.
 extension SweepJob {
     /// The job as one word.
     var argument: String {
@@ -32,7 +34,7 @@ extension SweepJob {
             throw ValidationError("it must be as 'gossip-lab sweep --list-jobs' has printed it")
         }
 
-        // Parsing the goals and axes reports any mistake in them.
+        // The job has the sweep's goals and chart axes as text. Parse them only to report mistakes.
         _ = try SweepCriteria(parsing: job.outline.criteria)
         self = job
     }
@@ -41,11 +43,14 @@ extension SweepJob {
     private static func member(inField field: Substring) -> (String, JSONValue) {
         let key = String(field.prefix { $0 != "=" })
         let text = field.dropFirst(key.count + 1)
-        if ["combinations", "run"].contains(key) {
+        let isNumber = ["combinations", "run"].contains(key)
+        if isNumber {
+            // A null makes the whole job invalid.
             guard let number = Int(text) else { return (key, .null) }
             return (key, JSONValue(number))
         }
 
+        // A list begins with `+`, so its first piece is empty, and is dropped.
         let pieces = text.split(separator: "+", omittingEmptySubsequences: false)
             .map { JSONValue.string($0.percentDecoded) }
         let isList = pieces.count > 1

@@ -4,8 +4,9 @@ import Maelstrom
 
 /// The place of a run in its sweep.
 ///
-/// A sweep stores each run as one *line* of JSON. The job is the member `sweep` of that line, so
-/// that a report on the sweep can be made from the lines alone:
+/// A *sweep* runs every combination of some options with every seed, and stores each run as one
+/// *line* of JSON. The job is the member `sweep` of that line, so that a report on the sweep can be
+/// made from the lines alone:
 ///
 ///     "sweep":{"id":"9f2c…","combinations":2,"seeds":"42..61","arguments":[…],"run":5}
 ///
@@ -14,8 +15,10 @@ import Maelstrom
 ///
 /// The member also holds two results that would otherwise take another simulation:
 ///
-/// * `readings`: the values that were measured for the user's goals and for the chart's axes.
-/// * `disturbances`: the changes and faults in the run, which a challenge asks about.
+/// * `readings`: the values that were measured for the axes of the sweep's chart, and for the
+///   user's *goals*, which are conditions such as `p99 <= 700ms`.
+/// * `disturbances`: the changes of settings and the faults in the run. They decide whether it can
+///   be judged in a *challenge*, a standard test from Gossip Glomers.
 struct SweepJob: Hashable {
     /// The name of the member.
     static let jsonKey = "sweep"
@@ -25,7 +28,7 @@ struct SweepJob: Hashable {
     let outline: SweepOutline
     /// The number of the run in the order of the sweep, from 1.
     let runNumber: Int
-    /// The preset and the challenge that were named for the run's combination.
+    /// The preset (a built-in scenario) and the challenge that the user named for the combination.
     var preset: String?
     var challenge: BroadcastChallenge?
     /// The part of a split sweep (`--shard`) that makes the run; nil if it is not split.
@@ -57,11 +60,12 @@ struct SweepJob: Hashable {
     }
 
     /// Returns the line for the run in `report`, after measuring the goals and axes; nil if
-    /// `isWanted` has returned false. Throws a `ValidationError` if these cannot be parsed.
+    /// `isWanted` cancels the measurement by returning false. Throws a `ValidationError` if the
+    /// goals or axes cannot be parsed.
     func line(measuring report: RunReport, while isWanted: () -> Bool) throws -> JSONValue? {
         let quantities = try SweepCriteria(parsing: outline.criteria).requiredQuantities
         guard let outcome = RunOutcome(report, measuring: quantities, while: isWanted) else {
-            // A plain `nil` could also be JSON's null.
+            // `.none` is the empty optional, whereas `nil` could also be JSON's null.
             return .none
         }
         return line(of: report, outcome)
@@ -84,12 +88,13 @@ extension SweepJob {
 // MARK: Results that only the line of a sweep has
 
 extension RunOutcome {
-    /// JSON has no number for the reading "never".
+    /// The stored form of an infinite reading, such as the time until an event that never came.
+    /// JSON has no number for it.
     private static let infinity: JSONValue = "infinity"
 
     /// The readings as an object, with null for nothing to measure; nil if there are none.
     fileprivate var readingsJSON: JSONValue? {
-        // A plain `nil` could also be JSON's null.
+        // `.none` is the empty optional, whereas `nil` could also be JSON's null.
         guard !readings.isEmpty else { return .none }
         let sortedReadings = readings.sorted { $0.key < $1.key }
         return JSONValue(
@@ -111,7 +116,8 @@ extension RunOutcome {
 }
 
 extension JSONValue {
-    /// The number; nil if it is none, or so large that its square would overflow.
+    /// The value as a measured number; nil if it is no number, or so large that its square, as in a
+    /// variance, would overflow.
     var metricReading: Double? {
         guard case .number(let number) = self, let value = Double(number.text) else { return nil }
         let limitForSquaring = 1e150
@@ -120,7 +126,8 @@ extension JSONValue {
 }
 
 extension Disturbances {
-    /// The facts by which challenges are judged; nil if nothing has disturbed the run.
+    /// The disturbances as JSON; nil if there were none. `longestSeparation` is the longest time
+    /// for which a partition kept nodes apart.
     fileprivate var json: JSONValue? {
         guard hasChanges || hasFaults else { return .none }
         return [

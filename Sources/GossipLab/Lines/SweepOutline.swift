@@ -16,7 +16,7 @@ struct SweepOutline: Hashable {
     let seeds: RangeList
     /// The options that describe the runs.
     let arguments: [String]
-    /// The sweep's goals and the axes of its chart, as they were typed.
+    /// The sweep's goals, such as `p99 <= 700ms`, and the axes of its chart, as they were typed.
     let criteria: SweepCriteriaText
 
     /// A text that is equal for sweeps with the same runs.
@@ -24,7 +24,8 @@ struct SweepOutline: Hashable {
 
     var runCount: Int { combinationCount * seeds.count }
 
-    /// Returns the words of the shell command for the sweep, which has these `combinations`.
+    /// Returns the words of the shell command for the sweep, which has these `combinations`. An
+    /// input that cannot be read again, such as a pipe, is replaced by its contents.
     func command(for combinations: [Scenario]) -> [String] {
         ["gossip-lab", "sweep"] + arguments.withInlineInputs(of: combinations)
             + criteria.arguments
@@ -35,23 +36,25 @@ struct SweepOutline: Hashable {
     func extends(_ other: SweepOutline) -> Bool {
         guard combinationCount > other.combinationCount,
             argumentsOfDoOption == other.argumentsOfDoOption,
-            let axes, let otherAxes = other.axes
+            let lists = optionLists, let otherLists = other.optionLists
         else { return false }
-        return axes.elementsEqual(otherAxes) { axis, otherAxis in
-            axis.option == otherAxis.option
-                && Set(axis.argumentsPerValue).isSuperset(of: otherAxis.argumentsPerValue)
+        return lists.elementsEqual(otherLists) { list, otherList in
+            list.option == otherList.option
+                && Set(list.argumentsPerValue).isSuperset(of: otherList.argumentsPerValue)
         }
     }
 
-    /// The option `--do` with its text, which ends the `arguments`; empty if there is none.
+    /// The option `--do` with its text, the commands for every run; empty if there is none. It is
+    /// always last among the `arguments`.
     var argumentsOfDoOption: ArraySlice<String> { arguments.drop { $0 != "--do" } }
 
-    /// The options that make the combinations, sorted by name; nil if they cannot be parsed. The
-    /// axis `--topology grid,heap` has the arguments `--topology grid` and `--topology heap`.
-    private var axes: [SweepAxis]? {
+    /// The options that make the combinations, each with its list of values, sorted by name; nil if
+    /// they cannot be parsed. For `--topology grid,heap`, the `argumentsPerValue` are
+    /// `--topology grid` and `--topology heap`.
+    private var optionLists: [SweepAxis]? {
         let options = Array(arguments.dropLast(argumentsOfDoOption.count))
-        guard let allAxes = try? SweepAxis.axes(of: options) else { return nil }
-        let withoutSeeds = allAxes.filter { !["--seed", "--runs"].contains($0.option) }
+        guard let allLists = try? SweepAxis.axes(of: options) else { return nil }
+        let withoutSeeds = allLists.filter { !["--seed", "--runs"].contains($0.option) }
         return withoutSeeds.sorted { $0.option < $1.option }
     }
 
@@ -83,8 +86,8 @@ extension SweepOutline {
         ]
     }
 
-    /// Creates the outline from an object with its `members`; nil if one is missing or wrong. The
-    /// goals and the axes are optional.
+    /// Creates the outline from an object with its `members`; nil if one is wrong, or if `id`,
+    /// `combinations` or `seeds` is missing.
     ///
     ///     {"id":"9f2c…","combinations":2,"seeds":"42..61","arguments":["--topology","grid,heap"]}
     init?(_ json: JSONValue) {

@@ -16,6 +16,7 @@ enum ValueRange {
         /// A number such as `0.25` or `2%`, in millionths.
         static let number = Kind(
             read: { word in
+                // One percent is 10,000 millionths. `count` also accepts suffixes, as in `10k`.
                 if word.last == "%" { return OptionText.scaledDecimal(word.dropLast(), by: 10_000) }
                 return OptionText.count(word, scaledBy: 1_000_000)
             },
@@ -41,7 +42,7 @@ enum ValueRange {
     }
 
     private static let maxValues: Int64 = 10_000
-    private static let form =
+    private static let syntaxHint =
         "a range is FROM..TO/STEP, such as 0ms..500ms/50ms; whole numbers need no step, as in 4..12"
 
     /// Returns the values of the range in `text` for `option`, both ends included, or `text` itself
@@ -74,10 +75,11 @@ enum ValueRange {
 
     /// Splits `0ms..500ms/50ms` or `4..12` into three words: the start, the end and the step.
     private static func words(in text: String, dots: Range<String.Index>) throws -> [Substring] {
-        // '0...5' may end at 5 or at .5.
-        if text.contains("...") { throw ValidationError(form) }
+        // Three dots are ambiguous: '0...5' may end at 5 or at .5.
+        if text.contains("...") { throw ValidationError(syntaxHint) }
 
-        // In `16kbps/8kbit/s`, only the first slash separates: the second is part of a unit.
+        // A slash before a letter is part of a unit. So `16kbps/8kbit/s` splits into the end
+        // `16kbps` and the step `8kbit/s`.
         let start = text[..<dots.lowerBound]
         let endAndStep = text[dots.upperBound...].split(
             separator: /\/(?![a-z])/, omittingEmptySubsequences: false)
@@ -86,7 +88,7 @@ enum ValueRange {
         if endAndStep.count == 1, isWholeNumber(start), isWholeNumber(endAndStep[0]) {
             return [start, endAndStep[0], "1"]
         }
-        throw ValidationError(form)
+        throw ValidationError(syntaxHint)
     }
 
     private static func isWholeNumber(_ word: Substring) -> Bool {
@@ -108,7 +110,7 @@ enum ValueRange {
 
         // No kind fits all words: either a word fits no kind, or the words mix kinds.
         for word in words where kinds.allSatisfy({ $0.read(word) == nil }) {
-            throw ValidationError("'\(word)' is not a number for a range: \(form)")
+            throw ValidationError("'\(word)' is not a number for a range: \(syntaxHint)")
         }
         throw ValidationError("all three numbers of a range need a unit, or none")
     }

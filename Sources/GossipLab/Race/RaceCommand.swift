@@ -72,7 +72,9 @@ struct RaceCommand: ParsableCommand {
         guard let race else { throw ExitCode.internalError }
         let scenarios = race.contenders.map(\.scenario)
         printWarnings(about: race, with: scenarios)
-        // Lines that a protocol file prints will begin with the options and the seed of their run.
+
+        // A user's protocol in Python may print lines. Make each of them begin with the options and
+        // the seed of its run.
         CombinationNames.labelProtocolOutput(of: scenarios)
 
         let runCount = scenarios.count * race.seeds.count
@@ -82,6 +84,7 @@ struct RaceCommand: ParsableCommand {
         }
         progressLine.clear()
 
+        // Commands change a cluster while it runs. They come from `--do`, or from a saved run.
         Scenario.warnAboutUnusedCommands(in: pairs.flatMap(\.series).flatMap(\.outcomes))
         if let ignoredCommandsNote = race.ignoredCommandsNote {
             StandardError.writeLine("gossip-lab: \(ignoredCommandsNote)")
@@ -92,17 +95,21 @@ struct RaceCommand: ParsableCommand {
         } else {
             try format.write(RaceReport.text(ofPairs: pairs), ["pairs": .array(pairs.map(\.json))])
         }
+        // All pairs cover the same seeds, so the first shows whether Ctrl-C has ended the race.
         if pairs[0].isPartial { throw ExitCode.interrupted }
     }
 
     /// Prints the warnings that are known before the first run.
     private func printWarnings(about race: RacePlan, with scenarios: [Scenario]) {
+        // Warn that a protocol ignores the topology only if the user has chosen a topology.
         let namesTopology = arguments.contains { argument in
             argument.contains("--topology") || Overlay.named(argument) != nil
         }
         if namesTopology { Scenario.warnAboutUnusedTopology(in: scenarios) }
         Scenario.warnAboutSettingsAndCost(of: scenarios)
         Scenario.printWarnings(race.warnings)
+        // The notice says that a run reproduces a flaw of an earlier release. A text report has it
+        // among its own lines.
         if format != .text { LegacyNotice(on: scenarios).printWarnings() }
     }
 }

@@ -11,14 +11,16 @@ struct RacePlan: Equatable {
 
     let contenders: [RaceReport.Contender]
     let warnings: [String]
+    /// The Gossip Glomers challenge by which the user wants the runs judged; nil for none.
     private let challenge: BroadcastChallenge?
     /// Consecutive seeds, starting with the scenarios' own.
     let seeds: [UInt64]
-    /// A note that the commands in the contenders' files are ignored; nil if there are none.
+    /// A contender may be the file of a saved run, with commands that changed its cluster while it
+    /// ran. This note says that the race ignores those commands; nil if there are none.
     let ignoredCommandsNote: String?
 
     /// Creates the race that `arguments` describe: contenders, and options for all. `commands` is
-    /// the text of `--do`; nil if there is none.
+    /// the text of `--do`, the commands for every run; nil if there is none.
     ///
     /// Throws a `ValidationError` about the first mistake.
     init(arguments: [String], seedCount: Int, commands: String? = nil) throws {
@@ -35,8 +37,8 @@ struct RacePlan: Equatable {
 
     /// Runs all scenarios with every seed, on all cores, and returns a report on each pair.
     ///
-    /// `shouldContinue` is called as by `RunPool`. If it returns false, the report covers only the
-    /// seeds before the first one that any scenario has not finished.
+    /// `shouldContinue` is called repeatedly while the runs go on. If it returns false, the reports
+    /// cover only the seeds before the first seed that some contender has not finished.
     func runPairs(
         while shouldContinue: @escaping @Sendable (_ progress: () -> RunPool.Progress) -> Bool
     ) -> [RaceReport] {
@@ -56,6 +58,7 @@ struct RacePlan: Equatable {
     /// all contenders with the first seed, then those with the second seed, and so on.
     private func report(comparing a: Int, with b: Int, in outcomes: [RunOutcome]) -> RaceReport {
         let finishedSeedCount = outcomes.count / contenders.count
+        // A heat is the runs of both contenders with one seed.
         let heats = (0..<finishedSeedCount).map { seedIndex in
             let start = seedIndex * contenders.count
             return RaceReport.Heat(a: outcomes[start + a], b: outcomes[start + b])
@@ -68,9 +71,11 @@ struct RacePlan: Equatable {
     }
 
     /// Returns the names for the reports: the `given` names, or else the options in which the
-    /// scenarios differ. Letters replace names that are equal, empty or too long.
+    /// scenarios differ. A letter replaces a name that is empty or too long. If any two names are
+    /// equal, all contenders get letters.
     private static func names(of scenarios: [Scenario], given: [String?]) -> [String] {
-        // A sweep names its combinations by the options in which they differ, even without runs.
+        // The report on a sweep already names scenarios by the options in which they differ. To
+        // borrow those names, present the scenarios as a sweep without runs.
         let combinations = scenarios.map { SweepReport.Combination(scenario: $0, outcomes: []) }
         let sweepNames = CombinationNames(SweepReport(combinations))
         // A comma would split the name when it is part of a sentence.

@@ -5,9 +5,12 @@ import Maelstrom
 /// The report on a race of two contenders as JSON, for `--format json`:
 ///
 ///     {"version":…,"names":{"a":"grid","b":"heap"},…,"seeds":[42,43,44],…,"winner":"b"}
+///
+/// The two contenders are the *sides* `a` and `b`. A *heat* is the runs of both with one seed, and
+/// a *digest* is a hash of the events of a run.
 extension RaceReport {
-    /// The report as a JSON object. The contenders are always `a` and `b`, and latencies are in
-    /// milliseconds. Unmeasured metrics are null, and so is the winner if there is none.
+    /// The report as a JSON object. Latencies are in milliseconds. Unmeasured metrics are null, and
+    /// so is the winner if there is none.
     var json: JSONValue {
         let metrics = (Metric.basicColumns + Metric.deliveryColumns).map {
             ($0.exportKey, comparisonJSON(of: $0))
@@ -24,11 +27,18 @@ extension RaceReport {
 
         var json = JSONValue.report(
             by: Provenance.current.jsonMembers, members, isPartial: isPartial)
+
+        // A scenario's script of commands may end a run before it can be judged.
         if endsEarly {
             json = json.appendingMember("ended-early-seeds", perSide(endedEarlySeedsJSON))
         }
+
+        // With `--challenge`, each side has a result in that challenge.
         if chosenChallenge != nil {
-            let verdicts = perSide { self.results(of: $0).first?.json ?? .null }
+            let verdicts = perSide { side in
+                let challengeResults = self.results(of: side)
+                return challengeResults.first?.json ?? .null
+            }
             json = json.appendingMember(ChallengeResult.jsonKey, verdicts)
         }
         return json

@@ -15,7 +15,8 @@ import Text
 ///
 /// With more than two contenders, there is only a table of metrics, with the mean of each.
 ///
-/// A *heat* is the runs of both contenders with one seed.
+/// The two contenders are the *sides* `a` and `b`. A *heat* is the runs of both with one seed.
+/// A run *ends early* if its script of commands stops it, and is then neither valid nor invalid.
 extension RaceReport {
     /// The width of the first column in the tables of two contenders.
     fileprivate static var titleWidth: Int { 22 }
@@ -52,7 +53,8 @@ extension RaceReport {
             rows.insert(protocols, at: index)
         }
 
-        // Contenders always differ, and the settings cover all but the contents of a latency map.
+        // Contenders always differ. If all their settings are equal, the difference must be in
+        // the one thing that settings do not show: the contents of a latency map's file.
         if rows.isEmpty {
             return [DifferenceRow(title: "latency-map", a: "the file's contents differ", b: "")]
         }
@@ -69,19 +71,28 @@ extension RaceReport {
     /// The metrics that get a row. A latency's argument is its quantile, so 1 is the maximum.
     var tableMetrics: [Metric] {
         let recorded = heats.flatMap { [$0.a, $0.b] }.protocolMetrics.filter(Self.isRecorded)
+
+        // Without clients, there are neither operations nor latencies.
         guard a.scenario.hasClients else { return [.messages, .bytes] + recorded }
 
         var metrics = [Metric.messagesPerOperation, .messagesPerBroadcast, .bytesPerOperation]
         metrics += [0.5, 0.95, 0.99, 1].map { .latency($0) }
         metrics += [.meanDeliveryLatency, .deliveryLatency(0.95), .duplicatesPerNode]
 
-        // The challenges set limits on Maelstrom's estimates, so show those as well.
-        if Side.allCases.contains(where: { ChallengeLimits.areMeant(for: self[$0].scenario) }) {
+        // The Gossip Glomers challenges limit the *stable* latency, which is estimated from the
+        // clients' reads. Show it too if a contender has the cluster and the load of a challenge.
+        let resemblesChallenge = Side.allCases.contains { side in
+            ChallengeLimits.areMeant(for: self[side].scenario)
+        }
+        if resemblesChallenge {
             metrics += [0.5, 1].map { .stableLatency($0) }
         }
 
         let bothEndAtConvergence = a.scenario.endsAtConvergence && b.scenario.endsAtConvergence
-        if bothEndAtConvergence, comparison(by: .rounds).a.mean != nil { metrics.append(.rounds) }
+        if bothEndAtConvergence {
+            let areRoundsMeasured = comparison(by: .rounds).a.mean != nil
+            if areRoundsMeasured { metrics.append(.rounds) }
+        }
 
         let hasInvalidRuns = sidesWithoutInvalidRuns.count < 2
         if hasInvalidRuns { metrics += [.reachedShare, .lost, .incomplete] }
@@ -90,7 +101,7 @@ extension RaceReport {
 
     private var sidesWithoutInvalidRuns: [Side] { verdict.complete }
 
-    /// Returns true for a number that a user's protocol records, which its unit shows.
+    /// Returns true for a number that a user's protocol records. Such metrics have the unit `real`.
     private static func isRecorded(_ metric: Metric) -> Bool { metric.unit == .real }
 
     /// Returns the number of valid runs; a dash if all `outcomes` ended early.
@@ -101,6 +112,12 @@ extension RaceReport {
 
     private static func validCount(of outcomes: [RunOutcome]) -> Int {
         outcomes.withVerdict.count(where: \.isValid)
+    }
+
+    /// Returns the mean of `metric` over `outcomes`; nil if none of them has measured it.
+    private static func mean(of metric: Metric, in outcomes: [RunOutcome]) -> Double? {
+        let estimate = outcomes.mean(of: metric)
+        return estimate.mean
     }
 
     // MARK: Metrics of two contenders
@@ -130,6 +147,7 @@ extension RaceReport {
 
     private func row(of metric: Metric) -> String {
         let title = metric.shortHeading.replacing("delivery latency", with: "delivery")
+        // `displayFactor` turns a share into a percentage, and is 1 for any other metric.
         let cells = comparison(by: metric).cells(scale: metric.displayFactor)
         return Self.row(title, cells, better: columnName(of: betterSide(in: metric)))
     }
@@ -139,19 +157,22 @@ extension RaceReport {
     private func row(ofRecorded metric: Metric) -> String {
         let difference = comparison(by: metric).difference
         let numbers = [
-            outcomes(of: .a).mean(of: metric).mean,
-            outcomes(of: .b).mean(of: metric).mean,
+            Self.mean(of: metric, in: outcomes(of: .a)),
+            Self.mean(of: metric, in: outcomes(of: .b)),
             difference.mean,
             difference.marginOfError,
         ]
         let cells = numbers.map { number in number.map(metric.tableCellText) ?? "-" }
-        return Self.row(metric.name, cells + [""], better: "-")
+        let noRatio = ""
+        return Self.row(metric.name, cells + [noRatio], better: "-")
     }
 
     private var validRunsRow: String {
         let runsOfA = outcomes(of: .a)
         let runsOfB = outcomes(of: .b)
         let difference = Self.validCount(of: runsOfA) - Self.validCount(of: runsOfB)
+
+        // The cells for the margin of error and the ratio stay empty.
         let cells = [
             Self.validCell(of: runsOfA), Self.validCell(of: runsOfB),
             endsEarly ? "-" : "\(difference)", "", "",
@@ -171,7 +192,7 @@ extension RaceReport {
 
     // MARK: Metrics of more contenders
 
-    /// The width of a cell in `SeriesReport.row`.
+    /// The width of a cell in `SeriesReport.row`, which lays out a title and any number of cells.
     private static var seriesCellWidth: Int { 11 }
 
     /// Returns the table with a column for each contender, and the metrics of all `pairs`.
@@ -188,7 +209,7 @@ extension RaceReport {
         let distinctMetrics = pairs.flatMap(\.tableMetrics).grouped(by: \.name).map(\.elements[0])
         for metric in distinctMetrics {
             let cells = entrants.map { entrant in
-                entrant.outcomes.mean(of: metric).mean.map(metric.tableCellText) ?? "-"
+                mean(of: metric, in: entrant.outcomes).map(metric.tableCellText) ?? "-"
             }
             lines.append(SeriesReport.row(metric.shortHeading, cells))
         }

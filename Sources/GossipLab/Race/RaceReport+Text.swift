@@ -8,8 +8,12 @@ import Text
 ///     seeds        3, from 42 to 44, the same for both
 ///     repeat B     gossip-lab run --runs 3 --topology heap --seed 42
 ///
-/// A `RaceReport` compares two contenders. A race of three or four has a report on each *pair*:
-/// A and B first, then A and C, and so on. The parts that all races share take such a list.
+/// A `RaceReport` compares two contenders, the *sides* `a` and `b`. A *heat* is the runs of both
+/// with one seed. A race of three or four has a report on each *pair*: A and B first, then A and C,
+/// and so on. Functions for all races take a list of `pairs`, which has one element in a race of
+/// two.
+///
+/// An optional fact is nil if there is nothing to say.
 extension RaceReport {
     /// A contender with its runs.
     struct Entrant {
@@ -20,10 +24,10 @@ extension RaceReport {
     /// The letters that stand for the contenders, in their order.
     static let contenderLetters = ["A", "B", "C", "D"]
 
-    /// Returns the runs of one side, by ascending seeds. A *heat* has both sides' runs of one seed.
+    /// Returns the runs of one side, by ascending seeds.
     func outcomes(of side: Side) -> [RunOutcome] { heats.map { $0[side] } }
 
-    /// The runs of both contenders.
+    /// The scenario and the runs of each contender.
     var series: [RunSeries] { Side.allCases.map { (self[$0].scenario, outcomes(of: $0)) } }
 
     /// Returns each contender once, with its runs.
@@ -65,7 +69,8 @@ extension RaceReport {
         return lines.joined(separator: "\n")
     }
 
-    /// The lines that divide the messages of each contender by their outcome, and then by kind.
+    /// The lines that break down each contender's messages: first by what became of them, and then
+    /// by their kind.
     private var messageLines: [String] {
         var facts: [Fact?] = []
         for side in Side.allCases {
@@ -89,6 +94,7 @@ extension RaceReport {
 
         var lines = Fact("winner", winnerText(ofPairs: pairs)).lines()
         lines += remarkLines(onPairs: pairs)
+        // Without clients, there is no verdict on any pair.
         if first.a.scenario.hasClients {
             lines += pairs.flatMap { $0.verdictLines(among: entrants) }
         }
@@ -120,7 +126,8 @@ extension RaceReport {
 
     // MARK: Shared parts
 
-    /// Returns the lines that qualify the verdict: an early end, the challenges and cautions.
+    /// Returns the remarks below the verdict, in this order: that the race was interrupted, that
+    /// scripts have ended runs early, the results in challenges, and cautions.
     private static func remarkLines(onPairs pairs: [RaceReport]) -> [String] {
         let first = pairs[0]
         let series: [RunSeries] = entrants(ofPairs: pairs).map {
@@ -138,12 +145,13 @@ extension RaceReport {
         return lines
     }
 
-    /// Returns the verdict of each challenge on each contender, such as
+    /// Returns each contender's result in each Gossip Glomers challenge that applies to it, such as
     /// `heap: in 3 of 3 runs, passed`.
     private static func challengeLines(ofPairs pairs: [RaceReport]) -> [String] {
         let first = pairs[0]
         guard !first.heats.isEmpty else { return [] }
 
+        // Visit each contender once, as `entrants(ofPairs:)` does.
         var contenders = [(name: first.a.name, results: first.results(of: .a))]
         for pair in pairs where pair.a == first.a {
             contenders.append((name: pair.b.name, results: pair.results(of: .b)))
@@ -160,11 +168,12 @@ extension RaceReport {
         return "\(range), the same for \(everyone)"
     }
 
-    /// Returns the lines that say which latencies the table has. Without them, its median would
-    /// seem to contradict the lower median in the verdict on a challenge.
+    /// Returns the lines that define the two kinds of latency in the table. Without them, the
+    /// table's median would seem to contradict the lower median in the verdict on a challenge.
     private static func latencyLines(ofPairs pairs: [RaceReport]) -> [String] {
         let namesInTable = pairs.flatMap(\.tableMetrics).map(\.name)
 
+        // A table with either kind of latency has its maximum, the quantile 1.
         var lines: [String] = []
         if namesInTable.contains(Metric.latency(1).name) {
             lines += Fact("latency", "the true latency: until all nodes have a value").lines()
@@ -185,7 +194,8 @@ extension RaceReport {
             let scenario = entrant.contender.scenario
             let name = entrant.contender.name
             // A *preset* is a built-in scenario, which a command can give by its name.
-            let preset = NamedScenario.named(name) == nil ? nil : name
+            let isPreset = NamedScenario.named(name) != nil
+            let preset = isPreset ? name : nil
 
             if let failure = entrant.outcomes.first(where: \.hasFailed) {
                 let run = scenario.seeded(failure.seed)

@@ -7,15 +7,20 @@ import Text
 /// by 240 ms in max latency (mean of 3 runs)."
 ///
 /// `RaceVerdict` decides between two contenders; this file supplies the numbers and the caveats.
-/// A run is *invalid* if it lost a value or left it missing at a node, or if its protocol missed
-/// its goal. The two contenders are the *sides* `a` and `b`, and a *heat* is the run of each under
-/// one seed.
+///
+/// - The two contenders are the *sides* `a` and `b`. A *heat* is the runs of both with one seed.
+/// - A run is *invalid* if it lost a broadcast value or left it missing at a node. A protocol may
+///   have a *goal* of its own instead, and its run is then invalid if it misses the goal.
+/// - A run *ends early* if its script of commands stops it before it can be judged.
+/// - The *reach* is the share of the nodes that get a value.
 extension RaceReport {
     /// Returns a sentence on a race of more than two contenders, which has a report on each pair.
     /// It names the contender that wins all its pairs, or else those that lose none.
     static func winnerText(ofPairs pairs: [RaceReport]) -> String {
         let first = pairs[0]
-        // If there is nothing to judge, the verdict on the first pair says why.
+
+        // Without a finished seed, or without clients that broadcast, there is nothing to judge.
+        // The verdict on the first pair then says so.
         let canBeJudged = !first.heats.isEmpty && first.a.scenario.hasClients
         guard canBeJudged else { return first.verdictText }
         if pairs.allSatisfy({ $0.verdict.validSideCount == 0 }) {
@@ -58,12 +63,13 @@ extension RaceReport {
         let areAllRunsValid = verdict.validSideCount == 2
 
         // In runs that are invalid or end early, a side may have saved time and messages merely by
-        // leaving nodes out. Cost and speed are then not compared.
+        // leaving nodes out. If one side has a lower reach, cost and speed are thus not compared.
         guard areAllRunsValid else {
             if let side = sideWithLowerReach {
                 return
                     "\(validityText) On average, \(unequalReachText(lowerSide: side))\(repairText)"
             }
+            // `validityText` has already named the winner, if there is one.
             let comparisonText = advantagesText(in: verdict, declaresWinner: false) ?? tieText
             return "\(validityText) Otherwise, \(comparisonText)\(repairText)"
         }
@@ -71,13 +77,13 @@ extension RaceReport {
             return "on average, \(unequalReachText(lowerSide: side))\(repairText)"
         }
 
-        // Fewer messages alone do not win a race.
+        // If no latencies can be compared, fewer messages alone do not win a race.
         let canWin = verdict.areLatenciesKnown
         let comparisonText = advantagesText(in: verdict, declaresWinner: canWin) ?? tieText
         return comparisonText + repairText
     }
 
-    /// True if the script of a scenario has ended any run before it could be judged.
+    /// True if any run has ended early.
     var endsEarly: Bool { heats.contains { $0.a.endsEarly || $0.b.endsEarly } }
 
     // MARK: Invalid runs
@@ -86,6 +92,8 @@ extension RaceReport {
     /// grid in 1 of 3 runs and heap in 3."
     private var validityText: String {
         let ofRuns = "of \(heats.count.withNoun("run"))"
+        // With invalid runs in the race, the winner is the side that has none. So without a winner,
+        // both sides have some.
         guard let winner = verdict.winner else {
             let hasGoals = [a, b].contains { $0.scenario.broadcastProtocol.traits.goal != nil }
             let failure = hasGoals ? "miss their goal" : "leave values missing"
@@ -93,7 +101,6 @@ extension RaceReport {
                 + "\(b.name) in \(invalidSeeds(of: .b).count)."
         }
 
-        // With invalid runs in the race, the winner is the side that has none.
         let loser = self[winner.other]
         let invalidCount = invalidSeeds(of: winner.other).count
         return "\(self[winner].name) wins: in \(invalidCount) \(ofRuns) of \(loser.name) "
@@ -103,7 +110,10 @@ extension RaceReport {
     /// Returns the clause that says what is wrong in an invalid run of `scenario`.
     private static func failureText(in scenario: Scenario) -> String {
         if let goal = scenario.broadcastProtocol.traits.goal { return "not \(goal.condition)" }
-        let node = scenario.convergesOnLiveNodes && scenario.hasFaults ? "live node" : "node"
+
+        // A run until convergence does not wait for the nodes that faults have crashed.
+        let excusesCrashedNodes = scenario.convergesOnLiveNodes && scenario.hasFaults
+        let node = excusesCrashedNodes ? "live node" : "node"
         return "values are lost or missing at some \(node)"
     }
 
@@ -124,6 +134,7 @@ extension RaceReport {
     /// nil if neither side is either. With `declaresWinner`, it begins "heap wins: it needs …"
     /// instead of "heap needs …", unless each side has an advantage.
     private func advantagesText(in verdict: RaceVerdict, declaresWinner: Bool) -> String? {
+        // The deciding metrics are usually msgs/op for the cost, and max latency for the speed.
         let costName = decidingMetrics.cost.name
         let cheaper = comparison(by: decidingMetrics.cost).advantage { low, high in
             let savedPercentage = 100 * (1 - low / high)
@@ -136,10 +147,11 @@ extension RaceReport {
         let faster = speed.advantage { low, high in
             "is faster, by \((high - low).briefText) ms in \(speedName)"
         }
+        let areLatenciesKnown = speed.difference.mean != nil
         let sameSpeed =
-            speed.difference.mean == nil
-            ? "no run of both has a latency to compare"
-            : "no significant difference in \(speedName)"
+            areLatenciesKnown
+            ? "no significant difference in \(speedName)"
+            : "no run of both has a latency to compare"
 
         // The verdict knows which side is better, and joins the phrases that apply.
         let advantages = verdict.text(
@@ -147,12 +159,15 @@ extension RaceReport {
             cost: (better: cheaper, equal: sameCost),
             speed: (better: faster, equal: sameSpeed))
         guard let advantages else { return nil }
+
+        // `meansText` is `mean of 3 runs`; nil for a single seed.
         guard let meansText else { return "\(advantages)." }
         return "\(advantages) (\(meansText))."
     }
 
     /// The sentence for a race in which neither side is cheaper or faster.
     private var tieText: String {
+        // A digest is a hash of all events of a run.
         if heats.allSatisfy({ $0.a.digest == $0.b.digest }) {
             return "all runs were identical: the difference has no effect here."
         }
@@ -175,8 +190,10 @@ extension RaceReport {
         let other = self[side.other]
 
         // A protocol with a goal is not judged by its values.
-        guard repairing.scenario.broadcastProtocol.traits.goal == nil else { return "" }
+        let hasOwnGoal = repairing.scenario.broadcastProtocol.traits.goal != nil
+        if hasOwnGoal { return "" }
 
+        // The other side may have a partial repair: "retries do not recover what a crash erases".
         if let limit = other.scenario.broadcastProtocol.repairLimitClause {
             return " In \(other.name), \(limit); \(repairing.name) recovers all."
         }
