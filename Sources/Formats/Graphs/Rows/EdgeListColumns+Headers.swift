@@ -4,7 +4,7 @@
 /// whose positions are the row's `linkColumns`. An *unnamed* header, such as `left,right,km`, is
 /// recognized by being unlike the rows below it.
 ///
-/// `row[i]` is field i, or empty if the row is shorter. `Table.headerSearchRowCount` is 20.
+/// `row[i]` is field i, or empty if the row is shorter. `headerSearchRowCount` is 20.
 extension EdgeListColumns {
     /// The endings of two headings that are otherwise equal, as in `node1 node2` or `u v`.
     private static let pairedEndings = ["12", "01", "ab", "uv", "ij", "xy"]
@@ -24,14 +24,14 @@ extension EdgeListColumns {
         var rejectedCount = 0
         for index in rows.indices {
             let isCandidate =
-                isExpected || index < Table.headerSearchRowCount
+                isExpected || index < Self.headerSearchRowCount
                 || rows[index].fields.contains(where: isPlainSourceHeading)
             guard isCandidate, rows[index].linkColumns != nil else { continue }
             if isNamedHeader(at: index, in: rows) { return index }
 
             // Each test may read the whole file, so their number is limited.
             rejectedCount += 1
-            if rejectedCount == Table.headerSearchRowCount { break }
+            if rejectedCount == Self.headerSearchRowCount { break }
         }
         return nil
     }
@@ -112,8 +112,8 @@ extension EdgeListColumns {
     /// The first three rows may still be titles or headers, so they are left out: of 10 rows, the
     /// sample is the last 7. Of three rows or fewer, it is the last row.
     private static func sampleOfLinks(in rows: ArraySlice<TableRow>) -> ArraySlice<TableRow> {
-        let sampleSize = min(Table.headerSearchRowCount, max(1, rows.count - 3))
-        return rows.prefix(2 * Table.headerSearchRowCount).suffix(sampleSize)
+        let sampleSize = min(Self.headerSearchRowCount, max(1, rows.count - 3))
+        return rows.prefix(2 * Self.headerSearchRowCount).suffix(sampleSize)
     }
 
     /// Returns true for `node1 node2`, `City A, City B` or `u v`, unless one of the `nodes` below

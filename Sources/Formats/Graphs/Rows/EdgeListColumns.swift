@@ -7,6 +7,9 @@
 /// `row[i]` is field i, or empty if the row is shorter. A row's `separator` is the character
 /// between its fields, such as a comma; nil if white space divides them.
 struct EdgeListColumns {
+    /// The number of rows in which a header is looked for.
+    static let headerSearchRowCount = 20
+
     private static let directionHeadings = ["type", "directed", "direction"]
     private static let unitHeadings = ["unit", "units", "einheit"]
     /// The headings of a first column that only numbers the links.
@@ -26,7 +29,7 @@ struct EdgeListColumns {
     private(set) var firstLinkRowIndex = 0
 
     init(of rows: [TableRow]) {
-        let candidates = rows.indices.prefix(Table.headerSearchRowCount)
+        let candidates = rows.indices.prefix(Self.headerSearchRowCount)
         if let index = candidates.first(where: { Self.isNamedHeader(at: $0, in: rows) }),
             let ends = rows[index].linkColumns
         {
@@ -54,10 +57,10 @@ struct EdgeListColumns {
     ///     left right      the header
     ///     n1 n2           the first link
     private mutating func skipTitlesAndHeader(in rows: [TableRow]) {
-        let firstRows = rows.prefix(Table.headerSearchRowCount)
+        let firstRows = rows.prefix(Self.headerSearchRowCount)
         var index = firstRows.firstIndex { $0.nonEmptyIndices.count > 1 } ?? 0
 
-        let limit = min(Table.headerSearchRowCount, rows.count - 1)
+        let limit = min(Self.headerSearchRowCount, rows.count - 1)
         while index < limit, rows[index].nonEmptyIndices.count > 1,
             Self.isUnnamedHeader(rows[index], above: rows[(index + 1)...])
         {
@@ -95,7 +98,7 @@ struct EdgeListColumns {
 
         // Without a header, a column is in use if any of the first links fills it. So `a,,5` above
         // `b,c,7` lacks a node, whereas `a,,b` above `b,,c` has an unused column.
-        let sample = rows[firstLinkRowIndex...].prefix(Table.headerSearchRowCount)
+        let sample = rows[firstLinkRowIndex...].prefix(Self.headerSearchRowCount)
         return Set(sample.flatMap(\.nonEmptyIndices)).sorted()
     }
 
