@@ -1,18 +1,20 @@
 import Engine
 import Formats
 
-/// A file from which a scenario was made: a protocol file, a graph, a latency map, or the latencies
-/// of a graph's links.
+/// A file from which a scenario, the settings of a run, was made: a protocol file, a graph, a table
+/// of latencies between nodes (a latency map), or the latencies that a graph's file gives its
+/// links.
 ///
-/// If the user edits `p.py` between two sweeps, the stored runs have two versions under one name.
-/// A report then gives each version its own rows, and prints a caution.
+/// If the user edits `p.py` between two batches of runs, the stored runs have two *versions* of the
+/// file under one name. A report then gives each version its own rows, and prints a caution.
 struct ScenarioInputFile {
     /// The option that names the file, without `--`.
     let option: String
     let name: String
-    /// A value that is equal only for the same version.
+    /// The contents, or a stand-in for them, by which versions are compared within this process.
     let contents: AnyHashable
-    /// Returns a hash of the contents that is the same on every machine. That may be slow.
+    /// Returns a hash of the contents for the report to show, which is the same on every machine.
+    /// It is computed on demand, because it may be slow.
     let hash: () -> String
 
     /// The name of the column that tells the versions apart, such as `protocol-hash`.
@@ -29,6 +31,7 @@ extension Scenario {
                     option: "protocol", name: protocolFile.path, contents: protocolFile.hash,
                     hash: { protocolFile.hash }))
         }
+        // `overlay` is the topology, and its `base` the topology without the user's edits.
         if let given = overlay.givenGraph {
             files.append(
                 ScenarioInputFile(
@@ -42,6 +45,7 @@ extension Scenario {
                     hash: { "\(map)".shortHash }))
         }
         if let latencies = network.linkLatencies {
+            // These latencies are a column of the graph's file, with a name like `ms in links.csv`.
             let name = "\(text(of: "link-latency")) in \(overlay.name)"
             files.append(
                 ScenarioInputFile(

@@ -4,7 +4,8 @@ import Text
 
 /// The value of a command-line option in the tables of a report: its text, and its sort order.
 extension SettingValue {
-    /// The value as tables show it; `-` for an option that does not apply.
+    /// The value as tables show it: mostly its `text` on a command line, but `none` for an empty
+    /// list, and `-` for an option that does not apply.
     var tableText: String {
         switch self {
         case .flag(let isSet): isSet ? "yes" : "no"
@@ -14,8 +15,8 @@ extension SettingValue {
         }
     }
 
-    /// Returns the value of the option `name` on one line. A round `value-size` gets a unit, so
-    /// that 128000 becomes `128kB`.
+    /// Returns the value of the option `name` on one line. For `value-size`, a number of bytes,
+    /// whole kilobytes or megabytes get a unit: 128000 becomes `128kB`.
     func text(of name: String) -> String {
         if name == "value-size", case .integer(let bytes) = self, bytes > 0 {
             if bytes.isMultiple(of: 1_000_000) { return "\(bytes / 1_000_000)MB" }

@@ -7,20 +7,23 @@ import Engine
 /// files have 37 of these runs, then 3 are missing. `RunCollection` calls `add` for each line that
 /// names the sweep, and `RunCollection.sweeps()` then counts the runs.
 ///
-/// A sweep may have *continued* a file, and kept the runs that were there. Their lines have the run
-/// numbers of a smaller sweep, or come from a version whose lines name no sweep. So runs are
-/// counted by scenario and not by number: a run belongs to the sweep if it has one of the sweep's
-/// seeds and one of its combinations. A combination is known to belong to it in three cases:
+/// A sweep may have *continued* a file: `--topology grid,heap` finds the runs of an earlier
+/// `--topology grid` there, keeps them, and runs only `heap`. The lines for `grid` still name the
+/// earlier sweep, or no sweep at all if an old release wrote them. So a run counts for this sweep
+/// if it has one of the sweep's seeds and one of its combinations, whatever its line says.
 ///
-/// 1. A line with that combination names the sweep (`add`).
-/// 2. The stored combinations are exactly the sweep's. The outline's `id`, a hash of the sweep's
-///    combinations, shows that (`matchesID`).
-/// 3. It belongs to a smaller sweep in the same file, such as `--topology grid` for the sweep above
-///    (`addCombinationsOfSmallerSweeps`).
+/// The outline has only the number of the combinations and their hash, its `id`. A combination is
+/// found to be the sweep's in one of three ways, of which `countRuns` tries the last two:
+///
+/// 1. Its line names the sweep, as for `heap` (`add`).
+/// 2. The hash of the stored combinations, `grid` and `heap`, equals the `id` (`matchesID`).
+/// 3. It belongs to a smaller sweep in the same file, as `grid` does. This is only a guess, for a
+///    sweep of which some combination has not run yet (`addCombinationsOfSmallerSweeps`).
 struct StoredSweep {
-    /// The outline in the last line, which has the latest goals.
+    /// The outline in the sweep's last line, which has the latest *criteria*: the user's goals, and
+    /// the axes on which combinations are compared.
     private(set) var outline: SweepOutline
-    /// True if an earlier line has other goals or axes.
+    /// True if an earlier line has other criteria.
     private(set) var hasChangedCriteria = false
     /// The runs whose lines name the sweep, each with the shard that made it, if any. A *shard* is
     /// a part of a sweep that runs separately, as with `--shard 3/20`.
@@ -38,7 +41,7 @@ struct StoredSweep {
 
     init(_ outline: SweepOutline) { self.outline = outline }
 
-    /// Adds a line that names the sweep.
+    /// Adds a line that names the sweep. `job` is the part of the line with the outline and shard.
     mutating func add(_ job: SweepJob, for run: RunCollection.RunKey, from fileIndex: Int) {
         if job.outline.criteria != outline.criteria { hasChangedCriteria = true }
         outline = job.outline
@@ -49,10 +52,13 @@ struct StoredSweep {
 
     var missingCount: Int { max(0, outline.runCount - storedCount) }
 
-    /// The shards that lack runs; empty unless they explain all that are missing. For that, every
-    /// stored run must come from a shard, and all shards from the same split of the sweep.
+    /// The shards that have stored fewer runs than they were dealt.
+    ///
+    /// The list is empty if shards cannot account for all missing runs: if some stored run comes
+    /// from no shard, or if the sweep was split in two ways, as with the shards `1/2` and `1/3`.
     var incompleteShards: [Shard] {
-        guard ownRuns.count == storedCount else { return [] }
+        let doAllRunsNameSweep = ownRuns.count == storedCount
+        guard doAllRunsNameSweep else { return [] }
 
         var storedCounts: [Shard: Int] = [:]
         for shard in ownRuns.values {
@@ -64,6 +70,7 @@ struct StoredSweep {
         let isOneSplit = storedCounts.keys.allSatisfy { $0.count == anyShard.count }
         guard isOneSplit else { return [] }
 
+        // The siblings of `1/3` are `1/3`, `2/3` and `3/3`.
         return anyShard.siblings.filter { shard in
             let expectedCount = shard.dealtPositions(among: outline.runCount).count
             return storedCounts[shard, default: 0] < expectedCount
@@ -82,6 +89,7 @@ struct StoredSweep {
 
     /// Looks for further combinations of the sweep, and sets `storedCount` and `isCountExact`.
     fileprivate mutating func countRuns(in collection: RunCollection) {
+        // The combinations in the files that have a line of this sweep.
         let inOwnFiles = Set(
             scannedFileIndices.flatMap { collection.scannedFiles[$0].combinationIndices })
 
@@ -107,9 +115,8 @@ struct StoredSweep {
         return SweepOutline.id(of: indices.map { collection.combinations[$0] }) == outline.id
     }
 
-    /// Adds the combinations of the sweeps whose files this sweep has continued with longer lists,
-    /// such as `--topology grid,heap` after `--topology grid`. It has written no line for the runs
-    /// that were there.
+    /// Adds the combinations of each sweep that shares a file with this sweep, and has the same
+    /// options with shorter lists, such as `--topology grid` for `--topology grid,heap,line`.
     private mutating func addCombinationsOfSmallerSweeps(in collection: RunCollection) {
         let smallerSweeps = collection.namedSweeps.filter { other in
             let sharesFile = !other.scannedFileIndices.isDisjoint(with: scannedFileIndices)
@@ -117,35 +124,39 @@ struct StoredSweep {
         }
         let candidates = combinationIndices.union(smallerSweeps.flatMap(\.combinationIndices))
 
-        // This guess must not complete the set. Only a matching `id` proves that all combinations
-        // are known, and it has not matched.
+        // If the candidates were all of the sweep's combinations, their hash would be its `id`. The
+        // caller has found no such match, so a guess that seems complete is not trusted.
         let wouldSeemComplete = candidates.count >= outline.combinationCount
         if wouldSeemComplete { return }
 
-        // The same options name other combinations once an input file has been edited.
+        // If an input file such as `p.py` was edited between the sweeps, equal options do not mean
+        // equal combinations.
         let scenarios = candidates.map { collection.combinations[$0] }
         guard scenarios.filesWithSeveralVersions.isEmpty else { return }
 
         combinationIndices = candidates
     }
 
-    /// Returns true if this sweep has taken over the runs of `other`; false for the sweep itself.
+    /// Returns true if this sweep has continued `other`: all runs of `other` count for this sweep,
+    /// and at least one of them was kept instead of being run again.
     fileprivate func continues(_ other: StoredSweep) -> Bool {
         let otherRuns = other.ownRuns.keys
         guard otherRuns.allSatisfy(includes) else { return false }
 
-        // It must have kept at least one of them, without writing a line of its own for it.
+        // A kept run has no line that names this sweep. If `other` is this sweep, there is no such
+        // run, and the result is false.
         return otherRuns.contains { !ownRuns.keys.contains($0) }
     }
 }
 
 extension RunCollection {
-    /// Returns the sweeps that the runs belong to, without those that another has continued.
+    /// Returns the sweeps that the runs belong to, without any that another sweep has continued.
     func sweeps() -> [StoredSweep] {
         var sweeps = namedSweeps
         for index in sweeps.indices { sweeps[index].countRuns(in: self) }
 
-        // If two sweeps could have continued each other, the more complete one must stay.
+        // If two sweeps could have continued each other, the more complete sweep must stay. So the
+        // least complete sweeps are the first to be considered for removal.
         let leastCompleteFirst = sweeps.indices.sorted {
             sweeps[$0].missingCount > sweeps[$1].missingCount
         }

@@ -3,6 +3,9 @@ import Formats
 import Text
 
 /// A column of a `SweepTable`: a heading on two lines, and a cell for each row.
+///
+/// A *metric* is a number that each run yields, such as `messages`. A *quantity* is a metric with
+/// an optional time at which it is read, such as `estimate.variance at 5`.
 struct SweepColumn {
     let upperHeading: String
     let lowerHeading: String
@@ -24,8 +27,7 @@ struct SweepColumn {
         return column
     }
 
-    /// Returns true if the cells are the means of `quantity`. A quantity at a given time, such as
-    /// `estimate.variance at 5`, needs a column of its own.
+    /// Returns true if the cells are the means of `quantity`; false for any quantity with a time.
     fileprivate func shows(_ quantity: Quantity) -> Bool {
         metric == quantity.metric && quantity.instant == nil
     }
@@ -34,8 +36,8 @@ struct SweepColumn {
 /// The choice of the columns for a sweep's table, and the text of their cells.
 ///
 /// Each row is a *combination* of options, with one run per seed. From left to right, the columns
-/// show the options, how far the values got, the cost and the latency, the user's goals, and the
-/// verdicts on the runs:
+/// show the options, how far the clients' broadcast values got, the cost and the latency, the
+/// user's goals such as `p99 <= 1s`, and the verdicts on the runs:
 ///
 ///                               stable    stable      true  within  within
 ///     topology       msgs/op   p50, ms   max, ms   max, ms      3d      3e
@@ -100,11 +102,13 @@ struct SweepColumns {
             columns.append(down)
         }
 
+        // Some protocols gossip in rounds, at a fixed interval.
         if report.hasRounds {
             columns.append(oneDecimalColumn("", "rounds") { $0.outcomes.mean(of: .rounds) })
         }
 
-        // The residue is the share of the nodes that a value has not reached.
+        // The reach is always shown for rounds, and for a goal on the *residue*, the share of the
+        // nodes that a value has not reached. Otherwise it is shown only if it is below 100 %.
         let isReachWanted = report.hasRounds || evaluation.goals.contains { $0.metric == .residue }
         let reachedShares = rows.compactMap { $0.plainMean(of: .reachedShare) }
         let hasMissedNodes = reachedShares.contains { $0 < 1 }
@@ -135,13 +139,16 @@ struct SweepColumns {
             standard.first { $0.shows(axis) }
         }
 
-        // Without clients, an axis that has a standard column leaves that column in its place.
+        // Both axes lead the table. But in runs without clients, an axis that has a standard
+        // column, such as `messages`, stays where that column is.
         var leadingAxes = [axes.y, axes.x]
         if !report.hasClients { leadingAxes.removeAll { standardColumn(for: $0) != nil } }
 
-        // An axis moves its standard column to the front, or gets a new one. It is never left out.
+        // A leading axis takes its standard column, or gets a new column, which is never left out.
         var leading: [SweepColumn] = []
-        for axis in leadingAxes where !isAmongOptionColumns(axis.metric) {
+        for axis in leadingAxes {
+            // An axis such as `--fanout` is not repeated if the option has a column already.
+            if isAmongOptionColumns(axis.metric) { continue }
             var column = standardColumn(for: axis) ?? quantityColumn(axis)
             column.isOptional = false
             leading.append(column)
@@ -154,8 +161,9 @@ struct SweepColumns {
     /// Returns true if `metric` is an option that has a column already, however it is spelled:
     /// `--latency` is the option `latency`, and `fanout` may stand for `gossip-fanout`.
     private func isAmongOptionColumns(_ metric: Metric) -> Bool {
-        // A metric of the run may have the name of an option, as `latency` does.
-        guard metric.subject == .settings else { return false }
+        // The name alone does not tell: `latency` is also a measurement of the run.
+        let isOption = metric.subject == .settings
+        guard isOption else { return false }
 
         let spelling = String(metric.name.trimmingPrefix("--"))
         return rows.allSatisfy { row in
@@ -171,6 +179,8 @@ struct SweepColumns {
     }
 
     private var messageColumn: SweepColumn {
+        // A run that ends at *convergence* spreads a single value, and ends when all nodes have it.
+        // Other runs have many client operations, among which the messages are divided.
         if report.endsAtConvergence {
             return oneDecimalColumn("messages", "per node", estimate: \.messagesPerNode)
         }
@@ -179,9 +189,10 @@ struct SweepColumns {
 
     /// The columns for the time until all nodes have a value.
     private var latencyColumns: [SweepColumn] {
-        // For runs until convergence, the column of the rounds replaces the latency.
+        // For runs that gossip in rounds until convergence, the column `rounds` replaces these.
         if report.isMeasuredInRounds { return [] }
 
+        // The argument of a latency is its quantile: 0.5 is the median, and 1 the maximum.
         let doChallengeLimitsApply = report.isChallenge
         if doChallengeLimitsApply {
             return [
@@ -206,14 +217,14 @@ struct SweepColumns {
             quantityColumn(Quantity(.bytes)),
         ]
 
-        // Clients that send values at an interval do not read.
+        // Clients with a `valueInterval` only send values, at that interval; they do not read.
         let doAllClientsRead = rows.allSatisfy { $0.scenario.workload.valueInterval == nil }
         if doAllClientsRead { columns.append(meanColumn("", "msgs/op", .messagesPerOperation)) }
         return columns.map { $0.optional() }
     }
 
-    /// The columns for the metrics that a protocol file defines, such as `estimate.mean` and
-    /// `mark.L`. Means are never left out.
+    /// The columns for the metrics that a user's protocol file defines. `estimate.mean` is the
+    /// statistic `mean` of the nodes' record `estimate`. Means are never left out.
     private var protocolFileColumns: [SweepColumn] {
         func isExtreme(_ metric: Metric) -> Bool {
             metric.name.hasSuffix(".min") || metric.name.hasSuffix(".max")
@@ -279,6 +290,7 @@ struct SweepColumns {
             let passed = column("within", challenge.name) { row in
                 guard report.takesPart(row, in: challenge) else { return "-" }
                 let result = row.result(in: challenge)
+                // `gaps` are the reasons why the runs cannot be judged, such as too short a run.
                 let isJudged = result.overallVerdict.gaps.isEmpty
                 return isJudged ? "\(result.passedCount)/\(row.outcomes.count)" : "?"
             }
@@ -324,6 +336,7 @@ struct SweepColumns {
         let heading = Self.heading(for: quantity)
         return column(heading.upper, heading.lower, showing: metric) { row in
             let estimate = row.mean(of: quantity)
+            // The estimate has only the finite values. If there are none, say so, as with `never`.
             if estimate.count == 0, row.hasInfiniteValue(of: quantity) {
                 return metric.infinityText
             }

@@ -3,9 +3,10 @@ import Formats
 import Text
 
 /// The last lines of a sweep's report if the user has set no goals: which combination of options
-/// is the best.
+/// is the best. A sweep runs each *combination* with several seeds; each run has an outcome.
 ///
-/// In a *challenge*, a Gossip Glomers exercise such as 3d, that is the cheapest one that passes:
+/// In a *challenge*, a Gossip Glomers exercise such as 3d, the best is the cheapest combination
+/// that passes. 3d and 3e share a cluster and a load, and have limits on messages and latency:
 ///
 ///     fewest messages per operation among the combinations that pass:
 ///     challenge 3d tree4: 12.41 msgs/op, stable 357 / 502 ms (median / max)
@@ -15,21 +16,20 @@ import Text
 ///     repeat       gossip-lab run --runs 2 --topology tree4 --seed 42
 ///
 /// Otherwise the answer is the two ends of the *Pareto front*, the combinations that no other beats
-/// in both latency and cost.
+/// in both latency and cost. Each line is a `Fact`: a name, and a text beside it.
 extension SweepReport {
-    /// Returns the best combination for each challenge and for both, and the command that repeats
-    /// the last. The ends of the Pareto front come first, unless the limits of 3d and 3e apply and
-    /// the challenges are decided.
+    /// Returns the answer, in lines of about `columns` characters.
+    ///
+    /// Without challenges, it is the ends of the Pareto front. With challenges, it is the winner of
+    /// each, and the command that repeats the last winner's runs.
     func answerLines(_ names: CombinationNames, columns: Int) -> [String] {
         guard !challenges.isEmpty else { return paretoExtremeFacts(names).map(\.line) }
 
+        // The winners are the whole answer only if the limits of 3d and 3e apply, and decide
+        // something. Otherwise, as with `--challenge 3b`, the ends of the front come first.
         var lines: [String] = []
-        // The user may choose a challenge for any sweep. But the limits of 3d and 3e apply only to
-        // one with their cluster and load.
-        let doLimitsApply = isChallenge
-        if !doLimitsApply || areChallengesUndecided {
-            lines = paretoExtremeFacts(names).map(\.line)
-        }
+        let areWinnersWholeAnswer = doChallengeLimitsApply && !areChallengesUndecided
+        if !areWinnersWholeAnswer { lines = paretoExtremeFacts(names).map(\.line) }
 
         lines.append("fewest messages per operation among the combinations that pass:")
         // A set is one challenge or, at the end, 3d and 3e together.
@@ -45,7 +45,12 @@ extension SweepReport {
         return lines
     }
 
-    /// Returns the command that repeats the runs of `combination`; nil if their seeds have gaps.
+    /// True if all combinations have the cluster and load of 3d and 3e, and are compared by the
+    /// latency and the messages that these challenges limit.
+    private var doChallengeLimitsApply: Bool { isChallenge }
+
+    /// Returns the command that repeats the runs of `combination`; nil unless their seeds are
+    /// consecutive, as those of `--runs` are.
     func repeatCommand(of combination: Combination) -> String? {
         let seeds = combination.outcomes.map(\.seed)
         let areConsecutive = zip(seeds, seeds.dropFirst()).allSatisfy { seed, next in
@@ -53,21 +58,25 @@ extension SweepReport {
         }
         guard areConsecutive else { return nil }
 
+        // The user's `--preset` and `--challenge` are stored under the scenario with the seed 0.
         let unseeded = combination.scenario.seeded(0)
         return combination.scenario.command(
             extraOptions: ["--runs", "\(seeds.count)"], preset: chosenPresets[unseeded],
             challenge: chosenChallenges[unseeded])
     }
 
-    /// Returns the fastest and the cheapest combination or, on chosen axes, the lowest on each.
+    /// Returns the ends of the Pareto front: the fastest and the cheapest combination.
     private func paretoExtremeFacts(_ names: CombinationNames) -> [Fact] {
+        // `chosenAxes` replace latency and cost by other quantities, as with `--y-axis bytes`.
         if chosenAxes != nil { return lowestOnAxesFacts(names) }
 
         // The cluster size is a given, not a setting to optimize.
         if names.isNodeCountSweep { return [] }
-        // A single value has no trade-off between latency and messages per operation.
+        // Such a run spreads one value until all nodes have it, so there is no trade-off between
+        // latency and messages per operation.
         if endsAtConvergence { return [] }
 
+        // `front` has indices of combinations, by ascending latency.
         guard let fastest = front.first, let cheapest = front.last else {
             let reason =
                 combinations.contains(where: \.isValid)
@@ -88,7 +97,7 @@ extension SweepReport {
         }
 
         // The challenges limit the *stable* latency, which is estimated from the clients' reads.
-        let isStable = isChallenge
+        let isStable = doChallengeLimitsApply
         let median = meanText(of: isStable ? .stableLatency(0.5) : .latency(0.5))
         let maximum = meanText(of: isStable ? .stableLatency(1) : .latency(1))
         let latencies = "\(isStable ? "stable " : "")\(median) / \(maximum) ms (median / max)"
@@ -104,6 +113,7 @@ extension SweepReport {
         let verdicts = combinations.flatMap { combination in
             challenges.map { combination.result(in: $0).overallVerdict }
         }
+        // `gaps` are the reasons why runs cannot be judged, such as too short a time limit.
         let isAnyNotJudged = verdicts.contains { !$0.gaps.isEmpty }
         return !verdicts.contains(.passed) && isAnyNotJudged
     }
@@ -118,6 +128,7 @@ extension SweepReport {
         }
 
         var lines = [Fact(title, description(of: winner, names)).line]
+        // A proviso, such as `without partitions`, is shown under its own challenge only.
         if challenges.count == 1, let proviso = winner.result(in: challenges[0]).passQualifier {
             lines.append(Fact("", "passed \(proviso)").line)
         }
@@ -127,7 +138,8 @@ extension SweepReport {
     /// Returns the reason why no combination passes all `challenges`, by the first rule that
     /// applies:
     ///
-    /// 1. A combination has failed nothing: `not judged: it needs --time-limit 20, …`.
+    /// 1. A combination has no failure, but could not be judged:
+    ///    `not judged: it needs --time-limit 20, …`.
     /// 2. Some runs have passed: `none; nearest is heap, in 2 of 3 runs`.
     /// 3. Otherwise: `none, in no run`.
     private func reasonWhyNonePasses(
@@ -138,6 +150,7 @@ extension SweepReport {
         }
         let resultsByEntrant: [[ChallengeResult]] = entrants.map { challenges.map($0.result) }
 
+        // Rule 1. A result that has neither failed nor passed has not been judged.
         let resultsWithoutFailure = resultsByEntrant.first { results in
             results.allSatisfy(\.overallVerdict.failures.isEmpty)
         }
@@ -145,6 +158,7 @@ extension SweepReport {
             return notJudged.verdictText
         }
 
+        // Rules 2 and 3. Find the entrant with the most runs that pass all the challenges.
         var nearest: Combination?
         var mostPassedRuns = 0
         for (entrant, results) in zip(entrants, resultsByEntrant) {

@@ -1,18 +1,18 @@
 import Engine
 import Formats
 
-/// The choice of the two quantities, or *axes*, by which a sweep compares its combinations of
-/// options, and the best combinations on them.
+/// The choice of the two *axes* on which a sweep compares its combinations of options, and the best
+/// combinations on them. An axis is a `Quantity`: a metric of the runs, or a numeric option.
 ///
-/// The user can choose the axes, as in `--x-axis d --y-axis bytes`. Otherwise the runs decide:
+/// The *standard axes* are the maximum latency (x) and the messages per operation (y). They apply
+/// while `chosenAxes` is nil. `choosingAxes` sets `chosenAxes` in three cases:
 ///
-///     the runs                x                       y
-///     have no clients         see `axesWithoutClients`
-///     are about deliveries    duplicates per node     mean delivery latency
-///     any others              maximum latency         messages per operation
+/// 1. The user names an axis, as in `--y-axis bytes`.
+/// 2. The runs have no clients, and so no operations: `axesWithoutClients`.
+/// 3. The runs are about *deliveries*, the first arrivals of a broadcast value at each node:
+///    `deliveryAxes`.
 ///
-/// The last row has the *standard axes*, which apply while `chosenAxes` is nil. All other axes
-/// count as *chosen*, whether by the user or by the runs. `axes` are those in effect.
+/// The property `axes` has the axes in effect, standard or chosen.
 ///
 /// On chosen axes, only combinations with the same conditions, such as the same value size, compete
 /// with each other. Such a group is a *task*.
@@ -25,9 +25,11 @@ extension SweepReport {
 
     // MARK: Kinds of sweeps
 
-    /// True if the question is the latency per delivery, and its cost in duplicates and bytes.
+    /// True if the runs are about deliveries: their latency, and their cost in duplicates and
+    /// bytes.
     var comparesDeliveryLatency: Bool {
         guard combinations.contains(where: \.scenario.callsForDeliveryMetrics) else { return false }
+        // Runs that gossip in rounds until they converge are compared by their number of rounds.
         guard !isMeasuredInRounds else { return false }
 
         // Stored runs may lack the metrics of deliveries.
@@ -35,7 +37,8 @@ extension SweepReport {
         return runs.allSatisfy { Metric.duplicatesPerNode.value(in: $0) != nil }
     }
 
-    /// False if no run has clients, so that only messages and a protocol's own metrics count.
+    /// True if some run has clients, or if the report is empty. Without clients, only messages and
+    /// a protocol's own metrics can be compared.
     var hasClients: Bool {
         combinations.isEmpty || combinations.contains(where: \.scenario.hasClients)
     }
@@ -55,6 +58,7 @@ extension SweepReport {
     ///     a protocol file records a mean      messages        the first such mean
     ///     otherwise                           messages        bytes
     var axesWithoutClients: Axes {
+        // For `--topology grid,heap --fanout 1..4`, this is `fanout`.
         let variedNumericOption = CombinationNames(SweepReport(combinations)).optionAlongChartLines
         if let name = variedNumericOption, let option = try? Quantity(parsing: "--\(name)") {
             return Axes(x: option, y: Quantity(.messages))
@@ -64,27 +68,29 @@ extension SweepReport {
         return Axes(x: Quantity(.messages), y: Quantity(recordedMean ?? .bytes))
     }
 
-    /// The axes that the runs call for, as in the table at the top of this file.
+    /// The axes that supply the other axis if the user has named only one.
     private var defaultAxes: Axes {
         if !hasClients { return axesWithoutClients }
         return comparesDeliveryLatency ? Self.deliveryAxes : axes
     }
 
-    /// Returns the report with the axes that the user has chosen, and default axes for those that
-    /// are nil.
+    /// Returns the report with its `chosenAxes` set, in the three cases at the top of this file.
+    /// `x` and `y` are the axes that the user has named, if any.
     func choosingAxes(x: Quantity? = nil, y: Quantity? = nil) -> SweepReport {
         var report = self
         let hasUserChoice = x != nil || y != nil
-        if hasUserChoice || !hasClients {
+        if hasUserChoice {
             report.chosenAxes = completingAxes(x: x, y: y)
+        } else if !hasClients {
+            report.chosenAxes = axesWithoutClients
         } else if prefersDeliveryAxes {
             report.chosenAxes = Self.deliveryAxes
         }
         return report
     }
 
-    /// A sweep over the node count keeps the standard axes even if it is about deliveries, because
-    /// only with these does it get its chart of how latency and cost grow.
+    /// True if the runs are about deliveries, unless the sweep is over the node count. Such a sweep
+    /// needs the standard axes for its chart of how latency and cost grow with the cluster.
     private var prefersDeliveryAxes: Bool {
         comparesDeliveryLatency && !CombinationNames(self).isNodeCountSweep
     }
@@ -105,8 +111,10 @@ extension SweepReport {
     // MARK: The best combinations
 
     /// Returns the Pareto front of each task: the indices of the combinations that no other beats
-    /// on both axes, by ascending x. On chosen axes, there are no fronts if there is nothing to
-    /// compare, or if less is not better on an axis.
+    /// on both axes, by ascending x.
+    ///
+    /// On chosen axes, there are no fronts if the runs have no clients, if less is not better on
+    /// an axis, or if each task has only one combination.
     func paretoFronts(_ names: CombinationNames) -> [[Int]] {
         // On the standard axes, all combinations are one task, with one `front`.
         guard let chosenAxes else { return [front] }
@@ -156,11 +164,12 @@ extension SweepReport.Combination {
 }
 
 extension Scenario {
-    /// True if values are sent at an interval, or if the bandwidth is limited.
+    /// True if the run is about deliveries: clients send values at an interval, or the bandwidth is
+    /// limited.
     ///
     /// Under a bandwidth limit, the number of messages is a poor measure, because a message of 100
-    /// bytes and a message of 100 kB would count alike. The cluster of the Gossip Glomers
-    /// challenges keeps its own measures, unless its values have a size.
+    /// bytes and a message of 100 kB would count alike. But the cluster of the Gossip Glomers
+    /// challenges 3d and 3e is still compared by messages, unless its values have a size.
     fileprivate var callsForDeliveryMetrics: Bool {
         if workload.valueInterval != nil { return true }
         let isChallenge = ChallengeLimits.areMeant(for: self) && workload.valueSize == 0
@@ -169,11 +178,12 @@ extension Scenario {
 }
 
 extension Metric {
-    /// True if less counts as better.
+    /// True if less counts as better. That is not so for an option, for a number that a protocol
+    /// file records, or for the nodes that values have reached.
     fileprivate var isCost: Bool {
         let isOption = subject == .settings
-        let isArbitraryNumber = unit == .real
+        let isFromProtocolFile = unit == .real
         let isReach = name.hasPrefix("reached") || name.hasPrefix(Metric.deliveredShare.name)
-        return !isOption && !isArbitraryNumber && !isReach
+        return !isOption && !isFromProtocolFile && !isReach
     }
 }

@@ -4,10 +4,11 @@ import Text
 
 /// The parts of a sweep's report that concern gossip in rounds, and runs until convergence.
 ///
+/// A sweep runs each *combination* of options with several seeds; each run has an outcome.
 /// A run *converges* when its single value has reached every live node, or when its protocol has
 /// met its own goal, such as an estimate of a mean. `--preset epidemic` makes such runs.
 extension SweepReport {
-    /// True if some combination gossips in rounds.
+    /// True if some combination spreads values only in rounds, that is, at a fixed interval.
     var hasRounds: Bool {
         combinations.contains { $0.scenario.broadcastProtocol.intervalIfOnlyRounds != nil }
     }
@@ -27,11 +28,11 @@ extension SweepReport {
     var unconvergedFact: Fact? {
         // A run that is meant to converge is invalid if it does not.
         let failing = combinations.filter { !$0.isValid }
-        guard let first = failing.first else { return nil }
+        guard let firstFailing = failing.first else { return nil }
 
         let runCount = failing.flatMap(\.outcomes).count { !$0.isValid }
         let reasons = Self.reasonsNotToConverge(in: failing.map(\.scenario)).joined(separator: ", ")
-        let limit = Self.timeLimitText(of: first.scenario)
+        let limit = Self.timeLimitText(of: firstFailing.scenario)
         return Fact(
             "unconverged",
             "\(runCount.withNoun("run")) \(reasons), or reached the limit of \(limit)")
@@ -39,6 +40,7 @@ extension SweepReport {
 
     /// Returns what may keep the runs of `scenarios` from converging, apart from the time limit.
     private static func reasonsNotToConverge(in scenarios: [Scenario]) -> [String] {
+        // A protocol either has a goal of its own, or spreads a value. A sweep may have both kinds.
         let hasOwnGoal = scenarios.contains { $0.broadcastProtocol.traits.goal != nil }
         let spreadsValue = scenarios.contains { $0.broadcastProtocol.traits.goal == nil }
         let hasFaults = scenarios.contains(where: \.hasFaults)
@@ -64,7 +66,7 @@ extension SweepReport {
 }
 
 extension SweepReport.Combination {
-    /// The mean number of messages per live node.
+    /// The mean number of messages per live node. Runs without live nodes are left out.
     var messagesPerNode: MeanEstimate {
         let sample = outcomes.compactMap { outcome -> Double? in
             let downCount = Metric.down.value(in: outcome) ?? 0

@@ -12,9 +12,12 @@ import Text
 ///     common       node-count 25, rate 100, time-limit 20, latency 100
 ///     seeds        2 for each, from 42 to 43
 ///
-/// Warnings follow these two lines. Their word "front" means the Pareto front: the combinations
-/// that no other beats on both axes of the chart. These are the latency and the messages per
-/// operation, unless the user or the kind of runs has given the report other axes, `chosenAxes`.
+/// Each line is a `Fact`, a name with a text. Cautions follow these two lines.
+///
+/// Combinations are compared on two `axes`. The *standard axes* are the latency and the messages
+/// per operation; `chosenAxes` is nil for them, and otherwise has the axes that replace them, as
+/// after `--y-axis bytes`. The *front* is the Pareto front: the combinations that no other beats on
+/// both axes. A run that *ends at convergence* spreads one value until all nodes have it.
 extension SweepReport {
     /// The width of a report on standard output, in characters.
     static var outputColumnCount: Int {
@@ -29,7 +32,8 @@ extension SweepReport {
         let names = CombinationNames(self)
         let evaluation = GoalEvaluation(goals: goals, report: self, names: names)
 
-        // The last section names the best combination: for the user's goals, if there are any.
+        // The user's goals, such as `p99 <= 1s`, decide which combination is the best. Without
+        // goals, `answerLines` names the fastest, the cheapest, or the winners of exercises.
         let sections: [[String]] = [
             openingLines(names, columns: columns),
             SweepTable(self, names, evaluation, isUTF8: isUTF8).lines(columns: columns),
@@ -44,26 +48,31 @@ extension SweepReport {
 
     /// Returns the text of the chart as a single element; empty if the report has no chart.
     private func chartSection(_ names: CombinationNames, columns: Int, isUTF8: Bool) -> [String] {
+        // Only a sweep over the node count has a `GrowthChart`.
         if let growth = GrowthChart(self, names) { return [growth.text(isUTF8: isUTF8)] }
         guard hasTradeOffChart else { return [] }
         return [TradeOffChart(self, names).text(columns: columns, isUTF8: isUTF8)]
     }
 
+    /// True if the report shows the combinations as points on the two axes.
     private var hasTradeOffChart: Bool {
-        if hasClients {
-            // Runs that end at convergence spread a single value, which has no trade-off between
-            // latency and messages per operation.
-            return chosenAxes != nil || !endsAtConvergence
-        }
+        guard hasClients else { return hasChartWithoutClients }
+        if chosenAxes != nil { return true }
 
-        // Without clients, the default axes get a chart only if x is a varied option, such as the
-        // fan-out. Any other axes always get one.
+        // A single value has no trade-off between latency and messages per operation.
+        return !endsAtConvergence
+    }
+
+    /// True if runs without clients get a chart: if x is an option, as in a plot of the messages
+    /// against the fan-out, or if the user has replaced the default axes for such runs.
+    private var hasChartWithoutClients: Bool {
         let hasOptionOnXAxis = axes.x.metric.subject == .settings
         return hasOptionOnXAxis || axes != axesWithoutClients
     }
 
     // MARK: Facts about all runs
 
+    /// The scenario of each combination, with the outcomes of its runs.
     private var series: [RunSeries] { combinations.map { ($0.scenario, $0.outcomes) } }
 
     private func openingLines(_ names: CombinationNames, columns: Int) -> [String] {
@@ -77,8 +86,10 @@ extension SweepReport {
         var facts = [Fact("common", names.commonText), Fact("seeds", seedsText)]
         facts.removeAll(where: \.text.isEmpty)
         facts += inputCautions(names)
+        // A script of timed commands may end a run before it can be judged.
         if let earlyEnds = Fact(earlyEndsIn: series) { facts.append(earlyEnds) }
 
+        // Runs until convergence get facts on down nodes and convergence, in place of the front's.
         let runs = combinations.flatMap(\.outcomes)
         if endsAtConvergence {
             if let downNodes = Fact(downNodesOf: runs) { facts.append(downNodes) }
@@ -114,8 +125,8 @@ extension SweepReport {
         var facts: [Fact] = []
 
         // A value has *stopped* if a run ended early while some node lacked it, and no node spread
-        // it any more. This fact has no name, because it continues the line above, which ends with
-        // "but in 2, a value had stopped spreading".
+        // it any more. This fact has no name, because in the report it continues the fact about
+        // early ends, whose last words are like "but in 2, a value had stopped spreading".
         if runs.contains(where: \.hasStoppedValues) {
             facts.append(Fact("", "combinations with such a value are not on the front"))
         }
@@ -128,6 +139,7 @@ extension SweepReport {
             facts.append(Fact("invalid", text))
         }
 
+        // A run is *measured* if it has a value on both axes.
         let axes = axes
         let measuredCount = combinations.reduce(0) { $0 + $1.measuredCount(by: axes) }
         let unmeasuredCount = runs.count - measuredCount
@@ -146,6 +158,8 @@ extension SweepReport {
         // On chosen axes, each set of conditions has its own front.
         guard chosenAxes == nil else { return nil }
 
+        // *Conditions* are the varied options that make the task harder or easier. A sweep over the
+        // node count has no front across its sizes, so that option needs no caution.
         var conditions = names.conditionOptions
         if names.isNodeCountSweep { conditions.removeAll { $0 == "node-count" } }
         guard !conditions.isEmpty else { return nil }
@@ -159,7 +173,7 @@ extension SweepReport {
         for combination in combinations {
             guard let failedRun = combination.outcomes.first(where: \.hasFailed) else { continue }
 
-            // The key of a combination is its scenario with the seed 0.
+            // The user's `--preset` is stored under the combination's scenario with the seed 0.
             let preset = chosenPresets[combination.scenario.seeded(0)]
             return Fact(explaining: combination.scenario.seeded(failedRun.seed), preset: preset)
         }
@@ -171,7 +185,7 @@ extension SweepReport {
     /// True if some combination has more than one run.
     var hasSeveralSeeds: Bool { combinations.contains { $0.outcomes.count > 1 } }
 
-    /// The number of seeds per combination: `20`, or `1 to 3` if they differ in that.
+    /// The number of seeds per combination: `20`, or `1 to 3` if the number varies.
     var seedCountText: String {
         let counts = combinations.map(\.outcomes.count)
         let fewest = counts.min() ?? 0

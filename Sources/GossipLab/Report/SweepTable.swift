@@ -16,9 +16,10 @@ import Text
 /// A *series* is the rows that are one line in the sweep's chart. They differ only in one numeric
 /// option: `--topology grid,heap --batch-interval 0ms..500ms/50ms` has a series for each topology.
 ///
-/// The front is judged on the two axes of the chart. The standard axes are the latency and the
-/// messages per operation. *Chosen axes* replace them: the user gives them, as in `--y-axis bytes`,
-/// or they follow from the runs, for example from runs without clients.
+/// The *Pareto front* is the rows that no other row beats on both of two axes. The *standard axes*
+/// are the latency and the messages per operation; `report.chosenAxes` is nil for them. *Chosen
+/// axes* replace them if the user asks, as with `--y-axis bytes`, or if the runs need other axes,
+/// as runs without clients do.
 struct SweepTable {
     /// The maximum number of rows. A longer table shows only the Pareto front, or its first rows if
     /// there is no front.
@@ -27,7 +28,9 @@ struct SweepTable {
     private static let gap = "  "
 
     private let report: SweepReport
+    /// The names of the rows, by the options in which they differ.
     private let names: CombinationNames
+    /// The rows' results for the user's goals, such as `p99 <= 1s`.
     private let evaluation: GoalEvaluation
     private let isUTF8: Bool
     /// The indices of the combinations on a Pareto front; empty if there is no front.
@@ -46,9 +49,9 @@ struct SweepTable {
         front = mayHaveFront ? Set(report.paretoFronts(names).joined()) : []
     }
 
-    /// Returns true if the sweep is judged by a front on the standard axes. There is none across
-    /// cluster sizes, where the smallest always wins, nor for runs that spread a single value until
-    /// it converges, which have no trade-off.
+    /// Returns true if the sweep is judged by a front on the standard axes. Two kinds of sweeps are
+    /// not: a sweep over the node count, where the smallest cluster always wins, and a sweep whose
+    /// runs end once a single value has converged, which has no trade-off.
     private static func hasStandardFront(_ report: SweepReport, _ names: CombinationNames) -> Bool {
         report.chosenAxes == nil && !names.isNodeCountSweep && !report.endsAtConvergence
     }
@@ -94,6 +97,7 @@ struct SweepTable {
     /// Returns the positions in `rows` after which another series begins; none if the table is
     /// shortened, or if the rows of some series are not together.
     private func rowsBeforeBlankLines(among rows: [SweepReport.Combination]) -> [Int] {
+        // There are series only if a numeric option varies along the lines of the chart.
         let hasSeries = names.optionAlongChartLines != nil
         guard hasSeries, !isShortened else { return [] }
 
@@ -175,6 +179,7 @@ struct SweepTable {
     /// The reason why a mean is over only some of its runs, as in the cell `27.0 (1)`; nil if there
     /// is no such mean of the rounds or of the axes.
     private var reasonForPartialMeans: String? {
+        // Only a run that has converged has a number of rounds.
         if report.isMeasuredInRounds {
             let hasUnconvergedRuns = report.combinations.contains { combination in
                 combination.outcomes.mean(of: .rounds).count < combination.outcomes.count
@@ -182,6 +187,8 @@ struct SweepTable {
             return hasUnconvergedRuns ? "did not converge" : nil
         }
 
+        // A run is *measured* if it has a finite value on both axes. A time is infinite if the
+        // run never got to the event that it measures.
         let axes = report.axes
         let hasPartialMeans = report.combinations.contains { combination in
             let measuredCount = combination.measuredCount(by: axes)
@@ -195,7 +202,8 @@ struct SweepTable {
         return hasInfiniteValues ? "never got that far" : "had nothing to measure"
     }
 
-    /// The notes on the columns of the challenges, which count the runs that pass an exercise.
+    /// The notes on columns such as `within 3d`, which count the runs that pass a *challenge*, one
+    /// of the Gossip Glomers exercises.
     private var challengeNotes: [String] {
         var results: [ChallengeResult] = []
         for combination in report.combinations {
@@ -205,6 +213,7 @@ struct SweepTable {
         }
 
         var notes: [String] = []
+        // A row may pass although its cell shows `2/3`, because the third run did not count.
         let hasPassWithIgnoredRuns = results.contains { result in
             result.overallVerdict == .passed && result.passedCount < result.verdicts.count
         }

@@ -8,8 +8,9 @@ import Text
 /// the numeric option labels the points (`50ms`), and each topology is a *series* with its own
 /// letter. A condition such as the value size may split the chart into several plots, or *panels*.
 ///
-/// The axes show messages per operation against latency, unless the user has *chosen* other
-/// metrics. A point is on the Pareto *front* if no competing point beats it on both axes.
+/// The axes show messages per operation against latency, unless the report has `chosenAxes`, as
+/// after `--y-axis bytes`. A point is on the Pareto *front* if no competing point beats it on both
+/// axes. A *challenge* is an exercise, such as 3d, with limits that a combination may pass.
 extension TradeOffChart {
     // MARK: From a report
 
@@ -18,8 +19,8 @@ extension TradeOffChart {
         let names = names ?? CombinationNames(report)
         let hasChosenAxes = report.chosenAxes != nil
 
-        // An x marks lost values. On chosen axes, a number may follow the letter, as in `a16`, and
-        // i, l and o would look like its first digit.
+        // No series gets the letter x, which marks points whose runs lost values. On chosen axes, a
+        // number may follow the letter, as in `a16`; there, i, l and o would look like digits.
         let reservedLetters = hasChosenAxes ? "ilox" : "x"
         let groups = Self.points(of: report, names).grouped(by: \.seriesName)
         let letters = Self.letters(for: groups.map(\.key), without: reservedLetters)
@@ -32,6 +33,8 @@ extension TradeOffChart {
         self.init(
             series, isChallenge: report.isChallenge, hasLines: numericOption != nil,
             subtitle: Self.subtitle(of: report, names), axes: report.chosenAxes)
+
+        // The legend then says what the labels are: `after a letter: --fanout`.
         if hasChosenAxes, let numericOption { labelOptionName = "--\(numericOption)" }
     }
 
@@ -41,6 +44,7 @@ extension TradeOffChart {
     ) -> [(seriesName: String, point: Point)] {
         let axes = report.axes
         let front = Set(report.paretoFronts(names).joined())
+        // The options that get a panel for each of their values.
         let panelOptions = names.panelOptions(of: report)
         // The cheapest combination that passes a challenge, such as 3d, is marked as its winner.
         let winners = report.challengeSets.map { set in
@@ -49,6 +53,7 @@ extension TradeOffChart {
 
         var points: [(seriesName: String, point: Point)] = []
         for (index, combination) in report.combinations.enumerated() {
+            // The label is the numeric option's value, `50ms`, or else the combination's name.
             let name = names.name(of: combination)
             let optionValue = names.pointLabel(of: combination)
             let label = optionValue.isEmpty ? name : optionValue
@@ -106,6 +111,7 @@ extension TradeOffChart {
         guard !points.isEmpty else { return "no combination has the statistics for a chart" }
 
         let panels = panels
+        // A `CellChart` draws one panel on a grid of characters.
         let plots = panels.map { panel in
             CellChart(
                 panel.chart, columns: min(columns, Self.maxTextColumns),
@@ -114,6 +120,7 @@ extension TradeOffChart {
         }
 
         var lines: [String] = []
+        // The chart's `axes` are the report's `chosenAxes`.
         let hasDefaultAxes = axes == nil
         let heading = hasDefaultAxes ? "msgs/op" : yHeading
         for (panel, plot) in zip(panels, plots) {
@@ -143,7 +150,7 @@ extension TradeOffChart {
         var entries: [String] = []
         for (index, series) in series.enumerated() where !series.name.isEmpty {
             var entry = "\(series.sign) \(series.name)"
-            // If a plot hides a whole series, say where it is: `push (under B)`.
+            // If other points cover a whole series, say where it is: `push (under B)`.
             let covers = plots.lazy.compactMap { $0.coveringCharacter(ofSeries: index) }
             if let cover = covers.first { entry += " (under \(cover))" }
             entries.append(entry)
@@ -157,6 +164,7 @@ extension TradeOffChart {
         if points.contains(where: { $0.rank == .incomparable }) {
             entries.append("x values lost or unmeasured")
         }
+        // A plot may also have a reference curve, for comparison with the points.
         if let sign = plots[0].referenceSign {
             entries.append("\(sign) reference: a well-run hub, by true latency")
         }
