@@ -4,11 +4,15 @@ import Text
 
 /// Advice for the author of a *protocol file*, a protocol written in Python, whose values do not
 /// reach all nodes.
+///
+/// A `Fact` is one line of a report: a name and its text. A long text is wrapped, but not
+/// within a part that is `nonBreaking`.
 extension Fact {
     /// Returns advice on the usual mistakes that keep the protocol file of `scenario` from
     /// delivering values; empty if the run shows none, or has no file. The mistakes are:
     ///
-    /// * The file has no `on_value`. This explains everything, so there is no other advice.
+    /// * The file has no `on_value`, the method that gets a client's value. This explains
+    ///   everything, so there is no other advice.
     /// * A timer was due after the end of the run (`lateTimer`), perhaps because of a wrong unit.
     /// * The nodes sent messages, but none of them carried a value (`sendsNoValues`).
     static func adviceOnFile(
@@ -16,6 +20,7 @@ extension Fact {
     ) -> [Fact] {
         guard let file = scenario.protocolFile else { return [] }
 
+        // A file that has not been loaded has no declarations, and is not blamed for this mistake.
         let spreadsValues = file.declarations?.spreadsValues ?? true
         guard spreadsValues else {
             let text =

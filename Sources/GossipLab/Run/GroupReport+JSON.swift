@@ -6,6 +6,9 @@ import Text
 /// The JSON of the results for each *group* of nodes, such as a data centre of a latency map:
 ///
 ///     [{"name": "eu", "node-count": 9, …, "sent": {"eu": {…}, "asia": {…}}}, …]
+///
+/// `missed-count` counts the values that the group lacked when a fault ended, and `longest-wait` is
+/// the time until it had them. `incomplete-count` counts the values that it lacks in the end.
 extension GroupReport {
     /// The results of each group, with latencies in milliseconds. Unmeasured metrics are null.
     var json: JSONValue { .array(groups.indices.map(json(ofGroupAt:))) }
@@ -29,8 +32,8 @@ extension GroupReport {
 }
 
 extension RunReport {
-    /// Returns the report as JSON, with the group and membership results if there are any. The
-    /// latter come with `probes`, the failure detector's traffic in an idle cluster.
+    /// Returns the report as JSON, with the results of the `groups` and of the failure detector
+    /// (`membership`) if there are any. The detector also adds `probes`, its traffic when idle.
     func json(with groups: GroupReport?, _ membership: MembershipReport? = nil) -> JSONValue {
         let withGroups = json.appendingMember("groups", groups?.json)
         guard let membership else { return withGroups }
@@ -42,11 +45,12 @@ extension RunReport {
 }
 
 extension LatencyHistogram {
-    /// The latency quantiles, keyed as elsewhere in a report; null if there are none.
+    /// The quantiles in milliseconds, such as `{"0": 80, "0.5": 121, …}`; null if there are none.
     fileprivate var json: JSONValue {
         guard count > 0 else { return .null }
 
-        let quantiles = Quantiles<Int>.shares.map { share in
+        let reportedShares = Quantiles<Int>.shares
+        let quantiles = reportedShares.map { share in
             (share.compactText, JSONValue(quantile(share)?.inMilliseconds))
         }
         return JSONValue(members: quantiles)

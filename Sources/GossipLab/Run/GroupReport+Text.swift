@@ -15,6 +15,8 @@ import Text
 /// eu           399 kB (5936)   42.0 kB (640)
 /// asia         41.5 kB (633)   350 kB (5330)
 /// ```
+///
+/// A `Fact` is a line with a name in the first column, and a text beside it.
 extension GroupReport {
     /// The messages from one group to a different group.
     private struct Flow {
@@ -33,6 +35,7 @@ extension GroupReport {
     /// The width of the longest title that is shown in full.
     private static let maxTitleWidth = 15
 
+    /// Both tables. With many groups, a list of the heaviest flows replaces the traffic matrix.
     var lines: [String] {
         let fitsMatrix = groups.count <= Self.maxMatrixColumns
         return latencyLines + (fitsMatrix ? trafficMatrixLines : heaviestFlowLines)
@@ -54,9 +57,12 @@ extension GroupReport {
         }
         let useCounts = Dictionary(beginnings.map { ($0, 1) }, uniquingKeysWith: +)
 
+        // With the ellipsis, the two parts fill `maxTitleWidth`.
+        let headLength = 5
+        let tailLength = 9
         return zip(names, beginnings).map { name, beginning in
             let isUnique = useCounts[beginning] == 1
-            return isUnique ? beginning : name.prefix(5) + "…" + name.suffix(9)
+            return isUnique ? beginning : name.prefix(headLength) + "…" + name.suffix(tailLength)
         }
     }
 
@@ -64,6 +70,7 @@ extension GroupReport {
 
     private var latencyLines: [String] {
         let titles = titles
+        // The last column, on missing values, appears only if some group has missed any.
         let hasLosses = groups.contains { $0.lossText != nil }
         func row(_ title: String, _ cells: [String], loss: String) -> String {
             // The first cell is only as wide as its heading.
@@ -131,7 +138,6 @@ extension GroupReport {
             }
         }
 
-        // The sort is stable.
         let heaviestFirst = flows.sorted { $0.traffic.byteCount > $1.traffic.byteCount }
 
         var lines = [Fact("traffic", "bytes (messages) between groups, the largest amounts").line]
@@ -146,7 +152,8 @@ extension GroupReport {
 extension GroupReport.Group {
     /// The latency by which groups are ranked: p99, or a huge value if some values never arrived.
     fileprivate var slowness: TimeSpan {
-        if incompleteCount > 0 { return .seconds(1_000_000) }
+        let lacksValuesInTheEnd = incompleteCount > 0
+        if lacksValuesInTheEnd { return .seconds(1_000_000) }
         return latencies.quantile(0.99) ?? .zero
     }
 
@@ -158,7 +165,8 @@ extension GroupReport.Group {
         return ["\(nodeCount)"] + latencyCells
     }
 
-    /// The values that the group lacked after a fault or in the end; nil if there are none.
+    /// The values that the group lacked when a fault ended (`missedCount`) or lacks in the end
+    /// (`incompleteCount`); nil if there are none.
     ///
     ///     45 values, all there 120 ms later
     ///     45 values, 3 missing in the end
@@ -183,7 +191,8 @@ extension GroupReport.Traffic {
         "\(Self.abbreviated(byteCount, unit: "B")) (\(Self.abbreviated(messageCount)))"
     }
 
-    /// Returns a number with three or four digits: `5936`, `59.4k`, `1.2 MB`.
+    /// Returns a number in a few digits. A count is scaled from 10,000 on (`5936`, `59.4k`), and a
+    /// number with a unit from 1,000 on (`640 B`, `1.2 MB`).
     private static func abbreviated(_ number: Int, unit: String = "") -> String {
         let gap = unit.isEmpty ? "" : " "
         let smallestScaled = unit.isEmpty ? 10_000 : 1_000

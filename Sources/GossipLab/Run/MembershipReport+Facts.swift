@@ -5,6 +5,8 @@ import Text
 
 /// The results of the failure detector in one run, as facts of a report and as JSON. They cover
 /// each crash, and each *false positive*: a live node that was declared dead.
+///
+/// A `Fact` is one line of a report: a name and its text.
 extension MembershipReport {
     /// The maximum number of crashes that are listed, and also of false positives.
     private static let maxListedCount = 5
@@ -71,12 +73,13 @@ extension MembershipReport.Crash {
 }
 
 extension MembershipReport.FalsePositive {
-    /// The declaration and its end:
+    /// The declaration of the death, and its *refutation*, the news that the node is alive:
     ///
     ///     n3 lived     paused, and declared dead at 9.0 s by n7 and 2 others; alive again
     ///                  for all after 3.5 s
     fileprivate var fact: Fact {
         let pause = wasPaused ? "paused, and " : ""
+        // `source` declared the death, and is one of the nodes that believed in it.
         let otherCount = believerCount - 1
         let others = otherCount == 0 ? "" : " and \(otherCount.withNoun("other"))"
         let declaration = "declared dead at \(at.sinceStart.secondsText) by \(source)\(others)"

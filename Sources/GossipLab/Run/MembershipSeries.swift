@@ -42,7 +42,7 @@ struct MembershipSeries {
     private static let minCountForP95 = 20
 
     private var reports: [MembershipReport] = []
-    /// The cost of the detector's probes.
+    /// The cost of the detector's probes, the messages with which nodes check on each other.
     private let traffic: ProbeTraffic
 
     /// Runs `scenario` with `seedCount` consecutive seeds, starting with its own. Stops early if
@@ -86,7 +86,7 @@ struct MembershipSeries {
 
     // MARK: Text
 
-    /// The results as text.
+    /// The results as text: the table, then a line on false positives and one on the probes.
     var lines: [String] { tableLines + [falsePositivesFact.line, traffic.fact.line] }
 
     /// The table of the stages; empty if no node has crashed.
@@ -108,6 +108,7 @@ struct MembershipSeries {
             "in \(reports.count) runs, \(healthyDeclaredDeadCount) healthy and "
             + "\(pausedDeclaredDeadCount) paused nodes were declared dead"
 
+        // A false positive has no duration if some node never learned that the node was alive.
         let permanentCount = falsePositives.count { $0.duration == nil }
         if permanentCount > 0 { text += ", \(permanentCount) of them permanently" }
         return Fact("false deaths", text)

@@ -12,6 +12,9 @@ import ProtocolFiles
 ///     gossip-lab run heap                          one run, with all details (`RunResults`)
 ///     gossip-lab run heap --runs 20                a series over 20 seeds (`SeriesReport`)
 ///     gossip-lab run … --job … --format ndjson     one run of a sweep, as a line of JSON
+///
+/// A *sweep* is another command, which runs many combinations of settings. It can list its runs as
+/// *jobs*, command lines that can be run separately.
 struct RunCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "run",
@@ -38,7 +41,7 @@ struct RunCommand: ParsableCommand {
     @Option(help: ReportFormat.help)
     var format = ReportFormat.text
 
-    /// The value of `--runs`, which is also called `--seeds`; nil for a single run.
+    /// The number of runs, from `--runs` or its other name `--seeds`; nil for a single run.
     @Option(runs: "The number of runs, with seeds from --seed on. Their means are reported.")
     var seeds: Int?
 
@@ -81,11 +84,13 @@ struct RunCommand: ParsableCommand {
         }
 
         let isJob = job != nil
-        if isJob, seeds != nil || format != .ndjson {
+        let printsOneLine = seeds == nil && format == .ndjson
+        if isJob && !printsOneLine {
             throw ValidationError(
                 "'--job' prints the line of one run: give '--format ndjson', and no '--runs'.")
         }
 
+        // Only an ordinary run replays a stored session up to the very event at which it ended.
         let isOrdinaryRun = seeds == nil && !asSweep && !isJob
         request = try RunRequest(
             repetition, options, replaysToLastEvent: isOrdinaryRun, isJob: isJob)
@@ -101,6 +106,7 @@ struct RunCommand: ParsableCommand {
         }
 
         request.printWarnings()
+        // A text report itself warns if the run imitates a flaw of an earlier release.
         if format != .text { LegacyNotice(on: [request.scenario]).printWarnings() }
 
         if let runCount = seeds {
@@ -114,8 +120,11 @@ struct RunCommand: ParsableCommand {
     /// scenario are left out, because they have come with the list of jobs.
     private func runJob(_ job: SweepJob) throws {
         let progressLine = ProgressLine()
-        let report = RunResults(running: request.scenario, hasDetails: false, showing: progressLine)
-            .report
+        let results = RunResults(
+            running: request.scenario, hasDetails: false, showing: progressLine)
+        let report = results.report
+
+        // After Ctrl-C, `update` returns false, and `json` is nil.
         let json = try job.line(measuring: report) {
             progressLine.update { "measuring the metrics" }
         }
@@ -125,6 +134,8 @@ struct RunCommand: ParsableCommand {
         try StandardOutput.writeJSON(json.description)
     }
 
+    /// Runs `request` once, and prints the report. Throws an `ExitCode` if the run was interrupted
+    /// or is invalid.
     private func runOnce(_ request: RunRequest) throws {
         let progressLine = ProgressLine()
         let results = RunResults(
@@ -158,8 +169,11 @@ struct RunCommand: ParsableCommand {
         return session.recorded(by: report)
     }
 
+    /// Runs the scenario with `count` seeds, and prints the report. Throws an `ExitCode` if the
+    /// series was interrupted, or if a run is invalid.
     private func runSeries(of count: Int) throws {
         let progressLine = ProgressLine()
+        // Output that a Python protocol prints is labelled with the seed of its run.
         ProtocolConsole.nameRuns { "seed \($0.seed)" }
         let report = SeriesReport(running: request.scenario, seedCount: count) { progress in
             progressLine.update { progress().text(totalCount: count) }
@@ -168,6 +182,7 @@ struct RunCommand: ParsableCommand {
         progressLine.clear()
 
         Scenario.warnAboutUnusedCommands(in: report.outcomes)
+        // Only the first run has the scenario's own seed, and so can match a stored digest.
         request.printResultWarnings(nil, digest: report.outcomes.first?.digest)
         try format.write(
             report.text(for: request, membership: membership),
@@ -185,6 +200,7 @@ struct RunCommand: ParsableCommand {
     ) -> MembershipSeries? {
         guard series.scenario.detectsFailures, !series.isPartial else { return nil }
 
+        // A run *ends early* if its command `end` stops it before it is over.
         let endsEarly = series.outcomes.contains(where: \.endsEarly)
         let scenario = series.scenario.forFailureDetection(endsEarly: endsEarly)
         let count = series.requestedCount

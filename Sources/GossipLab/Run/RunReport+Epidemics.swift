@@ -9,8 +9,11 @@ import Text
 ///     reached      96.00 % of the nodes, residue 4.00 %
 ///     to 90 %      1400 ms, 7 rounds, 61 messages
 ///
-/// The *residue* is the share of the nodes that lack the value. A protocol may also have a goal of
-/// its own in place of spreading a value; `protocolReport.progress` then describes it.
+/// Each line is a `Fact`, a name with its text. The *residue* is the share of the nodes that lack
+/// the value. A run is *partial* if it was stopped before its end.
+///
+/// A protocol may have a *goal of its own* in place of spreading a value, such as agreeing on an
+/// average. `protocolReport.progress` then describes the goal, and is nil otherwise.
 extension RunReport {
     /// The rounds, the reach of the values, and the protocol's own results, where they apply.
     var epidemicFacts: [Fact] {
@@ -22,20 +25,28 @@ extension RunReport {
         }
 
         // A full reach is shown only below a line on the rounds or the ending.
-        let showsFullReach = !facts.isEmpty
-        if !hasOwnGoal, let share = epidemic.reachedShare, share < 1 || showsFullReach {
-            let residue = share < 1 ? ", residue \((1 - share).percentText)" : ""
-            facts.append(Fact("reached", "\(share.percentText) of the \(nodeNoun)s\(residue)"))
-        }
+        if let reach = reachFact(includingFullReach: !facts.isEmpty) { facts.append(reach) }
         return facts + coverageFacts + protocolFacts
+    }
+
+    /// Returns the line `reached`; nil if the protocol has its own goal, or nothing was measured.
+    /// A reach of 100 % gets a line only if `includingFullReach` is true.
+    private func reachFact(includingFullReach: Bool) -> Fact? {
+        guard !hasOwnGoal, let share = epidemic.reachedShare else { return nil }
+        let hasResidue = share < 1
+        guard hasResidue || includingFullReach else { return nil }
+
+        let residue = hasResidue ? ", residue \((1 - share).percentText)" : ""
+        return Fact("reached", "\(share.percentText) of the \(nodeNoun)s\(residue)")
     }
 
     /// True if the protocol pursues a goal of its own.
     var hasOwnGoal: Bool { protocolReport.progress != nil }
 
-    /// The protocol's own lines, or else its metrics.
+    /// The lines that the protocol itself has written for the report. If there are none, a line
+    /// for each number that the protocol has measured.
     private var protocolFacts: [Fact] {
-        guard protocolReport.lines.isEmpty else {
+        if !protocolReport.lines.isEmpty {
             let names = scenario.overlay.nodeNames
             return protocolReport.lines.map { Fact($0.name, $0.text(names: names)) }
         }
@@ -45,6 +56,9 @@ extension RunReport {
     }
 
     // MARK: Nodes that are down
+
+    // The results of epidemic gossip leave out the nodes that are down at the end.
+    // `epidemic.excludedCount` counts those nodes, and is 0 for any other kind of run.
 
     /// The word for a node in the results: `live node` if they leave out some that are down.
     var nodeNoun: String { epidemic.excludedCount > 0 ? "live node" : "node" }
@@ -63,8 +77,9 @@ extension RunReport {
 
         // After "all 22 live nodes have the value", the noun is not repeated: "; 3 are down".
         let followsLiveCount = epidemic.ending == .converged && !hasOwnGoal
-        if followsLiveCount { return "; \(downCount.groupedWithNoun("is", plural: "are")) down" }
-        return "; \(downCount.groupedWithNoun("node is", plural: "nodes are")) down"
+        let singular = followsLiveCount ? "is" : "node is"
+        let plural = followsLiveCount ? "are" : "nodes are"
+        return "; \(downCount.groupedWithNoun(singular, plural: plural)) down"
     }
 
     // MARK: The end of the run
@@ -95,6 +110,7 @@ extension RunReport {
     private func roundsText(interval: TimeSpan) -> String {
         guard let rounds = epidemic.rounds else { return unconvergedText(interval: interval) }
 
+        // With several values, `rounds` is their mean.
         let isMean = !hasOwnGoal && propagation.latencyCount > 1
         let hasDecimal = isMean || rounds != rounds.rounded()
         let condition = protocolReport.progress?.goal.condition ?? spreadCondition
@@ -116,18 +132,22 @@ extension RunReport {
         case .unreachable:
             return "\(notConverged): \(obstacle)"
         case .shifted:
+            // The nodes agree, but on a wrong result.
             let subject = protocolReport.progress?.goal.subject ?? "the nodes"
             return "\(subject) settled on a wrong value after \(roundCount)"
         case .limit, .converged, nil:
-            // Advice on the limit helps only if more rounds would change the result. A protocol
-            // with its own goal knows that; otherwise, assume it if the limit ended the run.
-            let wasStillChanging =
-                protocolReport.progress?.isChanging ?? (epidemic.ending == .limit)
-            let advice = wasStillChanging ? limitAdvice : ""
+            let advice = mayChangeWithMoreRounds ? limitAdvice : ""
             let roundLimit = roundCount + 1
             return
                 "not converged at the limit of \(roundLimit) rounds (\(duration.spaced))\(advice)"
         }
+    }
+
+    /// True if more rounds may change the result. A protocol with its own goal reports that; for
+    /// any other protocol, it is assumed if the time limit has ended the run.
+    private var mayChangeWithMoreRounds: Bool {
+        if let progress = protocolReport.progress { return progress.isChanging }
+        return epidemic.ending == .limit
     }
 
     /// The clause after "not converged". More time helps only if every node can be reached.
@@ -159,57 +179,21 @@ extension RunReport {
         return "\(unreachedCount.grouped) of the \(liveCount.groupedWithNoun(nodeNoun))"
     }
 
-    // MARK: Coverage
-
-    /// The time, the rounds and the messages until most nodes had a value; empty unless the run has
-    /// a single value, or gossip runs in rounds.
-    private var coverageFacts: [Fact] {
-        let coverages = Coverage.Level.allCases.map(coverage)
-        let valueCount = coverages[0].valueCount
-        let hasRounds = scenario.broadcastProtocol.intervalIfOnlyRounds != nil
-        guard valueCount == 1 || (valueCount > 1 && hasRounds) else { return [] }
-
-        return coverages.map { Fact("to \($0.level.rawValue) %", text(of: $0)) }
-    }
-
-    /// Returns a text such as `1400 ms, 7 rounds, 61 messages`, or `never for 2 of 40 values`.
-    private func text(of coverage: Coverage) -> String {
-        let values = coverage.valueCount.groupedWithNoun("value")
-        let hasSeveralValues = coverage.valueCount > 1
-
-        let missedCount = coverage.valueCount - coverage.reachedCount
-        guard missedCount == 0 else {
-            let never = isPartial ? "not so far" : "never"
-            return hasSeveralValues ? "\(never) for \(missedCount.grouped) of \(values)" : never
-        }
-
-        var parts: [String] = []
-        if let milliseconds = coverage.milliseconds { parts.append("\(milliseconds.fixed(0)) ms") }
-        if let rounds = coverage.rounds { parts.append(Self.amount(rounds, of: "round")) }
-        if let messages = coverage.messages { parts.append(Self.amount(messages, of: "message")) }
-
-        let meanRemark = hasSeveralValues ? ", mean of \(values)" : ""
-        return parts.joined(separator: ", ") + meanRemark
-    }
-
-    /// Returns `1 round`, `7 rounds` or `7.5 rounds`.
-    private static func amount(_ number: Double, of noun: String) -> String {
-        guard let whole = Int(exactly: number) else { return "\(number.fixed(1)) \(noun)s" }
-        return whole.withNoun(noun)
-    }
-
     // MARK: Verdicts
+
+    /// True if some node lacks a value in the end.
+    private var hasIncompleteValues: Bool { !propagation.incomplete.isEmpty }
 
     /// The verdict on the only value of a run until convergence; nil if no live node lacks it, and
     /// for any other run.
     var missingValueVerdict: String? {
-        guard scenario.convergesOnLiveNodes, !propagation.incomplete.isEmpty else { return nil }
+        guard scenario.convergesOnLiveNodes, hasIncompleteValues else { return nil }
         return unreachedText.map { "the value is missing at \($0)" }
     }
 
     /// The verdict on the protocol's own goal; nil if it has none, or if a value is missing too.
     var goalVerdict: Fact? {
-        guard let progress = protocolReport.progress, propagation.incomplete.isEmpty else {
+        guard let progress = protocolReport.progress, !hasIncompleteValues else {
             return nil
         }
         guard progress.isMet else { return Fact("INVALID", progress.verdict) }

@@ -11,12 +11,16 @@ import Text
 ///
 /// An *operation* (op) is a client's request: a broadcast or a read. The *stable* latency is the
 /// time until all reads show a value, whereas *propagation* is the time until all nodes have it.
+///
+/// Each line is a `Fact`, a name with its text. A *value* is what a client broadcasts. A run that
+/// `endsAtConvergence` spreads a single value, and ends when all nodes have it.
 extension RunReport {
     static let unmeasuredStableText = "not measured: no client read before the end"
 
-    /// The messages and latencies, beginning with those that the challenges limit.
+    /// The messages and latencies, beginning with those that the challenges (exercises) limit.
     var statisticsFacts: [Fact] {
         var facts = [Fact("messages", ratiosText)]
+        // The line `by outcome` divides the messages by what became of them.
         if let outcomes = Fact(traffic.outcomes, messagesPerOperation: shownMessagesPerOperation) {
             facts.append(outcomes)
         }
@@ -35,14 +39,16 @@ extension RunReport {
         return facts
     }
 
-    /// True if the run is about values. It is if clients have broadcast some, or if there are
-    /// clients and the protocol's only goal is to spread values.
+    /// True if the report has lines on values: if a client has broadcast one, or if clients were
+    /// there to do so. Mere clients do not count if the protocol has a goal of its own, such as
+    /// computing an average.
     var isAboutValues: Bool { traffic.broadcastCount > 0 || (scenario.hasClients && !hasOwnGoal) }
 
     /// True if the report counts the clients' operations, which a run until convergence does not.
     private var hasOperations: Bool { isAboutValues && !scenario.endsAtConvergence }
 
-    /// False if clients only send single values, so that figures from reads mean nothing.
+    /// True if clients read as well as broadcast. With `--value-interval`, they only broadcast
+    /// until the final reads.
     private var hasReads: Bool { hasOperations && scenario.workload.valueInterval == nil }
 
     // MARK: Traffic
@@ -101,6 +107,7 @@ extension RunReport {
             if count > 0 { parts.append("\(count) \(label)") }
         }
 
+        // A blocked link *cuts* a message, and a lossy network *drops* it.
         add(traffic.cutCount, "cut")
         add(traffic.lostCount, "dropped")
         add(traffic.downCount, "at nodes that were down")
@@ -116,7 +123,7 @@ extension RunReport {
         return Quantiles(sorted: workload.stableLatencies).text { "\($0)" } ?? "nothing to measure"
     }
 
-    /// The time until all nodes had a value, and the number of values that got so far:
+    /// The time until all nodes had a value, and the number of values that reached them all:
     ///
     ///     propagation  min 419  p50 726  p95 820  p99 862  max 915 ms
     ///                  until all nodes have a value
@@ -124,6 +131,7 @@ extension RunReport {
     private var propagationFacts: [Fact] {
         let completeCount = propagation.completeCount
         let valueCount = completeCount + propagation.incomplete.count
+        // A *partial* run was stopped before its end.
         let when = isPartial ? "so far" : "in the end"
         let reached =
             "\(completeCount) of \(valueCount) values at every \(nounForJudgedNodes) \(when)"
@@ -132,6 +140,7 @@ extension RunReport {
             return [Fact("propagation", reached)]
         }
 
+        // The two counts differ if, for example, a crash has erased a value that all nodes had.
         let measuredCount = propagation.latencyCount
         let sample = measuredCount == completeCount ? "" : " of \(measuredCount) values"
         let meaning = "until all nodes have a value".nonBreaking

@@ -2,8 +2,9 @@ import Engine
 import Formats
 import Text
 
-/// The run that a command line asks for. It carries the challenge, the preset and the warnings from
-/// the options to the report. `run`, `trace` and `explain` read their options through it.
+/// The run that a command line asks for. `run`, `trace` and `explain` read their options through
+/// it. It keeps what the report needs from the options: the warnings, the *preset* (a scenario with
+/// a name), and the *challenge* (a predefined exercise by which the run is judged).
 ///
 /// The run may come from a *session*, which is a scenario with commands at given times:
 ///
@@ -27,24 +28,24 @@ struct RunRequest {
     /// Reads the options. Throws a `ValidationError` about the first mistake.
     ///
     /// - Parameters:
-    ///   - isExact: True to replay a stored session up to its very last event, even if no text of
-    ///     `--do` can express that end.
-    ///   - isJob: True if the run is one job of a sweep. The numbers of messages are then not
-    ///     checked, because the sweep has done so with its first seed.
+    ///   - replaysToLastEvent: True to replay a stored session up to its very last event, even if
+    ///     no text of `--do` can express that end.
+    ///   - isJob: True if the run is one job of a sweep. Commands that name a single message are
+    ///     then not checked against the run, because the sweep has done so with its first seed.
     init(
         _ sessionOptions: SessionOptions, _ options: ScenarioOptions,
-        replaysToLastEvent isExact: Bool = false,
+        replaysToLastEvent: Bool = false,
         isJob: Bool = false
     ) throws {
         // A bare word stands for an option, as `heap` does for `--topology heap`. Such words are
-        // parsed with the session's options, and must join those of the scenario.
+        // parsed into `sessionOptions`. Take them out there, and add them to a copy of `options`.
         var sessionOptions = sessionOptions
         let options = try sessionOptions.moveBareWords(to: options)
         let session = try sessionOptions.session(with: options, checksMessages: !isJob)
 
         if let session {
             let isStored = session.digest != nil
-            if isExact && isStored {
+            if replaysToLastEvent && isStored {
                 scenario = try session.replayScenario()
             } else {
                 scenario = try session.scenarioWithCommandsAsScript()
@@ -80,9 +81,11 @@ struct RunRequest {
 
     /// Prints the warnings about a finished run:
     ///
-    /// - Some commands had no effect.
+    /// - The `result` of its script lists commands that had no effect.
     /// - Its `digest` is not the stored one, and the version that saved the session may have run
     ///   the protocol differently.
+    ///
+    /// After Ctrl-C, nothing is printed.
     func printResultWarnings(_ result: ScriptResult?, digest: UInt64?) {
         guard !ProgressLine.isInterrupted else { return }
         Scenario.warnAboutUnusedCommands(listedIn: result?.unusedCommands ?? [])
@@ -109,7 +112,7 @@ struct RunRequest {
         return request
     }
 
-    /// The fact about the defaults that `--do` has changed; nil if there are none.
+    /// The line of the report that tells which defaults `--do` has changed; nil if there are none.
     ///
     ///     defaults     --do begins with those of the dashboard, --rate 2 and
     ///                  --gossip-mode push; for those of 'run', add the name maelstrom-grid
@@ -149,6 +152,7 @@ struct RunRequest {
             return scenario.command("explain", extraOptions: ["\(value)"], preset: preset)
         }
 
+        // `explain` needs the session's commands as text, which not every stored session allows.
         let canBeScripted = (try? session?.scenarioWithCommandsAsScript()) != nil
         guard canBeScripted else { return nil }
         return (["gossip-lab", "explain", "\(value)"] + sessionFileArguments).shellCommand

@@ -10,6 +10,8 @@ import Text
 ///     …
 ///     digest       bbc3f19cfe9eca01
 ///     repeat       gossip-lab run --topology tree4 …
+///
+/// The *digest* is a hash of the run's events. A *challenge* is a predefined exercise.
 extension RunResults {
     /// Returns the report on the run that `request` asks for: one fact per line, the verdict first.
     func text(for request: RunRequest) -> String {
@@ -17,6 +19,7 @@ extension RunResults {
         var lines = ([report.verdictFact] + report.challengeFacts(request.challenge)).wrappedLines
         lines += cautionLines(for: request)
         lines += (report.missingFacts + report.adviceFacts).wrappedLines
+        // This caution says that values reached all nodes only after the run had ended its faults.
         lines += Fact(forcedHealingIn: report)?.lines() ?? []
 
         // A command stays in one line, so that it can be copied.
@@ -33,6 +36,8 @@ extension RunResults {
         return lines.joined(separator: "\n")
     }
 
+    /// Returns the warnings that the results may mislead, for example because the run imitates a
+    /// flaw of an earlier release. They are made for series of runs, so this is a series of one.
     private func cautionLines(for request: RunRequest) -> [String] {
         let outcomes = report.isInterrupted ? [] : [RunOutcome(report)]
         let series: RunSeries = (scenario: report.scenario, outcomes: outcomes)
@@ -40,7 +45,7 @@ extension RunResults {
     }
 
     /// Returns the commands to try next, where they apply: one that explains a missing value, and a
-    /// test that completes the challenge.
+    /// test that runs the challenge both with and without partitions.
     private func followUpCommands(for request: RunRequest) -> [Fact] {
         var facts: [Fact] = []
         if let value = report.valueToExplain, let command = request.command(explaining: value) {
@@ -61,6 +66,7 @@ extension RunResults {
         guard let membership else { return [] }
 
         var facts = membership.facts
+        // A run *ends early* if its command `end` stops it before it is over.
         if report.endsEarly, !facts.isEmpty {
             facts.append(Fact("", "failure detection was followed only until the early end"))
         }
@@ -80,7 +86,7 @@ extension RunResults {
 }
 
 extension RunReport {
-    /// The report as text, without the details of a single run.
+    /// The report as text, without the results of groups and of failure detection.
     var text: String { RunResults(self).text(for: RunRequest(scenario)) }
 }
 

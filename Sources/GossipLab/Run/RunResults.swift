@@ -15,11 +15,12 @@ struct RunResults {
 
     init(_ report: RunReport) { self.report = report }
 
-    /// Runs `scenario` until its end, or until Ctrl-C. If `hasDetails` is false, the results are
-    /// only what a sweep keeps.
-    init(running scenario: Scenario, hasDetails: Bool, showing line: ProgressLine) {
+    /// Runs `scenario` until its end, or until Ctrl-C. If `hasDetails` is false, `groups` and
+    /// `membership` stay nil.
+    init(running scenario: Scenario, hasDetails: Bool, showing progressLine: ProgressLine) {
         let experiment = Experiment(scenario)
-        let shouldContinue = { (progress: RunProgress) in line.update { progress.text } }
+        // `update` shows the text, and returns false after Ctrl-C.
+        let shouldContinue = { (progress: RunProgress) in progressLine.update { progress.text } }
         guard hasDetails else {
             report = experiment.run(while: shouldContinue)
             return
@@ -30,7 +31,7 @@ struct RunResults {
         if scenario.detectsFailures, !report.isInterrupted {
             let detection = Experiment(scenario.forFailureDetection(endsEarly: report.isPartial))
             membership = detection.runFailureDetector { progress in
-                line.update { "failure detection: \(progress.text)" }
+                progressLine.update { "failure detection: \(progress.text)" }
             }
         }
     }
@@ -45,8 +46,8 @@ struct RunResults {
         }
     }
 
-    /// Returns the results as JSON, with the verdict in `challenge`. With a `session`, which has
-    /// the commands of the run, the dashboard can open them.
+    /// Returns the results as JSON, with the verdict in `challenge`, a predefined exercise. With a
+    /// `session`, which has the commands of the run, the dashboard can open the JSON.
     func json(in challenge: BroadcastChallenge?, as session: Session? = nil) -> JSONValue {
         var json = report.json(with: groups, membership)
         if let session { json = session.json(extending: json) }
@@ -55,8 +56,10 @@ struct RunResults {
 }
 
 extension Scenario {
-    /// Returns the scenario in which to follow failure detection. That takes as long as it needs,
-    /// unless the script has ended the run early.
+    /// Returns the scenario in which to follow failure detection, which may outlast the run.
+    ///
+    /// The end of the script (the run's timed commands) is therefore removed, unless it has cut
+    /// the first run short (`endsEarly`).
     func forFailureDetection(endsEarly: Bool) -> Scenario {
         var scenario = self
         if !endsEarly { scenario.script?.end = nil }

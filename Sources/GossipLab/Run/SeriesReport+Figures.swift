@@ -5,8 +5,10 @@ import Text
 /// The main figures of a *series* (one scenario with many seeds), under the labels that a single
 /// run has.
 ///
-/// A *value* is what a client broadcasts. If each run has many values, it has its own quantiles,
-/// and the report shows their means:
+/// Each line is a `Fact`, a name with its text. `outcomes` has the results of each run, and a
+/// `Metric` is a number that a run measures. A *value* is what a client broadcasts.
+///
+/// If each run has many values, it has its own quantiles, and the report shows their means:
 ///
 ///     messages     5.88 msgs/op, 11.29 per broadcast (mean of 20 runs)
 ///     propagation  min 419  p50 726  p95 820  p99 862  max 915 ms (mean of 20 runs)
@@ -38,7 +40,8 @@ extension SeriesReport {
     /// interval, or if the run ends once its gossip has converged.
     var hasReads: Bool { scenario.workload.valueInterval == nil && !scenario.endsAtConvergence }
 
-    /// True if no client read before the end in any run, so that stable latencies mean nothing.
+    /// True if no client read before the end in any run. The *stable latencies*, the times until
+    /// all reads show a value, then mean nothing.
     var hasOnlyFinalReads: Bool { !outcomes.isEmpty && outcomes.allSatisfy(\.hasOnlyFinalReads) }
 
     /// True if clients broadcast exactly one value in every run.
@@ -51,7 +54,8 @@ extension SeriesReport {
             perBroadcast == Metric.messages.value(in: outcome)
         else { return false }
 
-        // Without any messages, the two are equal for any number of values.
+        // Without any messages, the two are equal for any number of values. But a run that ends at
+        // convergence is known to have only one.
         return perBroadcast > 0 || scenario.endsAtConvergence
     }
 
@@ -73,7 +77,7 @@ extension SeriesReport {
         return parts.joined(separator: ", ") + meansRemark(on: .messagesPerBroadcast)
     }
 
-    /// The *stable latencies*, which Maelstrom estimates from the clients' reads.
+    /// The means of the quantiles of the stable latencies.
     private var stableText: String? {
         if hasOnlyFinalReads { return RunReport.unmeasuredStableText }
         return meanQuantilesText(of: Metric.stableLatency)
@@ -102,12 +106,12 @@ extension SeriesReport {
         }
 
         guard !numbers.isEmpty else { return nil }
-        let maximum = metricAt(1)
-        return numbers.joined(separator: "  ") + " ms" + meansRemark(on: maximum)
+        let maximumMetric = metricAt(1)
+        return numbers.joined(separator: "  ") + " ms" + meansRemark(on: maximumMetric)
     }
 
     /// Returns the end of a line with means, such as ` (mean of 20 runs)`. It counts the runs that
-    /// have `metric`.
+    /// have `metric`. If only one of several has it, the remark is ` (in 1 run)`.
     private func meansRemark(on metric: Metric) -> String {
         let runCount = outcomes.mean(of: metric).count
         let isOneOfMany = runCount == 1 && outcomes.count > 1
@@ -129,6 +133,7 @@ extension SeriesReport {
         var facts = Self.quantileFacts("propagation", of: untilAllNodes)
         facts.append(Fact("", "until all nodes have the value: quantiles over \(runs)"))
 
+        // A level is a percentage of the nodes, as in the line `to 90 %`.
         for level in Coverage.Level.allCases {
             let untilLevel = [
                 Sample(numbers: values(of: .time(to: level)), unit: "ms"),
@@ -156,6 +161,7 @@ extension SeriesReport {
 
     /// Returns the quantiles of `sample`, with the unit after the last that is not "never".
     private static func quantilesText(of sample: Sample) -> String {
+        // Rounds get a decimal if any of them is not whole; times and messages never do.
         let hasPartialRounds =
             sample.unit == "rounds" && sample.numbers.contains { $0 != $0.rounded() }
         let decimalCount = hasPartialRounds ? 1 : 0

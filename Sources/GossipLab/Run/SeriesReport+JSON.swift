@@ -9,9 +9,14 @@ import Text
 ///     "means": {…, "valid-share": {"mean": …, "low": …, "high": …, "count": 20}, …},
 ///     "invalid-seeds": [],
 ///     "valid?": true
+///
+/// `outcomes` has the results of each run, and a `Metric` is a number that a run measures. `low`
+/// and `high` are the ends of the 95 % confidence interval. A *digest* is a hash of a run's events.
 extension SeriesReport {
     /// The report as a JSON object; the mean and the interval of an unmeasured metric are null.
     var json: JSONValue {
+        // A run *ends early* if its script stops it before it can be judged. A series is *partial*
+        // if it was stopped before its last run.
         let earlySeeds = outcomes.filter(\.endsEarly).map { JSONValue($0.seed) }
 
         // One invalid run decides the verdict. But a valid series needs all its runs, to their end.
@@ -26,6 +31,7 @@ extension SeriesReport {
             "invalid-seeds": .array(invalidSeeds.map { JSONValue($0) }),
             "valid?": validity,
         ]
+        // The report begins with the versions of the program and of the engine.
         let report = JSONValue.report(
             by: Provenance.current.jsonMembers, results, isPartial: isPartial)
 
@@ -38,6 +44,7 @@ extension SeriesReport {
     /// value), in that order.
     private var meansJSON: JSONValue {
         var builtIn = Metric.basicColumns + [.reachedShare]
+        // Rounds appear only for gossip in rounds, and nodes that are down only if there are any.
         if hasRounds { builtIn.append(.rounds) }
         let meanDownCount = outcomes.mean(of: .down).mean ?? 0
         if meanDownCount > 0 { builtIn.append(.down) }
@@ -54,7 +61,8 @@ extension SeriesReport {
         return JSONValue(members: members)
     }
 
-    /// Returns the mean of `metric`, which is null if it is "never" in any run.
+    /// Returns the mean of a coverage `metric`, and the number of runs that never reached its share
+    /// of the nodes. Such a run has measured infinity, and makes the mean null.
     private func coverageJSON(of metric: Metric) -> JSONValue {
         let values = values(of: metric)
         let neverCount = values.count(where: \.isInfinite)
@@ -65,7 +73,9 @@ extension SeriesReport {
 
 extension MeanEstimate {
     /// The mean, the ends of its interval, and the size of the sample; null for missing values.
-    /// For an estimate of a median, the interval is unbounded if some values never arrive.
+    ///
+    /// The same type may hold an estimate of a median, whose interval is unbounded if some values
+    /// never arrive.
     var json: JSONValue {
         [
             "mean": JSONValue(mean), "low": JSONValue(interval?.lowerBound),

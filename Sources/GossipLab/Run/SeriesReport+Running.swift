@@ -7,8 +7,9 @@ extension SeriesReport {
     /// Creates the report on new runs of `scenario` with `seedCount` consecutive seeds, starting
     /// with its own.
     ///
-    /// `shouldContinue` is called as by `RunPool`. If it returns false, the report covers only the
-    /// runs before the first unfinished one.
+    /// The runs are made in parallel. `shouldContinue` is called meanwhile, with a function that
+    /// gives their progress. If it returns false, the report covers only the runs before the first
+    /// unfinished one.
     init(
         running scenario: Scenario, seedCount: Int,
         while shouldContinue: @escaping @Sendable (_ progress: () -> RunPool.Progress) -> Bool
@@ -19,6 +20,6 @@ extension SeriesReport {
             outcomes: RunPool(scenarios: runs).outcomes(while: shouldContinue))
     }
 
-    /// The results of each run by which a challenge is judged.
+    /// For each run, the results by which a challenge (a predefined exercise) is judged.
     var evidence: [ChallengeEvidence] { outcomes.map { ChallengeEvidence($0, of: scenario) } }
 }

@@ -9,11 +9,16 @@ import Text
 ///
 ///                                       mean   95 % from          to
 ///     msgs/op                           5.88        5.81        5.95
+///
+/// Any other line is a `Fact`, a name with its text. `outcomes` has the results of each run, and a
+/// `Metric` is a number that a run measures. A *challenge* is a predefined exercise such as `3d`,
+/// which is judged by the runs' `evidence`.
 extension SeriesReport {
     /// The report as text: one metric per line, the verdict first.
     var text: String { text(for: RunRequest(scenario)) }
 
-    /// Returns the text for the runs that `request` asks for.
+    /// Returns the text for the runs that `request` asks for. `membership` has the results of the
+    /// failure detector, if there is one.
     func text(for request: RunRequest, membership: MembershipSeries? = nil) -> String {
         func seriesCommand(for variant: Scenario) -> String {
             request.command(for: variant, extraOptions: ["--runs", "\(requestedCount)"])
@@ -54,6 +59,7 @@ extension SeriesReport {
             facts.append(
                 Fact("PARTIAL", "ended after \(outcomes.count) of \(requestedCount) runs"))
         }
+        // This line counts the runs that their script has stopped before they could be judged.
         if let earlyEnds = Fact(earlyEndsIn: [(scenario, outcomes)]) { facts.append(earlyEnds) }
 
         return facts.isEmpty ? [Fact("valid", "every run")] : facts
@@ -67,7 +73,7 @@ extension SeriesReport {
         }
     }
 
-    /// Returns the commands for the first run that has failed; none if there is no such run.
+    /// Returns the commands that repeat and explain the first failed run; none if no run failed.
     private func commandsForFailure(of request: RunRequest) -> [Fact] {
         guard let seed = outcomes.first(where: \.hasFailed)?.seed else { return [] }
         let run = scenario.seeded(seed)
@@ -101,6 +107,7 @@ extension SeriesReport {
 
         let quantiles = Quantiles<Int>.shares
         var omitted: [Metric] = []
+        // The *stable latencies* are inferred from reads, and need some before the final ones.
         if !hasReads || hasOnlyFinalReads { omitted += quantiles.map(Metric.stableLatency) }
         // All quantiles of a single value are equal, so only the maximum stays.
         if hasOneValue { omitted += quantiles.dropLast().map(Metric.latency) }
@@ -109,6 +116,7 @@ extension SeriesReport {
         metrics += [.meanDeliveryLatency, .deliveryLatency(0.95), .duplicatesPerNode]
         metrics += rounds
 
+        // The share of the nodes that got the values is left out at 100 %, except with rounds.
         let meanReachedShare = outcomes.mean(of: .reachedShare).mean ?? 1
         if hasRounds || meanReachedShare < 1 { metrics.append(.reachedShare) }
         return metrics + coverageMetrics
@@ -125,7 +133,7 @@ extension SeriesReport {
     private func metricRow(for metric: Metric) -> String {
         let values = values(of: metric)
 
-        // A single infinite value leaves no mean to show.
+        // A time is infinite if its event never happened. One such run leaves no mean to show.
         let infiniteCount = values.count(where: \.isInfinite)
         if infiniteCount > 0 {
             let row = Self.row(metric.shortHeading, [metric.infinityText, "-", "-"])
@@ -136,7 +144,8 @@ extension SeriesReport {
         let isInSomeRunsOnly = !values.isEmpty && values.count < outcomes.count
         let remark = isInSomeRunsOnly ? "  of \(values.count.groupedWithNoun("run"))" : ""
 
-        // A real number keeps its sign and its significant digits.
+        // The unit `.real` is for numbers of any size and sign, such as those that a Python
+        // protocol records. They keep their sign and their significant digits.
         if metric.unit == .real {
             let numbers = [
                 estimate.mean, estimate.interval?.lowerBound, estimate.interval?.upperBound,
@@ -175,11 +184,14 @@ extension SeriesReport {
     private func detailFacts(for request: RunRequest) -> [Fact] {
         let groupCount = scenario.network.latencyMap?.groups.count ?? 0
         let facts: [Fact?] = [
+            // The messages by their outcome, and by their kind.
             Fact(Fact.outcomesName, outcomesOf: outcomes, in: scenario),
             Fact("by kind", kindsOf: outcomes, in: scenario),
+            // The nodes that were down in the end.
             Fact(downNodesOf: outcomes),
             groupCount > 1 ? Fact("groups", "a run without --runs has statistics per group") : nil,
             Fact("scenario", scenario.summaryWithoutSeed),
+            // The commands of `--do`, and the defaults that `--do` has changed.
             scenario.commandsFact,
             request.defaultsFact,
             Fact("seeds", seedsText),

@@ -11,6 +11,9 @@ import Search
 ///
 ///     gossip-lab shrink store/latest           reruns the real program of a logged test
 ///     gossip-lab shrink --nemesis partition    reruns simulated nodes
+///
+/// Real nodes can run under *stress*, which disturbs their schedule so that races show sooner. The
+/// result is printed as `Fact`s, each a name with its text.
 struct ShrinkCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "shrink",
@@ -45,18 +48,20 @@ struct ShrinkCommand: ParsableCommand {
     mutating func validate() throws {
         try moveBareWordToOptions()
 
-        guard log != nil || !options.given.isEmpty else {
+        let hasLog = log != nil
+        let hasScenarioOptions = !options.given.isEmpty
+        guard hasLog || hasScenarioOptions else {
             throw ValidationError(
                 "name the folder of a run that failed, such as store/latest, or options of a simulated "
                     + "one, such as '--nemesis partition'.")
         }
-        guard log != nil || !stress else {
+        if stress && !hasLog {
             throw ValidationError(
                 "'--stress' is for real nodes: name the folder of a run, such as store/latest.")
         }
 
         let scenario = try options.scenario()
-        if let log, !options.given.isEmpty {
+        if let log, hasScenarioOptions {
             throw ValidationError("'\(log)' has its own scenario: omit the scenario options.")
         }
         guard scenario.workload.timeLimit != nil else {
@@ -64,9 +69,10 @@ struct ShrinkCommand: ParsableCommand {
         }
     }
 
-    /// Turns the argument into an option if it names no log, but something such as `heap` or
-    /// `mine.py`.
+    /// Turns the argument into an option if it names no log, but is a *bare word* that stands for
+    /// an option: `heap` for `--topology heap`, or `mine.py` for `--protocol mine.py`.
     private mutating func moveBareWordToOptions() throws {
+        // As a bare word, `-` would mean a file on standard input. Here it stays the log's path.
         guard let word = log, word != "-" else { return }
 
         let mayBeLog = LineFile.exists(at: word) && !BareWord.isProtocolFile(word)
@@ -97,7 +103,10 @@ struct ShrinkCommand: ParsableCommand {
         }
         progress.clear()
 
-        if let obstacle = shrinker.reasonForNoRuns { throw InputFailure("\(obstacle).") }
+        // For example, the program cannot be started, or the store cannot be used.
+        if let reason = shrinker.reasonForNoRuns { throw InputFailure("\(reason).") }
+
+        // Where possible, the nodes run in virtual time.
         if let reason = shrinker.reasonForRealTime {
             StandardError.writeLine("Note: the runs took real time, because \(reason).")
         }
@@ -107,6 +116,7 @@ struct ShrinkCommand: ParsableCommand {
                 StandardError.writeLine("gossip-lab: interrupted before a minimal run was found")
                 throw ExitCode.interrupted
             }
+            // This reads as one sentence: "none of ten new runs failed …".
             try StandardOutput.writeLine(
                 Fact("none", "of ten new runs failed in the same way").line)
             throw ExitCode.invalidRun
@@ -125,10 +135,13 @@ struct ShrinkCommand: ParsableCommand {
         let record = try readRecord(at: path, showing: progress)
         if ProgressLine.isInterrupted { throw ExitCode.interrupted }
 
+        // A log is *cut off* if it lacks its last line.
         if record.isCutOff { throw TestShrinker.cutOffLog(in: path) }
         if record.isPartial {
             throw InputFailure("the run in '\(path)' was ended early, so it has no verdict.")
         }
+
+        // A *defect* proves the nodes broken, even in a run that is valid.
         let hasPassed = record.exitStatus == 0 && record.defect == nil
         if hasPassed {
             throw InputFailure("the run in '\(path)' is valid, so there is nothing to shrink.")
