@@ -1,11 +1,16 @@
 import Engine
 import Formats
 
-/// Chooses the options that name a sweep's combinations, in three steps:
+/// Chooses the options that name a sweep's combinations.
 ///
-/// 1. The *varied* options are those in which the combinations differ.
-/// 2. The *shown* options are the same, but `preset` or `protocol` replaces those that it implies.
-/// 3. The *line option* is the shown numeric option along which a chart draws its lines.
+/// A *combination* is one scenario of a sweep, apart from its seed: `--topology grid,heap
+/// --latency 10,50` has four, such as `grid, latency 10`. The choice has three steps:
+///
+/// 1. The *varied* options are those in which the combinations differ: `topology` and `latency`.
+/// 2. The *shown* options are the same, unless a *shorthand* can replace several of them. The
+///    shorthands are `protocol` and `preset`, which is a built-in scenario with a name.
+/// 3. A chart draws its lines along one shown numeric option: a line for each topology joins the
+///    points for `latency` 10 and 50.
 extension CombinationNames {
     struct VariedOption {
         let name: String
@@ -17,25 +22,25 @@ extension CombinationNames {
     }
 
     /// Returns the options that differ, without those that differ only as a side effect.
+    /// `table` has a column for each option, and a row for each combination.
     static func variedOptions(in table: OptionColumns, combinationCount: Int)
         -> [VariedOption]
     {
-        // The table has a column for each option, and a row for each combination.
         let values = table.columns.map(Set.init)
         let differing = table.differingIndices
 
-        // An option does not count as varied just because it is inactive in some combinations,
-        // unless the other options cannot tell all combinations apart.
-        let essential = differing.filter { values[$0].subtracting([.absent]).count > 1 }
-        let essentialTellAllApart = table.distinctRowCount(of: essential) == combinationCount
-        let indices = essentialTellAllApart ? essential : differing
+        // An option with the values `[100ms, .absent]` differs only in being active. It counts as
+        // varied only if the options with several active values cannot tell all combinations apart.
+        let withSeveralValues = differing.filter { values[$0].subtracting([.absent]).count > 1 }
+        let doTheseSuffice = table.distinctRowCount(of: withSeveralValues) == combinationCount
+        let indices = doTheseSuffice ? withSeveralValues : differing
 
         return indices.filter { !onlyFollowsLeader(optionAt: $0, in: table) }
             .map { VariedOption(name: table.optionNames[$0], values: values[$0]) }
     }
 
-    /// Returns true if another option sets this one, as `d` sets `d-low`, and that leader alone
-    /// tells as many combinations apart as both do.
+    /// Returns true if the option has a *leader*, and the leader alone tells as many combinations
+    /// apart as both do. A leader also sets the option, as GossipSub's `d` sets `d-low`.
     private static func onlyFollowsLeader(optionAt index: Int, in table: OptionColumns) -> Bool {
         guard let leaderName = Setting.named(table.optionNames[index])?.leadingSettingName,
             let leader = table.optionNames.firstIndex(of: leaderName)
@@ -43,16 +48,17 @@ extension CombinationNames {
         return table.distinctRowCount(of: [leader, index]) <= table.distinctRowCount(of: [leader])
     }
 
-    /// Returns the name of each combination's preset; empty unless each combination has one, and at
-    /// least two differ. A key is a scenario with its seed set to 0. `variedCount` is the number of
-    /// varied options.
+    /// Returns preset names by their scenarios with seed 0; empty unless each combination has a
+    /// preset, and at least two differ. `variedCount` is the number of varied options.
     static func presets(in report: SweepReport, variedCount: Int) -> [Scenario: String] {
         let scenarios = report.combinations.map { $0.scenario.seeded(0) }
         func canNameCombinations(_ presets: [Scenario: String]) -> Bool {
             let names = Set(scenarios.map { presets[$0] })
-            return names.count > 1 && !names.contains(nil)
+            let hasCombinationWithoutPreset = names.contains(nil)
+            return names.count > 1 && !hasCombinationWithoutPreset
         }
 
+        // First try the presets that the user has named with `--preset`.
         if canNameCombinations(report.chosenPresets) { return report.chosenPresets }
 
         // A single varied option is enough to name the combinations.
@@ -85,7 +91,7 @@ extension CombinationNames {
             groups = scenarios.grouped { presets[$0.seeded(0)] ?? "" }.map(\.elements)
         }
 
-        // The protocol is worth showing only if it tells more scenarios apart.
+        // The protocol is worth showing only if it splits a group.
         let groupsByProtocol = groups.flatMap { $0.grouped(by: \.protocolName).map(\.elements) }
         if groupsByProtocol.count > groups.count,
             let options = optionsImpliedByProtocol(in: report, hasPresets: !presets.isEmpty)
@@ -95,30 +101,34 @@ extension CombinationNames {
             groups = groupsByProtocol
         }
 
-        // An implied option is still needed if it differs where the shorthands do not.
+        // An implied option is still needed if it differs between scenarios that have the same
+        // preset and protocol.
         func differsWithinGroup(_ option: String) -> Bool {
             groups.contains { group in Set(group.map { $0.reportedValue(of: option) }).count > 1 }
         }
         return shorthands + varied.filter { !implied.contains($0) || differsWithinGroup($0) }
     }
 
-    /// Returns the options for which the shorthand `protocol` stands; nil if the sweep has no use
-    /// for it, because it has no presets, no textbook gossip, and no mix of files and built-ins.
+    /// Returns the options for which the shorthand `protocol` stands; nil if it is not to be shown.
     private static func optionsImpliedByProtocol(in report: SweepReport, hasPresets: Bool)
         -> [String]?
     {
         let scenarios = report.combinations.map(\.scenario)
-        let choosingOptions = ["dissemination", "protocol"]
+        // `dissemination` holds a built-in protocol, and `protocol` the path of a user's file.
+        let protocolOptions = ["dissemination", "protocol"]
 
-        // Textbook gossip, such as `push-pull`, stands for several options. The name of any other
-        // protocol is a single option.
+        // The *textbook gossip* protocols `push`, `pull` and `push-pull` each set further options.
+        // A sweep that `isEpidemic` has only variants of the preset `epidemic`, and tells the kinds
+        // of gossip apart by `gossip-mode` instead.
         if !report.isEpidemic, let gossip = scenarios.first(where: { $0.textbookGossipName != nil })
         {
-            return choosingOptions + gossip.textbookGossipSettingNames
+            return protocolOptions + gossip.textbookGossipSettingNames
         }
 
+        // Any other protocol is one of the `protocolOptions`, which can be shown as it is, unless
+        // the sweep uses both of them, or `preset` has replaced them.
         let mixesFilesWithBuiltIns = Set(scenarios.map { $0.protocolFile == nil }).count > 1
-        return mixesFilesWithBuiltIns || hasPresets ? choosingOptions : nil
+        return (mixesFilesWithBuiltIns || hasPresets) ? protocolOptions : nil
     }
 
     /// Returns the option with the most values among the `lineCandidates`.
@@ -140,10 +150,10 @@ extension CombinationNames {
     {
         guard let axes else { return numeric }
 
-        // An axis shows a measurement or a setting. A setting with the name of a metric has dashes
-        // in front, as in `--latency`.
-        let axisOptions = [axes.x, axes.y].filter { $0.metric.subject == .settings }
-            .map { String($0.metric.name.trimmingPrefix("--")) }
+        // An axis shows a measurement, such as `bytes`, or an option, such as `d`. If a measurement
+        // has the same name, the option's axis has dashes in front, as in `--latency`.
+        let axesShowingOptions = [axes.x, axes.y].filter { $0.metric.subject == .settings }
+        let axisOptions = axesShowingOptions.map { String($0.metric.name.trimmingPrefix("--")) }
         let onAxes = numeric.filter { axisOptions.contains($0.name) }
         if !onAxes.isEmpty { return onAxes }
 

@@ -13,18 +13,19 @@ import Text
 ///     tree4         seriesName(of:)   the same without `optionAlongChartLines`
 ///            50ms   pointLabel(of:)   the value of `optionAlongChartLines`
 ///
-/// Options are spelled without their `--`. A sweep has *chosen axes* if the user has picked the two
-/// quantities of its chart.
+/// Options are spelled without their `--`. An option is *inactive* in a combination where it has no
+/// effect, and its value is then `.absent`. A report has `chosenAxes` if its chart is not the usual
+/// one of latency and cost, as with `--x-axis d --y-axis bytes`.
 struct CombinationNames {
     /// The options in which combinations differ, in the order of `Scenario.settingValues`. Those
-    /// that differ only as a side effect, as `d-low` follows `d`, are left out.
+    /// that differ only as a side effect, as GossipSub's `d-low` follows its `d`, are left out.
     let variedOptions: [String]
-    /// The options that name a combination: the `variedOptions`, but with `preset` or `protocol` in
-    /// place of the options that follow from it.
+    /// The options that name a combination: the `variedOptions`, but with `preset` (a built-in
+    /// scenario) or `protocol` in place of the options that it sets.
     let shownOptions: [String]
     /// The numeric or duration option along which a chart draws lines; nil if there is none.
     let optionAlongChartLines: String?
-    /// True if the sweep shows how a cluster behaves as it grows.
+    /// True if the chart shows how a cluster behaves as it grows. Chosen axes replace that chart.
     let isNodeCountSweep: Bool
 
     private let common: CommonOptions
@@ -51,7 +52,8 @@ struct CombinationNames {
         optionAlongChartLines = Self.optionAlongChartLines(among: numeric, on: report.chosenAxes)
         isNodeCountSweep = optionAlongChartLines == "node-count" && report.chosenAxes == nil
 
-        // An option that differs only as a side effect is not varied, but not common either.
+        // An option that differs only as a side effect is not common either. So leave out all
+        // options that differ, which may be more than the `variedOptions`.
         let differing = Set(table.differingIndices.map { table.optionNames[$0] })
         common = CommonOptions(of: report, without: differing)
         isPartial = report.isPartial
@@ -66,8 +68,8 @@ struct CombinationNames {
         return text(of: combination, for: shownOptions)
     }
 
-    /// Returns the name of the chart line through `combination`: its name without `optionAlongChartLines` and
-    /// the `omitted` options.
+    /// Returns the name of the chart line through `combination`: its name without
+    /// `optionAlongChartLines` and the `omitted` options.
     func seriesName(of combination: SweepReport.Combination, without omitted: [String] = [])
         -> String
     {
@@ -75,18 +77,22 @@ struct CombinationNames {
         return text(of: combination, for: options)
     }
 
-    /// Returns the value of `optionAlongChartLines` for `combination`, such as `50ms`; empty if there are no
-    /// lines.
+    /// Returns the value of `optionAlongChartLines` for `combination`, such as `50ms`; empty if
+    /// there are no lines.
     func pointLabel(of combination: SweepReport.Combination) -> String {
         guard let optionAlongChartLines else { return "" }
-        return combination.scenario.reportedValue(of: optionAlongChartLines)?.text(
-            of: optionAlongChartLines) ?? "-"
+        let value = combination.scenario.reportedValue(of: optionAlongChartLines)
+        return value?.text(of: optionAlongChartLines) ?? "-"
     }
 
     /// Returns the table cell of `option` for `combination`, `-` if the option is inactive there.
     func value(of option: String, in combination: SweepReport.Combination) -> String {
         guard let value = shownValue(of: option, in: combination.scenario) else { return "-" }
-        return value.numericValue == nil ? value.tableText.onOneLine : value.text(of: option)
+
+        // `text(of:)` may give a number a unit, as in `128kB`. `tableText` has words for other
+        // values, such as `yes` for a flag.
+        let isNumber = value.numericValue != nil
+        return isNumber ? value.text(of: option) : value.tableText.onOneLine
     }
 
     /// Returns the values of those `options` that are active in `combination`, such as
@@ -103,7 +109,7 @@ struct CombinationNames {
     }
 
     /// Returns one option as a part of a name, such as `tree4`, `no fault` or `node-count 9`; nil
-    /// if the option is inactive.
+    /// if the option is inactive. `isAmongNumbers` is true if the name has several numbers.
     private static func phrase(for value: SettingValue, of option: String, isAmongNumbers: Bool)
         -> String?
     {
@@ -115,9 +121,11 @@ struct CombinationNames {
         }
 
         let text = value.text(of: option)
-        guard value.numericValue != nil else { return text }
+        let isNumber = value.numericValue != nil
+        guard isNumber else { return text }
 
-        // Without its name, a number could belong to any of several options.
+        // A number needs the name of its option, unless its unit tells the option: `38Mbit`, `2kB`,
+        // or `50ms` as the only number.
         let hasOwnUnit = option == "bandwidth" || (option == "value-size" && text.hasSuffix("B"))
         let isLoneDuration = value.isDuration && !isAmongNumbers
         if hasOwnUnit || isLoneDuration { return text }
@@ -132,11 +140,12 @@ struct CombinationNames {
         }
     }
 
-    /// Begins each line that a protocol file prints with the options and the seed of its run, such
-    /// as `tree4, 50ms, seed 42`.
+    /// Labels the lines that a user's protocol file prints from now on. A label has the options and
+    /// the seed of the run, such as `tree4, 50ms, seed 42`.
     static func labelProtocolOutput(of scenarios: [Scenario]) {
         guard scenarios.contains(where: { $0.protocolFile != nil }) else { return }
 
+        // Names depend only on the scenarios, so a report without results will do.
         let combinations = scenarios.map { SweepReport.Combination(scenario: $0, outcomes: []) }
         let names = CombinationNames(SweepReport(combinations))
         ProtocolConsole.nameRuns { scenario in
@@ -168,15 +177,16 @@ struct CombinationNames {
 
     static func isCondition(_ option: String) -> Bool {
         guard let group = Setting.named(option)?.group else { return false }
-        return ["node-count", "silent-nodes", "validation"].contains(option)
-            || [.clients, .network, .faults].contains(group)
+        let isInGroupOfConditions = [.clients, .network, .faults].contains(group)
+        let otherConditions = ["node-count", "silent-nodes", "validation"]
+        return isInGroupOfConditions || otherConditions.contains(option)
     }
 
     /// Returns the *tasks*, each as the indices of the combinations that compete with each other.
     ///
-    /// On chosen axes, a task has the combinations under the same conditions. With a single Pareto
-    /// front, the easiest condition, such as the smallest value size, would always win. Without
-    /// chosen axes, all combinations are one task.
+    /// Without chosen axes, all combinations are one task. With chosen axes, a task has the
+    /// combinations under the same conditions; otherwise the easiest condition, such as the
+    /// smallest value size, would always win.
     func tasks(of report: SweepReport) -> [[Int]] {
         let conditions = report.chosenAxes == nil ? [] : conditionOptions
         return Array(report.combinations.indices)
@@ -184,11 +194,11 @@ struct CombinationNames {
             .map(\.elements)
     }
 
-    /// Returns the conditions for whose values a chart has separate plots; none if it has no chosen
-    /// axes or no lines, or if the plots would be too many.
+    /// Returns the conditions that split a chart into *panels*, which are separate plots; none if
+    /// the chart has no chosen axes or no lines, or if the panels would be too many.
     ///
-    /// For example, each value size gets its own plot, because a shared latency scale would flatten
-    /// all lines.
+    /// For example, each value size gets its own panel, because a shared latency scale would
+    /// flatten all lines.
     func panelOptions(of report: SweepReport) -> [String] {
         guard report.chosenAxes != nil, optionAlongChartLines != nil else { return [] }
 

@@ -1,11 +1,11 @@
 import Engine
 import Formats
 
-/// The options that all combinations of a sweep share, for the head of its report and the subtitle
-/// of its chart: `node-count 25, rate 100`.
+/// The options that all *combinations* (the scenarios of a sweep) share, for the head of the
+/// sweep's report and the subtitle of its chart: `node-count 25, rate 100`.
 ///
-/// The basic options, such as `node-count`, are listed with any value. The others are listed only
-/// if they differ from the default.
+/// A few *basic* options, such as `node-count`, are listed with any value. The others are listed
+/// only if they differ from the `Baseline`.
 struct CommonOptions {
     private struct Option {
         let name: String
@@ -15,7 +15,8 @@ struct CommonOptions {
     /// The defaults with which the options of a sweep are compared.
     private struct Baseline {
         var scenario = Scenario()
-        /// The options that stand for all values of `scenario`, such as `preset epidemic`.
+        /// The options that turn the default scenario into `scenario`, such as `preset epidemic`.
+        /// They begin the list.
         var shorthands: [Option] = []
         /// The options that are listed even if they have their value in `scenario`.
         var basicNames: Set<String> = ["node-count", "topology", "rate", "time-limit", "latency"]
@@ -32,14 +33,17 @@ struct CommonOptions {
 
         let baseline = Self.baseline(for: report, beginningWith: first)
         // The shared options have the same value everywhere, so the first scenario stands for all.
-        // Its *extra* options, such as those of a protocol file, are not in the table of settings.
+        // It may have *extra* options beyond the built-in ones, such as those of a protocol file.
+        // Both lists get these too, so that they have the same options in the same order.
         let extraNames = [first].extraOptionNames
         let actualOptions = first.reportedOptions(adding: extraNames)
         let defaultOptions = baseline.scenario.reportedOptions(adding: extraNames)
 
         var listed = baseline.shorthands
         for (option, defaultOption) in zip(actualOptions, defaultOptions) {
-            guard !differing.contains(option.name), option.value != .absent else { continue }
+            let isShared = !differing.contains(option.name)
+            let appliesToScenario = option.value != .absent
+            guard isShared, appliesToScenario else { continue }
 
             let isBasic = baseline.basicNames.contains(option.name)
             if isBasic || option.value != defaultOption.value {
@@ -66,9 +70,9 @@ struct CommonOptions {
             baseline.basicNames = ["node-count", "topology", "gossip-mode"]
         }
 
-        // Textbook gossip, such as `push-pull`, is one name for several options. The name is not
-        // needed if the sweep `isEpidemic`: its runs end at convergence and also spread values by
-        // gossip alone, so that `gossip-mode` already tells the kind of gossip.
+        // The *textbook gossip* protocols `push`, `pull` and `push-pull` each set several options.
+        // A sweep that `isEpidemic` has only variants of the preset above, so its basic option
+        // `gossip-mode` already names the protocol.
         if !report.isEpidemic, let gossipName = first.textbookGossipName {
             baseline.scenario = baseline.scenario.adoptingProtocol(called: gossipName)
             if report.combinations.allSatisfy({ $0.scenario.protocolName == gossipName }) {
@@ -76,18 +80,20 @@ struct CommonOptions {
             }
         }
 
-        // A rule for spreading values may bring its own defaults: GossipSub turns anti-entropy off.
-        // A report on the latency and cost per delivery lists the rule in place of them.
+        // A *dissemination rule*, by which nodes forward values, may bring its own defaults:
+        // GossipSub turns anti-entropy off. A report on the latency and cost per delivery lists the
+        // rule in place of these defaults.
         let ruleName = first.broadcastProtocol.rule.name
         let hasOwnDefaults = first.broadcastProtocol.traits.tuning.hasOwnDefaults
         if report.comparesDeliveryLatency, hasOwnDefaults,
-            let rule = DisseminationRule.all.first(where: { $0.name == ruleName })
+            let ruleWithDefaults = DisseminationRule.all.first(where: { $0.name == ruleName })
         {
-            baseline.scenario.broadcastProtocol.switchRule(rule)
+            baseline.scenario.broadcastProtocol.switchRule(ruleWithDefaults)
             baseline.basicNames.insert("dissemination")
         }
 
-        // An interval between values replaces the rate, and latencies per link replace the mean.
+        // `rate` says little if values are sent at a fixed interval, and `latency` says little if
+        // links have latencies of their own.
         if first.workload.valueInterval != nil { baseline.basicNames.remove("rate") }
         if !first.network.hasSingleMeanLatency { baseline.basicNames.remove("latency") }
         return baseline
@@ -100,7 +106,7 @@ struct CommonOptions {
     var textWithUnits: String {
         let units = [
             "node-count": " nodes", "latency": " ms apart", "rate": " op/s", "time-limit": " s",
-            "topology": "",
+            "topology": "",  // A value such as `grid` stands alone.
         ]
         let phrases = options.map { option in
             guard let unit = units[option.name] else { return "\(option.name) \(option.value)" }
@@ -111,8 +117,8 @@ struct CommonOptions {
 }
 
 extension SweepReport {
-    /// True if all combinations are variants of the preset `epidemic`, whose kinds of gossip are
-    /// chosen with `--gossip-mode`.
+    /// True if all combinations are variants of the preset `epidemic`: their runs end at
+    /// convergence, and nodes forward nothing, so that values spread by gossip alone.
     var isEpidemic: Bool {
         endsAtConvergence && combinations.allSatisfy(\.scenario.broadcastProtocol.rule.sendsNothing)
     }

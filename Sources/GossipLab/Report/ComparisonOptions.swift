@@ -5,6 +5,7 @@ import Formats
 /// The options that choose the metrics of a sweep's chart, and its goals, such as
 /// `--x-axis d --y-axis bytes --goal 'p99 <= 1s'`.
 ///
+/// A *metric* is a number measured in a run, and a *goal* is a condition that a metric should meet.
 /// The values are checked at once, but kept as text, which a sweep stores with its runs.
 struct ComparisonOptions: ParsableArguments {
     @Option(
@@ -26,11 +27,12 @@ struct ComparisonOptions: ParsableArguments {
         transform: Self.checkedGoal)
     var goals: [String] = []
 
+    /// The three options together, as they were typed.
     var criteriaText: SweepCriteriaText {
         SweepCriteriaText(goals: goals, xAxis: xAxis, yAxis: yAxis)
     }
 
-    /// Returns `text` if it is a quantity, such as `bytes / 1000`, and throws otherwise.
+    /// Returns `text` if an axis can show it, such as `d` or `bytes / 1000`, and throws otherwise.
     private static func checkedAxis(_ text: String) throws -> String {
         _ = try Quantity(parsing: text)
         return text

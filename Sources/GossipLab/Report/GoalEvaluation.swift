@@ -4,9 +4,10 @@ import Text
 
 /// The evaluation of goals against the results of a sweep.
 ///
-/// A *goal* is a condition on a metric, and a *combination* is one scenario of the sweep with its
-/// runs. For the goal `delivery-mean <= 200ms`, the answer may be this combination, named by the
-/// values of the varied options:
+/// A *goal* is a condition on a *quantity*: a measured metric such as `delivery-mean`, or an
+/// expression of metrics such as `max / median`. A *combination* is one scenario of the sweep with
+/// the `outcomes` of its runs. The answer consists of `Fact`s, which are labelled lines. For the
+/// goal `delivery-mean <= 200ms`, it may give a combination's options, its result and its cost:
 ///
 ///     cheapest     2kB, d 4, idontwant: delivery-mean 152, 3 MB
 ///
@@ -17,6 +18,7 @@ struct GoalEvaluation {
     let report: SweepReport
     let names: CombinationNames
 
+    /// The quantities that the goals mention, each once.
     var quantities: [Quantity] { goals.quantities }
 
     /// Returns true if all runs of a combination together meet every goal.
@@ -24,16 +26,17 @@ struct GoalEvaluation {
         !combination.outcomes.isEmpty && worstLimitRatio(of: combination) <= 1
     }
 
-    /// Returns true if a valid run was stored without a quantity of the goals. The goal's column
-    /// then shows `?`.
+    /// Returns true if a run that passed its checks was stored without a metric that the goals
+    /// need. The goal's column in the table then shows `?`.
     func isUnknown(for combination: SweepReport.Combination) -> Bool {
-        let operands = quantities.flatMap(\.operands)
+        let neededMetrics = quantities.flatMap(\.operands)
         return combination.outcomes.contains { outcome in
-            outcome.isValid && !operands.allSatisfy(outcome.hasMeasured)
+            outcome.isValid && !neededMetrics.allSatisfy(outcome.hasMeasured)
         }
     }
 
-    /// Returns the highest ratio of a metric to its limit. The goals are met at 1 or less.
+    /// Returns how far the worst goal is from its limit, as a ratio: 1.5 for 300 ms against a limit
+    /// of 200 ms. The goals are met at 1 or less.
     private func worstLimitRatio(of combination: SweepReport.Combination) -> Double {
         goals.reduce(0) { worst, goal in max(worst, goal.limitRatio(in: combination.outcomes)) }
     }
@@ -49,7 +52,8 @@ struct GoalEvaluation {
     /// 3. Otherwise, the best combination of each task.
     private var answer: [Fact] {
         let unknownCount = report.combinations.count(where: isUnknown)
-        if unknownCount > 0, names.isNodeCountSweep || !report.combinations.contains(where: isMet) {
+        var isMetByNone: Bool { !report.combinations.contains(where: isMet) }
+        if unknownCount > 0, names.isNodeCountSweep || isMetByNone {
             let subject = unknownCount.groupedWithNoun(
                 "combination has", plural: "combinations have")
             return [Fact("not judged", "\(subject) runs without these metrics")]
@@ -75,6 +79,7 @@ struct GoalEvaluation {
             let candidates = candidates(among: indicesOfTask.map { report.combinations[$0] })
             if let best = cheapest(among: candidates.filter(isMet), cost: cost) {
                 facts.append(Fact("cheapest", description(of: best, cost: cost)))
+                // A single answer is followed by the command that repeats its runs.
                 if tasks.count == 1, let command = report.repeatCommand(of: best) {
                     facts.append(Fact("repeat", command))
                 }
@@ -87,12 +92,13 @@ struct GoalEvaluation {
 
     /// The metric by which one combination is cheaper than another.
     private var costMetric: Metric {
+        // Without clients, there are no operations by which to divide the messages.
         guard report.hasClients else { return .messages }
         return report.comparesDeliveryLatency ? .bytes : .messagesPerOperation
     }
 
-    /// Returns the combinations that may be the answer. If the goals do not say how many nodes a
-    /// value must reach, these are the combinations that reach the most.
+    /// Returns the combinations that may be the answer: all of them if a goal takes account of the
+    /// reach, as one on `reached-share` does, and otherwise those within 1 % of the highest reach.
     private func candidates(among all: [SweepReport.Combination]) -> [SweepReport.Combination] {
         let goalsAccountForReach = quantities.contains(where: \.demandsReachAsGoal)
         if goalsAccountForReach { return all }
@@ -103,14 +109,20 @@ struct GoalEvaluation {
 
     /// Returns the mean share of the nodes that a value reaches; 1 if it was not measured.
     private func reach(of combination: SweepReport.Combination) -> Double {
-        combination.outcomes.mean(of: .reachedShare).mean ?? 1
+        mean(of: .reachedShare, in: combination) ?? 1
+    }
+
+    /// Returns the mean of `metric` over the runs of `combination`; nil if it is not known.
+    private func mean(of metric: Metric, in combination: SweepReport.Combination) -> Double? {
+        let estimate = combination.outcomes.mean(of: metric)
+        return estimate.mean
     }
 
     private func cheapest(among combinations: [SweepReport.Combination], cost: Metric)
         -> SweepReport.Combination?
     {
         func meanCost(of combination: SweepReport.Combination) -> Double {
-            combination.outcomes.mean(of: cost).mean ?? .infinity
+            mean(of: cost, in: combination) ?? .infinity
         }
         return combinations.min { meanCost(of: $0) < meanCost(of: $1) }
     }
@@ -129,20 +141,24 @@ struct GoalEvaluation {
     /// `2kB, d 4, idontwant: delivery-mean 152, 3 MB`.
     private func description(of combination: SweepReport.Combination, cost: Metric) -> String {
         var phrases: [String] = []
+        // A goal on the cost is skipped here, because the cost follows below.
         for quantity in quantities where quantity != Quantity(cost) {
             let estimate = quantity.estimate(in: combination.outcomes)
-            let isPercentage = quantity.metric.unit == .share && estimate.mean != nil
-            let unit = isPercentage ? " %" : ""
-            phrases.append("\(quantity.text) \(quantity.text(of: estimate))\(unit)")
+            let name = quantity.text
+            let value = quantity.text(of: estimate)
+            let isNumber = estimate.mean != nil
+            let unit = (isNumber && quantity.metric.unit == .share) ? " %" : ""
+            phrases.append("\(name) \(value)\(unit)")
         }
 
-        if let meanCost = combination.outcomes.mean(of: cost).mean {
+        if let meanCost = mean(of: cost, in: combination) {
             phrases.append(Self.text(of: meanCost, as: cost))
         }
 
         // The reach is rounded down to a tenth of a percent, so that 99.99 % is not taken for all.
         let reachPercent = (1_000 * reach(of: combination)).rounded(.down) / 10
-        // The residue, the share that is not reached, would say the same.
+        // The *residue* is the share of the nodes that is not reached. If a goal has shown it
+        // above, the reach would add nothing.
         let isResidueShown = quantities.contains { $0.metric == .residue }
         if reachPercent != 100, !isResidueShown {
             phrases.append("reaches \(reachPercent.compactText) % of the nodes")
@@ -188,7 +204,7 @@ struct GoalEvaluation {
 }
 
 extension [Goal] {
-    /// The goals in words, one per line.
+    /// The goals in words, one per line. Only the first line has the label `goal`.
     var facts: [Fact] {
         enumerated().map { index, goal in
             Fact(index == 0 ? "goal" : "", GoalText.sentence(for: goal))
@@ -197,9 +213,10 @@ extension [Goal] {
 }
 
 extension Quantity {
-    /// Returns the typical value over several runs as a cell of a table.
+    /// Returns the typical value over several runs as a cell of a table; `-` without any runs.
     func text(of estimate: MeanEstimate) -> String {
         guard estimate.count > 0 else { return "-" }
+        // Despite having runs, an estimate has no mean if the typical value is infinite.
         guard let mean = estimate.mean else { return metric.infinityText }
 
         let isFractionalCount = metric.unit == .count && mean != mean.rounded()

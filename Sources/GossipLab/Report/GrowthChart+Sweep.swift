@@ -11,6 +11,9 @@ import Text
 ///        64      1400 ████████████████████      161.00 ████████████████████
 ///
 /// Clusters that differ only in their size form a *series*, whose name stands above its rows.
+///
+/// If the runs gossip in rounds until they converge, the chart `countsRounds`. A point's `latency`
+/// then holds the number of rounds, and its `messagesPerBroadcast` the messages per node.
 extension GrowthChart {
     // MARK: From a report
 
@@ -21,13 +24,13 @@ extension GrowthChart {
         let countsRounds = report.isMeasuredInRounds
         let timeMetric: Metric = countsRounds ? .rounds : report.latencyMetric
 
+        /// Returns the means over the runs of one cluster; nil if either mean is not known.
         func point(for cluster: SweepReport.Combination) -> Point? {
             let time = cluster.outcomes.mean(of: timeMetric)
             let cost =
                 countsRounds
                 ? cluster.messagesPerNode : cluster.outcomes.mean(of: .messagesPerBroadcast)
             guard let latency = time.mean, let messages = cost.mean else { return nil }
-            // In a chart of rounds, `latency` holds rounds, and the messages are per node.
             return Point(
                 nodeCount: cluster.scenario.nodeCount, latency: latency,
                 messagesPerBroadcast: messages)
@@ -60,9 +63,9 @@ extension GrowthChart {
             latency: Self.cell(countsRounds ? "rounds" : "max, ms"),
             cost: Self.cell(countsRounds ? "msgs/node" : "msgs/value"))
         var lines = [heading]
-        for series in series {
-            if !series.name.isEmpty { lines.append(series.name) }
-            for point in series.points {
+        for oneSeries in series {
+            if !oneSeries.name.isEmpty { lines.append(oneSeries.name) }
+            for point in oneSeries.points {
                 let cost = point.messagesPerBroadcast
                 let row = Self.line(
                     nodes: "\(point.nodeCount)",

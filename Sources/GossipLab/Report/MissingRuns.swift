@@ -5,8 +5,10 @@ import Text
 
 /// The notices of a report on runs that its files lack, or may lack.
 ///
-/// A stored line names its sweep, and so tells how many runs to expect and which command makes
-/// them. A sweep may have been split into *shards*, parts that run separately. For example:
+/// A *sweep* runs several scenarios, its *combinations*, each with several seeds, and stores a line
+/// for each run. The line has the sweep's *outline*, which tells how many runs to expect and which
+/// command makes them. A sweep may have been split into *shards*, parts that run separately. The
+/// notices are `Fact`s, which are labelled lines:
 ///
 ///     PARTIAL      600 of 12,000 runs are missing, so the results may change
 ///     shards       7 of 20 is incomplete: run it again, or use this command
@@ -14,8 +16,8 @@ import Text
 ///                  then report on shard-missing.ndjson as well
 ///
 /// A report with missing runs begins and ends with `PARTIAL`, but its exit status stays 0. With
-/// CSV, the notices go to standard error. Lines of `run`, and lines from before version 0.11.0,
-/// name no sweep, so nothing is known to be missing among them.
+/// CSV, the notices go to standard error. Lines of `gossip-lab run`, and lines from before version
+/// 0.11.0, have no outline, so nothing is known to be missing among them.
 struct MissingRuns {
     private static let maxListedEmptyFiles = 20
     /// The number of characters of a sweep's hash in the name of a file.
@@ -56,6 +58,7 @@ struct MissingRuns {
 
         let missingCount = partialSweeps.reduce(0) { $0 + $1.missingCount }
         let plannedCount = partialSweeps.reduce(0) { $0 + $1.outline.runCount }
+        // A count is not exact if the files have further runs that may belong to the sweep.
         let upTo = partialSweeps.allSatisfy(\.isCountExact) ? "" : "up to "
         let subject = "\(upTo)\(missingCount.grouped) of \(plannedCount.groupedWithNoun("run"))"
         let verb = missingCount == 1 ? "is" : "are"
@@ -64,8 +67,8 @@ struct MissingRuns {
             "PARTIAL", "\(subject) \(verb) missing\(fromSweeps), so the results may change")
     }
 
-    /// The notice on lines that could not be read, if all runs are there despite them; otherwise
-    /// nil. If runs may be missing, that notice is among the `lines(columns:)` instead.
+    /// The notice on unreadable lines if they are harmless, because no run is missing; otherwise
+    /// nil. If runs may be missing, `lines(columns:)` reports the unreadable lines instead.
     var skippedLinesNotice: String? { isComplete ? skippedLinesText : nil }
 
     /// Returns the first lines of the report; none if the files are known to be complete. Only
@@ -75,9 +78,10 @@ struct MissingRuns {
 
         var facts: [Fact] = []
         if let partialFact { facts.append(partialFact) }
-        let emptyPaths = files.filter(\.combinationIndices.isEmpty).map(\.path)
-        if !emptyPaths.isEmpty {
-            facts.append(Fact("no runs in", emptyPaths.listed(atMost: Self.maxListedEmptyFiles)))
+        let pathsWithoutRuns = files.filter(\.combinationIndices.isEmpty).map(\.path)
+        if !pathsWithoutRuns.isEmpty {
+            let list = pathsWithoutRuns.listed(atMost: Self.maxListedEmptyFiles)
+            facts.append(Fact("no runs in", list))
         }
         if let skippedLinesText { facts.append(Fact("caution", skippedLinesText)) }
 
@@ -109,6 +113,7 @@ struct MissingRuns {
         let outline = sweep.outline
         let shards = sweep.incompleteShards
 
+        // The `id` of an outline is a hash of the sweep's combinations.
         let hasCommandMadeOtherRuns = outlines.contains {
             $0.arguments == outline.arguments && $0.id != outline.id
         }
@@ -120,6 +125,7 @@ struct MissingRuns {
         }
 
         let ownCombinations = sweep.combinationIndices.sorted().map { combinations[$0] }
+        // The words of the shell command: `gossip-lab`, `sweep`, and the sweep's options.
         let sweepWords = outline.command(for: ownCombinations)
         let isOneResumableFile = paths.all.count == 1 && paths.all[0].hasSuffix(".ndjson")
         if hasOneSweep, shards.isEmpty, isOneResumableFile {
@@ -143,50 +149,48 @@ struct MissingRuns {
 
     /// Returns the file for the missing runs of `sweep`, such as `shard-missing.ndjson`.
     ///
-    /// Two sweeps must not share that file. So its name includes a hash of `sweep` if another sweep
-    /// lacks runs too, or if the file exists and is not known to have runs of `sweep`.
+    /// Two sweeps must not share that file. So the plain name is used only if no other sweep lacks
+    /// runs, and the file is new or already has runs of `sweep`. Otherwise, the name also gets a
+    /// hash of the sweep.
     private func outputPath(for sweep: StoredSweep) -> String {
         // The stem is the start that all paths share, such as `shard-`.
         let start = (paths.isPiped ? "" : paths.stem) + "missing"
         let plainPath = "\(start).ndjson"
 
         if partialSweeps.count == 1 {
-            let filesOfSweep = sweep.scannedFileIndices
-            if let file = paths.all.firstIndex(of: plainPath), filesOfSweep.contains(file) {
-                return plainPath
-            }
-            if !LineFile.exists(at: plainPath) { return plainPath }
+            let fileIndex = paths.all.firstIndex(of: plainPath)
+            let hasRunsOfSweep = fileIndex.map(sweep.scannedFileIndices.contains) ?? false
+            if hasRunsOfSweep || !LineFile.exists(at: plainPath) { return plainPath }
         }
 
         let hash = sweep.outline.runSetKey.shortHash.prefix(Self.sweepHashLength)
         return "\(start)-\(hash).ndjson"
     }
 
-    /// Returns the numbers of `shards` as Slurm's `--array` takes them, and what to do:
-    /// `7-8,12 of 20 are incomplete: run them again, or use this command`.
+    /// Returns a text such as `7-8,12 of 20 are incomplete: run them again, or use this command`.
+    /// The numbers can be pasted into the option `--array` of the job scheduler Slurm.
     private func text(ofIncomplete shards: [Shard], in sweep: StoredSweep) -> String {
         let ranges = RangeList(shards.map { UInt64($0.number) })
         let numbers = "\(ranges)".replacing("..", with: "-")
+        // Each shard knows into how many shards the sweep was split.
         let totalCount = shards[0].count
 
         let verb = shards.count == 1 ? "is" : "are"
         let pronoun = shards.count == 1 ? "it" : "them"
-        let canRepeatShards = !hasNodesOfFirstSeed(sweep)
-        let runAgain = canRepeatShards ? "run \(pronoun) again, or " : ""
+        let runAgain = canRepeatShards(of: sweep) ? "run \(pronoun) again, or " : ""
         return "\(numbers) of \(totalCount) \(verb) incomplete: \(runAgain)use this command"
     }
 
-    /// Returns true if `--do` has a percentage of the nodes, but the stored runs name fixed nodes.
+    /// Returns false if running a shard again, without its stored runs, would begin another sweep.
     ///
-    /// Up to version 0.11.0, the first seed chose these nodes for all runs; today each seed chooses
-    /// its own. So running a shard again, without its stored runs, would begin another sweep.
-    private func hasNodesOfFirstSeed(_ sweep: StoredSweep) -> Bool {
+    /// That happens if the *script*, the timed commands in `--do`, has a percentage of the nodes
+    /// such as `kill 30%`, but the stored scripts name fixed nodes. Up to version 0.11.0, the first
+    /// seed chose these nodes for all runs; today each seed chooses its own.
+    private func canRepeatShards(of sweep: StoredSweep) -> Bool {
         let hasPercentage = sweep.outline.argumentsOfDoOption.contains { $0.contains("%") }
-        guard hasPercentage else { return false }
+        guard hasPercentage else { return true }
 
-        return sweep.combinationIndices.contains { index in
-            guard let script = combinations[index].script else { return false }
-            return !script.dependsOnSeed
-        }
+        let storedScripts = sweep.combinationIndices.compactMap { combinations[$0].script }
+        return storedScripts.allSatisfy(\.dependsOnSeed)
     }
 }

@@ -3,7 +3,8 @@ import Formats
 
 /// The values of the options in many scenarios. Only the options that differ take memory.
 ///
-/// It is a table with a row for each scenario and a column for each option:
+/// It is a table with a row for each scenario and a column for each option. Here, three scenarios
+/// have the same node count:
 ///
 ///     optionNames   node-count   topology   latency
 ///     columns       (empty)      grid       50
@@ -39,7 +40,8 @@ struct OptionColumns {
     /// The indices of the options that differ.
     var differingIndices: [Int] { columns.indices.filter { !columns[$0].isEmpty } }
 
-    /// Returns the number of different rows if they have only the options at `indices`.
+    /// Returns the number of different rows, looking only at the options at `indices`. In the table
+    /// above, that is 1 for `node-count`, 2 for `topology`, and 3 for `topology` with `latency`.
     func distinctRowCount(of indices: [Int]) -> Int {
         let differingColumns = indices.map { columns[$0] }.filter { !$0.isEmpty }
         guard let rowIndices = differingColumns.first?.indices else { return 1 }

@@ -8,16 +8,18 @@ import Text
 
 /// `gossip-lab report`: compares finished runs from files, as a sweep does with its own.
 ///
-/// For example, `gossip-lab report shard-*.ndjson` prints the table, the chart and the best
-/// combination of a sweep that ran in parts. Given the folder of a `gossip-lab test`, it prints the
-/// results of that test instead.
+/// A *sweep* simulates many combinations of options, and stores a line of JSON for each run. For a
+/// sweep that ran in parts, `gossip-lab report shard-*.ndjson` prints the table, the chart and the
+/// best combination. Given the folder of a `gossip-lab test`, which runs real programs, it prints
+/// the results of that test instead.
 ///
-/// The *criteria* of a report are its goals, which choose the best combination, and the two axes of
-/// its chart. Each line of a sweep stores them, and the user's options replace them.
+/// The *criteria* of a report are its goals, such as `p99 <= 1s`, which choose the best
+/// combination, and the two axes of its chart. Each line of a sweep stores them, and the user's
+/// options replace them. A *quantity* is a measurement that a goal or an axis needs, such as `p99`.
 ///
-/// It never plans a sweep again from the stored options, because that would read the files that
-/// they name, and run their code. So a metric that is not in a run's JSON report, such as `detect`,
-/// is known only if the sweep had it as a goal or an axis when it made the run.
+/// The report never plans a sweep again from the stored options, because that would read the files
+/// that they name, and run their code. So a quantity that lines do not usually have, such as
+/// `detect`, is known only if the sweep had it as a goal or an axis when it made the run.
 struct ReportCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "report",
@@ -73,6 +75,7 @@ struct ReportCommand: ParsableCommand {
     }
 
     func run() throws {
+        // The files are either the logs of tests, or else lines of simulated runs.
         guard let texts = try textsOfTests else {
             try reportOnSimulatedRuns()
             return
@@ -86,12 +89,14 @@ struct ReportCommand: ParsableCommand {
 
     // MARK: Tests
 
-    /// The results of each file as text; nil if the first one is not the log of a test.
+    /// The results of each file as text; nil if the first file is not the log of a test.
+    /// The first file decides the kind of report, so a later file of another kind is an error.
     var textsOfTests: [String]? {
         get throws {
             let progress = ProgressLine()
             defer { progress.clear() }
-            // There is nothing to finish, so Ctrl-C may end the program at once.
+            // A progress line catches Ctrl-C so that work can be finished. Reading leaves nothing
+            // to finish, so Ctrl-C may end the program at once.
             progress.stopCatchingInterrupts()
 
             var texts: [String] = []
@@ -165,13 +170,15 @@ struct ReportCommand: ParsableCommand {
     private func criteria(for sweeps: [StoredSweep]) throws -> SweepCriteria {
         let given = axes.criteriaText
 
-        // The lines of one sweep may differ in their criteria. Those of its last line count.
+        // The lines of one sweep differ in their criteria if it was resumed with another goal, for
+        // example. Its `outline` has the criteria of its last line.
         let latestCriteria = Set(sweeps.map(\.outline.criteria))
         let agreed = latestCriteria.count == 1 ? latestCriteria.first : nil
 
         let doSweepsDisagree = latestCriteria.count > 1
         let hasAnySweepChanged = sweeps.contains(where: \.hasChangedCriteria)
-        if given.arguments.isEmpty, doSweepsDisagree || hasAnySweepChanged {
+        let hasUserGivenNone = given.arguments.isEmpty
+        if hasUserGivenNone, doSweepsDisagree || hasAnySweepChanged {
             let used = agreed == nil ? "none" : "those of the last line"
             Scenario.printWarnings([
                 "the runs were stored with different goals or axes, so the report has "
@@ -190,7 +197,7 @@ struct ReportCommand: ParsableCommand {
     }
 
     /// Returns a caution for each quantity that only some runs were measured for, such as
-    /// `5 runs were stored without 'missing': …`. Throws an `InputFailure` about a quantity that no
+    /// `5 runs were stored without 'detect': …`. Throws an `InputFailure` about a quantity that no
     /// run has.
     private func cautionsOnUnmeasuredRuns(
         in collection: RunCollection, needing quantities: [Quantity]
@@ -202,15 +209,17 @@ struct ReportCommand: ParsableCommand {
         var lines: [String] = []
         var seenKeys: Set<String> = []
         for quantity in quantities {
+            // Several goals or axes may need the same quantity.
             guard seenKeys.insert(quantity.readingKey).inserted else { continue }
             guard collection.outcomes.contains(where: { $0.hasMeasured(quantity) }) else {
                 throw InputFailure("no stored run has '\(quantity.text)': \(advice).")
             }
 
-            // For an invalid run, a goal may need a variant of the quantity that also counts the
-            // nodes which a value has missed.
+            // If a run has failed its checks, a goal may read a stricter variant of the quantity,
+            // such as a latency that is infinite for a value that never reached some node.
             let unmeasuredCount = collection.outcomes.count { outcome in
-                !outcome.hasMeasured(outcome.quantityForGoal(quantity))
+                let variant = outcome.quantityForGoal(quantity)
+                return !outcome.hasMeasured(variant)
             }
             guard unmeasuredCount > 0 else { continue }
 
@@ -221,7 +230,7 @@ struct ReportCommand: ParsableCommand {
         return lines
     }
 
-    /// Returns the notes on duplicate runs, and on runs from different versions of the engine.
+    /// Returns the notes on duplicate runs, and on runs from different versions of the simulator.
     private func closingNotes(on collection: RunCollection) -> [String] {
         var notes: [String] = []
 

@@ -36,14 +36,15 @@ struct RunCollection {
     private(set) var duplicateLineCount = 0
 
     private var results: [RunKey: StoredRun] = [:]
-    /// The index in `combinations` for each scenario with seed 0. Scenarios whose scripts differ
-    /// only in their words share an index.
+    /// The index in `combinations` for each scenario with seed 0. Scenarios share an index if their
+    /// *scripts*, the timed commands of `--do`, say the same in other words.
     private var combinationIndices: [Scenario: Int] = [:]
     /// The index in `namedSweeps` for each `runSetKey`, which is equal for sweeps with the same
     /// runs.
     private var sweepIndices: [String: Int] = [:]
-    /// The presets and the challenges that were named, by the indices of their combinations.
+    /// The names of built-in scenarios, from `--preset`, by the indices of their combinations.
     private var presets: [Int: String] = [:]
+    /// The challenges whose limits the runs were judged by, with the same keys.
     private var challenges: [Int: BroadcastChallenge] = [:]
     /// The versions of the simulator that made the runs.
     private var engines: Set<EngineVersion> = []
@@ -54,7 +55,8 @@ struct RunCollection {
     /// Reads the files at `paths`; `-` is standard input. It takes no lock, so a file may be read
     /// while its sweep is still running.
     ///
-    /// Throws an `InputFailure` if a file cannot be read, or about the first wrong line.
+    /// Throws an `InputFailure` if a file cannot be read, or about the first wrong line. Lines
+    /// that are merely torn, or have other text, are skipped and counted.
     init(reading paths: [String]) throws {
         for path in paths {
             do {
@@ -75,9 +77,11 @@ struct RunCollection {
         var skipped = try lines.readRuns(with: scenarioReader) {
             run, lineNumber throws(InvalidLine.Flaw) in
             var stored = StoredRun(run, line: lineNumber, of: path)
+            // Keep the measurements that follow from the line's message counts, such as `empty/op`.
             stored.add(run.derivedReadings)
             try add(run, as: stored, fromFileAt: fileIndex)
         }
+        // `readRuns` sets aside a last line that is cut off. Here, it counts as skipped too.
         skipped.countUnfinishedLine(number: lines.lineNumber)
         scannedFiles[fileIndex].skipped = skipped
     }
@@ -101,7 +105,8 @@ struct RunCollection {
         scannedFiles[fileIndex].combinationIndices.insert(combinationIndex)
         if let challenge = run.challenge { challenges[combinationIndex] = challenge }
 
-        // Only a line that names its sweep has a job, which is the run's place in that sweep.
+        // Only a line that names its sweep has a *job*: the run's place in that sweep, with an
+        // *outline* of the sweep's options and seeds.
         guard let job = run.job else { return }
         if let preset = job.preset { presets[combinationIndex] = preset }
         let sweepIndex = register(sweep: job.outline)
@@ -112,7 +117,8 @@ struct RunCollection {
     private mutating func register(combination: Scenario) -> Int {
         if let index = combinationIndices[combination] { return index }
 
-        // Earlier releases stored the same commands in other words.
+        // Earlier releases stored the same script in other words, such as a `restart` of each node
+        // for a plain `restart`. Both have the same comparable form.
         let comparable = combination.withComparableScript
         let index: Int
         if let known = combinationIndices[comparable] {
@@ -182,7 +188,7 @@ struct RunCollection {
 
     // MARK: CSV
 
-    /// Prints the runs as CSV, with columns for `quantities`.
+    /// Prints the runs as CSV, with further columns for the measurements in `quantities`.
     func printCSV(with quantities: [Quantity]) throws {
         let table = RunTable(recordedNames: recordedNames, quantities: quantities)
         try StandardOutput.writeRawLine(table.header)
@@ -194,19 +200,21 @@ struct RunCollection {
         }
     }
 
-    /// The names under which protocol files have recorded numbers, such as `delay` if a run has the
-    /// metric `delay.mean`.
+    /// The names under which the user's protocol files have recorded numbers, such as `delay`.
     private var recordedNames: [String] {
         let metrics = Array(outcomes).protocolMetrics
+        // Each name gives metrics with the unit `real`, of which one is the mean: `delay.mean`.
         let means = metrics.filter { $0.unit == .real && $0.name.hasSuffix(".mean") }
         return means.map { mean in String(mean.name.prefix { $0 != "." }) }
     }
 
     /// The runs in the order of their sweep if there is only one, or else of their first lines.
     private var runKeysInRowOrder: [RunKey] {
+        // An `id` is a hash of the combinations, so sweeps that differ only in seeds count as one.
         let sweepIDs = Set(namedSweeps.map(\.outline.id))
         guard sweepIDs.count == 1 else { return runKeys }
 
+        // A run whose line names no sweep has no number, and comes first.
         let numberedRuns = runKeys.map { (key: $0, number: results[$0]?.runNumber ?? 0) }
         return numberedRuns.sorted { $0.number < $1.number }.map(\.key)
     }

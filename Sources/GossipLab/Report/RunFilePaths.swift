@@ -7,7 +7,7 @@ import Text
 /// For example, the files `shard-1.ndjson` to `shard-20.ndjson` have the `stem` `shard-`, and the
 /// command may name them as `shard-*.ndjson`.
 struct RunFilePaths {
-    /// The largest number of files that a command names one by one, if a pattern would do.
+    /// Up to this many files are named one by one. For more, a pattern is tried first.
     private static let maxListedFiles = 4
 
     /// The paths, with `./` before those that would look like an option.
@@ -33,8 +33,9 @@ struct RunFilePaths {
         return pattern ?? all.shellCommand
     }
 
-    /// The start that all paths share, up to its last `/`, `-` or `_`. A file with this start
-    /// probably matches the pattern that the user has typed.
+    /// The start that all paths share, up to its last `/`, `-` or `_`: `out/shard-` for
+    /// `out/shard-10.ndjson` and `out/shard-11.ndjson`. A new file with this start probably matches
+    /// the pattern with which the user named the others.
     var stem: String {
         let shared = all.reduce(all[0], Self.commonPrefix)
         guard let separator = shared.lastIndex(where: "/-_".contains) else { return "" }
@@ -56,6 +57,7 @@ struct RunFilePaths {
         let first = all[0]
         let fileExtension = first.lastIndex(of: ".").map { String(first[$0...]) } ?? ""
 
+        // Try `shard-*.ndjson`, and then `shard-*` for files with different extensions.
         for ending in [fileExtension, ""] {
             let matches = pathsWithStem.filter { $0.hasSuffix(ending) }
             if Set(matches) == Set(all) { return "\(Self.quoted(stem))*\(Self.quoted(ending))" }
@@ -71,6 +73,6 @@ struct RunFilePaths {
         return visiblePaths.filter { $0.hasPrefix(stem) }
     }
 
-    /// Returns one side of a pattern for the shell. An empty side gets no quotes.
+    /// Quotes the text before or after the `*` for the shell. An empty text gets no quotes.
     private static func quoted(_ text: String) -> String { text.isEmpty ? "" : text.shellQuoted }
 }

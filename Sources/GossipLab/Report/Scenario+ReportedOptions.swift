@@ -3,30 +3,31 @@ import Formats
 
 /// The options by which a sweep's report names and sorts its scenarios.
 ///
-/// Besides the usual options, such as `topology`, there are three kinds of *extra option*:
+/// The *usual options* are the built-in `Setting`s, such as `topology`. Besides them, there are
+/// three kinds of *extra option*:
 ///
-///     children        a setting of a protocol file, from `--set children=2`
-///     topology-hash   the version of an input file, if the scenarios have several versions
+///     children        a setting of a user's protocol file, from `--set children=2`
+///     topology-hash   a hash of an input file, if its contents differ between the scenarios
 ///     --do            the *script*: timed commands such as `kill n3@2`
 extension Scenario {
     /// The name under which a script counts as an option.
     fileprivate static let scriptOptionName = "--do"
 
-    /// The number of characters of a hash that stand for the version of an input file.
-    private static let versionHashLength = 8
+    /// The number of characters that a report shows of an input file's hash.
+    private static let shownHashLength = 8
 
     /// Returns the usual options without the seed and `--set`, followed by the extra options with
-    /// `extraNames`. The default recovery period counts as absent, since the other options
-    /// determine it.
+    /// `extraNames`. An option that does not apply to the scenario has the value `.absent`.
     func reportedOptions(adding extraNames: [String]) -> [NamedValue] {
+        // The assignments of `--set` appear one by one, as extra options.
         let setOptionName = Setting.assignments.name
 
         var options: [NamedValue] = []
         for (name, value) in settingValues {
             if name == "seed" || name == setOptionName { continue }
 
-            // `defaultRecovery` is the default: the usual period, plus any time that the
-            // protocol needs for anti-entropy.
+            // `recovery` is the wait before a run's final reads. Its default follows from the other
+            // options, so the default counts as absent.
             let isDefaultRecovery = name == "recovery" && recovery == defaultRecovery
             options.append((name, isDefaultRecovery ? .absent : value))
         }
@@ -42,9 +43,10 @@ extension Scenario {
 
         // An option such as `topology-hash`.
         if let file = inputFiles.first(where: { $0.hashColumnName == option }) {
-            return .text(String(file.hash().prefix(Self.versionHashLength)))
+            return .text(String(file.hash().prefix(Self.shownHashLength)))
         }
 
+        // The option `--do`.
         if option == Self.scriptOptionName {
             guard let script else { return nil }
             return .text(script.lines.joined(separator: " "))
@@ -59,9 +61,10 @@ extension Scenario {
 }
 
 extension ProtocolFile.Setting {
-    /// The name as an extra option. If a usual option has the same name, it begins with `set`, as
-    /// in `set d`.
+    /// The name of a protocol file's setting as an extra option: `children`, but `set d` for a
+    /// setting `d`, because a usual option already has that name.
     fileprivate var optionName: String {
+        // Here, `Setting` is the type of the usual options, and not `ProtocolFile.Setting`.
         let isUsualOption = Setting.named(name) != nil
         return isUsualOption ? "set \(name)" : name
     }
