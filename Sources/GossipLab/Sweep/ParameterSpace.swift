@@ -5,6 +5,9 @@ import Search
 
 /// The axes of a sweep with their parsed values, from which it makes a scenario per combination.
 ///
+/// A *sweep* runs every combination of the values of some options, and an *axis* is one option with
+/// its values.
+///
 /// `--topology grid,heap --rate 10,20` has two axes and four combinations. A combination is written
 /// as the index of its value on each axis: `[1, 0]` is `--topology heap --rate 10`.
 ///
@@ -17,7 +20,7 @@ struct ParameterSpace {
         /// The settings that the values give.
         let settings: GivenSettings
         fileprivate let valueIndices: [Int]
-        /// The error that the combination gave with all its options; nil if it is not reduced.
+        /// The error for which the combination had to be reduced; nil if it is not reduced.
         fileprivate let refusal: (any Error)?
 
         fileprivate var isReduced: Bool { refusal != nil }
@@ -36,8 +39,9 @@ struct ParameterSpace {
     init(_ axes: [SweepAxis]) throws {
         self.axes = axes
 
-        // Each value is parsed once: that is slow, and there are many more combinations than
-        // values. `isTyped` says that the user typed it, so it may name a protocol file to run.
+        // Parse each value here, and not again for each combination, because parsing is slow.
+        // A value comes as arguments, such as `["--rate", "10"]`. `isTyped` says that the user has
+        // typed the value, so it may name a protocol file to run.
         settingsPerAxis = try axes.map { axis in
             try axis.argumentsPerValue.map { arguments in
                 try ScenarioOptions.parse(reading: arguments, isTyped: true).given
@@ -52,7 +56,8 @@ struct ParameterSpace {
     ///
     /// 1. A combination has no scenario, even if it is reduced.
     /// 2. Two combinations give the same scenario, unless `mayRepeat` or one of them is reduced.
-    /// 3. All combinations are reduced, so that none can use all of the options.
+    /// 3. All combinations are reduced, so that none can use all of the options. The error is the
+    ///    first `refusal`.
     func combinations(mayRepeat: Bool, makeScenario: ScenarioFactory) throws -> [Combination] {
         var combinations: [Combination] = []
         var indexByScenario: [Scenario: Int] = [:]
@@ -65,7 +70,9 @@ struct ParameterSpace {
 
             if let index = indexByScenario[new.scenario] {
                 let earlier = combinations[index]
-                if mayRepeat || new.isReduced || earlier.isReduced { continue }
+                // Combinations that differ only in an option that is left out are the same.
+                let isRepeatAllowed = mayRepeat || new.isReduced || earlier.isReduced
+                if isRepeatAllowed { continue }
                 throw ValidationError(
                     "'\(arguments(at: earlier.valueIndices))' and '\(arguments(at: valueIndices))' "
                         + "are the same scenario: leave one out.")

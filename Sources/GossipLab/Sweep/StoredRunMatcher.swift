@@ -3,22 +3,26 @@ import Formats
 
 /// Finds the place of each stored run in the plan of a sweep, so that the sweep can resume.
 ///
-/// A run's place follows from its scenario: with 4 combinations, the run of combination 1 with the
-/// seed at index 2 is run 2 × 4 + 1 = 9 of the plan.
+/// A *sweep* runs each *combination* of some options with several seeds, and stores each run as a
+/// line of a file. Its *plan* lists all combinations with the first seed, then all with the second,
+/// and so on. So a run's place follows from its scenario: with 4 combinations, the run of
+/// combination 1 with the seed at index 2 is run 2 × 4 + 1 = 9 of the plan.
 ///
 /// A file from an earlier release may have runs with *legacy models*, the behaviour of that
 /// release. The matcher then changes `plan` to use the same models, so that the stored runs and the
-/// new runs are comparable.
+/// new runs are comparable. Most models have a *legacy flag*, such as `--legacy-memberlist`.
 struct StoredRunMatcher {
     /// The plan, with the legacy models that the runs so far have shown.
     private(set) var plan: SweepPlan
     /// The runs so far, by their indices in `plan`.
     private(set) var runs: [Int: StoredRun] = [:]
-    /// The error about the first run from an engine that gives other events; nil if there is none.
+    /// The error about the first run whose version of the simulation engine gives other events than
+    /// the current version; nil if there is none.
     private(set) var firstLineOfOtherEngine: InvalidLine?
 
-    /// The index of each combination in `plan`, by its stored scenario.
+    /// The index of each combination in `plan`, by its scenario as stored (`asStored`).
     private var combinationIndices: [Scenario: Int]
+    /// The index of each seed in `plan.seeds`.
     private let seedIndices: [UInt64: Int]
 
     init(_ plan: SweepPlan) {
@@ -43,6 +47,7 @@ struct StoredRunMatcher {
             try runs[index]?.merge(storedRun, of: run.scenario)
         }
 
+        // `origin` has the versions of the program and of the engine that made the run.
         if firstLineOfOtherEngine == nil, !run.origin.engine.hasSameEvents(as: .current) {
             firstLineOfOtherEngine = InvalidLine(
                 lineNumber: lineNumber, flaw: .otherEngine(run.origin))
@@ -53,12 +58,11 @@ struct StoredRunMatcher {
     /// does. Rules 2 and 3 change `plan`.
     ///
     /// 1. The plan has the run's scenario.
-    /// 2. The plan has it after adopting the run's legacy models.
-    /// 3. The plan has it after adjusting its legacy flags, the options that select the models. For
-    ///    example, some releases stored `--legacy-memberlist` even for runs without probes, on
-    ///    which it has no effect.
+    /// 2. The plan has the scenario once the plan adopts the run's legacy models.
+    /// 3. The plan has the scenario once the scenario's legacy flags are corrected. For example,
+    ///    some releases stored `--legacy-memberlist` even for runs on which it has no effect.
     private mutating func findCombination(of run: RunLine) -> Int? {
-        // 1. The plan's combinations all have the first seed.
+        // 1. Look the run up with the first seed, because the plan's combinations have that seed.
         let stored = run.scenario.seeded(plan.seeds[0]).asStored
         if let index = combinationIndices[stored] { return index }
 
@@ -67,18 +71,21 @@ struct StoredRunMatcher {
         adoptLegacyModels(of: stored, writtenBy: release)
         if let index = combinationIndices[stored] { return index }
 
-        // 3. Give the run the legacy flags that the plan would have. The plan notes this, because a
-        // report cannot tell which runs are missing if stored flags differ from the planned ones.
-        let adjusted = plan.legacyModels.counterpart(of: stored, by: release)
+        // 3. Correct the run's legacy flags: clear those without an effect, and set those that the
+        // plan has but the run's release did not know.
+        let (corrected, behavesDifferently) = plan.legacyModels.counterpart(of: stored, by: release)
+
+        // Note the mismatch of flags, because a report then cannot tell which runs are missing.
         plan.hasRunsInLegacyForm = true
 
-        // If these flags change how the run behaves, its release had continued the sweep without
-        // one of the models. A warning will name that version.
-        if adjusted.isDifferent { plan.versionWithoutLegacyModels = run.origin.version }
-        return combinationIndices[adjusted.scenario]
+        // If the correction changes how the run behaves, the run's release has continued the sweep
+        // without one of the models. A warning will name that version.
+        if behavesDifferently { plan.versionWithoutLegacyModels = run.origin.version }
+        return combinationIndices[corrected]
     }
 
-    /// Switches to the plan with the models of `stored`, if the runs so far also belong to it.
+    /// Switches to a plan with the legacy models of `stored`, unless that plan lacks one of the
+    /// runs so far.
     private mutating func adoptLegacyModels(of stored: Scenario, writtenBy release: ReleaseNumber) {
         guard let olderPlan = plan.withLegacyModelsOfRun(stored, writtenBy: release) else { return }
         let renumberedRuns = runsRenumbered(for: olderPlan)
@@ -90,7 +97,7 @@ struct StoredRunMatcher {
         combinationIndices = olderPlan.combinationIndices
     }
 
-    /// Returns `runs` by their indices in `otherPlan`, without those that it does not have.
+    /// Returns `runs` by their indices in `otherPlan`, without the runs that `otherPlan` lacks.
     private func runsRenumbered(for otherPlan: SweepPlan) -> [Int: StoredRun] {
         let otherIndices = otherPlan.combinationIndices
         var renumbered: [Int: StoredRun] = [:]
@@ -105,7 +112,8 @@ struct StoredRunMatcher {
 }
 
 extension Scenario {
-    /// The scenario as it is stored: probe settings are omitted if there are no probes.
+    /// The scenario as it is read back from a file. Without a failure detector, the file omits the
+    /// detector's settings (`membership`), so they have their defaults.
     var asStored: Scenario {
         var scenario = self
         if !detectsFailures { scenario.membership = MembershipSettings() }
@@ -120,7 +128,7 @@ extension SweepPlan {
     }
 
     /// Returns the first option of `scenario` with a value that no run of the plan has, such as
-    /// `--topology ring`; nil if only the combination is unknown.
+    /// `--topology ring`; nil if each value occurs in the plan, but not in this combination.
     fileprivate func unknownOption(of scenario: Scenario) -> String? {
         // `settingValues` lists the same settings in the same order for every scenario.
         let plannedValues = combinations.map(\.settingValues)
@@ -135,6 +143,7 @@ extension SweepPlan {
             return "--\(option.name) \(option.value.text)"
         }
 
+        // All options are planned, but the code in a protocol file may have been edited since.
         guard let file = scenario.protocolFile else { return nil }
         let isCodePlanned = combinations.contains { $0.protocolFile?.hash == file.hash }
         return isCodePlanned ? nil : "--protocol \(file.path), in another version"

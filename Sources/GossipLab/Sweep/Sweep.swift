@@ -15,7 +15,8 @@ struct Sweep {
     private(set) var completedCount: Int
     /// The outcomes that the latest call of `runMissing` has added.
     private(set) var newOutcomes: [RunOutcome] = []
-    /// The quantities to measure in each run, for the user's goals and the axes of the chart.
+    /// The numbers to measure in each run, such as the maximum latency, because the user's goals or
+    /// the axes of the chart need them.
     var quantities: [Quantity] = []
     /// The maximum number of runs at a time, which never exceeds the number of cores; nil for one
     /// run per core.
@@ -34,7 +35,7 @@ struct Sweep {
     var missingRunIndices: [Int] { runs.indices.filter { outcomes[$0] == nil } }
 
     /// Executes the missing runs in a `RunPool`, which polls `shouldContinue` and stops early when
-    /// it returns false.
+    /// that returns false. `shouldContinue` gets a function that returns the progress so far.
     ///
     /// `keep` is called for each finished run with its index, in order, one call at a time, on any
     /// thread. If it throws, the sweep ends without that run.
@@ -45,7 +46,8 @@ struct Sweep {
         let missingIndices = missingRunIndices
         let keptOutcomes = Mutex<[RunOutcome]>([])
 
-        // The runs that were kept count even if a later one throws.
+        // Record the kept runs even if a later `keep` throws. They were kept in order, so they are
+        // the first of the missing runs.
         defer {
             newOutcomes = keptOutcomes.withLock(\.self)
             for (index, outcome) in zip(missingIndices, newOutcomes) { outcomes[index] = outcome }
@@ -64,8 +66,9 @@ struct Sweep {
     /// Adds the `quantities` to those outcomes of a complete sweep that were stored without them.
     /// This repeats their runs. Returns false, and changes nothing, if `isWanted` returns false.
     mutating func measureQuantities(while isWanted: @Sendable () -> Bool) -> Bool {
-        let stored = outcomes.compactMap(\.self)
-        guard let measured = stored.measuring(quantities, in: runs, while: isWanted) else {
+        // The sweep is complete, so no outcome is nil, and the indices still match those of `runs`.
+        let allOutcomes = outcomes.compactMap(\.self)
+        guard let measured = allOutcomes.measuring(quantities, in: runs, while: isWanted) else {
             return false
         }
         outcomes = measured

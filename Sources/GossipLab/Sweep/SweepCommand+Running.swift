@@ -8,6 +8,10 @@ import Text
 
 /// Making the runs of a sweep, and reporting on them.
 ///
+/// A *sweep* runs every combination of some options with several seeds. `--shard 3/20` makes only a
+/// part of these runs. The command's options are properties: `output` is `--output`, `svg` is the
+/// chart's file, and so on. The user's *criteria* are the goals and the axes of the chart.
+///
 /// Each finished run is appended to the file of `--output`, or is printed at once if `printsRuns`.
 /// Unless the runs were printed, a summary or a table may follow at the end, and notes such as
 /// `8 of 12 runs were in runs.ndjson before`.
@@ -41,9 +45,11 @@ extension SweepCommand {
                 "'--output \(output ?? "")' cannot be written: \(failure). "
                     + advice(for: failure, after: work))
         }
+        // Warn of commands of `--do` that had no effect in any new run.
         Scenario.warnAboutUnusedCommands(in: work.sweep.newOutcomes)
 
-        if work.sweep.isComplete, shard == nil { try measureQuantities(in: &work.sweep) }
+        let hasWholeSweep = work.sweep.isComplete && shard == nil
+        if hasWholeSweep { try measureQuantities(in: &work.sweep) }
         try presentSummaryAndChart(of: work, by: criteria)
         if !printsRuns { try printTableOrNotes(of: work, storedCount: storedCount) }
         if !work.sweep.isComplete { throw ExitCode.interrupted }
@@ -51,26 +57,26 @@ extension SweepCommand {
 
     // MARK: Choosing the output
 
-    /// True if each run is printed as soon as it has finished. The first row that applies decides:
-    ///
-    ///     --output                    false
-    ///     --format csv with --skip    false
-    ///     --format text               false
-    ///     any other --format          true
-    ///     --shard, or no terminal     true
-    ///     otherwise                   false
+    /// True if each run is printed, as a line of JSON or CSV, as soon as it has finished.
     private var printsRuns: Bool {
+        // The runs go to the file instead.
         if output != nil { return false }
 
-        // This table includes the runs of `--skip`, so it is printed whole at the end.
+        // The CSV table must include the runs of `--skip`, so it is printed whole at the end.
         if format == .csv, !skip.isEmpty { return false }
 
-        if let format { return format != .text }
+        if let format { return format == .ndjson || format == .csv }
+
+        // Without `--format`, a shard prints its runs, and so does a sweep into a pipe or a file.
         return shard != nil || !StandardOutput.isTerminal
     }
 
     /// True if the output is the summary of the whole sweep.
-    private var printsSummary: Bool { !printsRuns && !listJobs && shard == nil && format != .csv }
+    private var printsSummary: Bool {
+        let printsSomethingElse = printsRuns || listJobs || format == .csv
+        let isWholeSweep = shard == nil
+        return isWholeSweep && !printsSomethingElse
+    }
 
     // MARK: Making the runs
 
@@ -78,7 +84,7 @@ extension SweepCommand {
     private var workerCount: Int? {
         if let parallel { return parallel }
 
-        // Slurm does not always confine a task to the cores that it has granted.
+        // The job scheduler Slurm does not always confine a task to the cores that it has granted.
         for variable in ["SLURM_CPUS_PER_TASK", "SLURM_CPUS_ON_NODE"] {
             if let text = Environment.value(of: variable), let count = Int(text), count > 0 {
                 return count
@@ -94,12 +100,12 @@ extension SweepCommand {
     private func printWarnings(about work: SweepWork, typedPlan: SweepPlan) {
         work.printWarnings()
 
-        // Warn of legacy models that the command line selects, unless there is another warning of
-        // such models: later in the summary, or just now from `work`.
-        let hasWarnedOfModels = !work.plan.legacyModels.isEmpty
-        if !printsSummary, !hasWarnedOfModels {
-            LegacyNotice(on: typedPlan.combinations).printWarnings()
-        }
+        // The user may have selected a legacy model, as with `--legacy-memberlist`. The summary
+        // warns of that, and `work` has just warned if stored runs brought legacy models.
+        let hasModelsFromStoredRuns = !work.plan.legacyModels.isEmpty
+        let warnsOfModelsElsewhere = printsSummary || hasModelsFromStoredRuns
+        if !warnsOfModelsElsewhere { LegacyNotice(on: typedPlan.combinations).printWarnings() }
+
         if typedPlan.givenSettings.contains("topology") {
             Scenario.warnAboutUnusedTopology(in: typedPlan.combinations)
         }
@@ -113,10 +119,12 @@ extension SweepCommand {
 
         let totalCount = work.sweep.runs.count
         let storedCount = work.sweep.completedCount
-        let progressLine = ProgressLine(isVisible: !(printsRuns && StandardOutput.isTerminal))
+        let printsRunsToTerminal = printsRuns && StandardOutput.isTerminal
+        let progressLine = ProgressLine(isVisible: !printsRunsToTerminal)
         defer { progressLine.clear() }
 
         try work.sweep.runMissing { progress in
+            // `update` returns false after Ctrl-C.
             let shouldContinue = progressLine.update {
                 progress().text(totalCount: totalCount, storedCount: storedCount)
             }
@@ -143,12 +151,15 @@ extension SweepCommand {
     /// Returns the sentence that says how to continue after the file could not be written.
     private func advice(for failure: SystemFailure, after work: SweepWork) -> String {
         let canResume = work.file?.format == .ndjson
+
+        // Another program has moved, deleted or changed the file.
         if failure.isExternalChange {
             return canResume
                 ? "Restore it if you can, and repeat the command, which runs whatever is missing."
                 : "Delete what is left of it, and repeat the command."
         }
 
+        // Otherwise, assume that the disk is full.
         let state = "It has \(work.sweep.completedCount) of \(work.sweep.runs.count) runs"
         return canResume
             ? "\(state): make room and repeat the command, which resumes from there."
@@ -175,6 +186,7 @@ extension SweepCommand {
     private func warnAboutUnrecordedMetrics(in sweep: Sweep) {
         let recorded = sweep.outcomes.compactMap(\.self).protocolMetrics
         for metric in sweep.quantities.map(\.metric) {
+            // The numbers that a protocol file records have the unit `.real`.
             let isFromProtocol = metric.unit == .real
             guard isFromProtocol, !recorded.contains(metric) else { continue }
             let suggestion = metric.name.didYouMeanSuffix(among: recorded.map(\.name))
@@ -188,6 +200,7 @@ extension SweepCommand {
         guard printsSummary || chartPath != nil else { return }
 
         var report = work.sweep.report.choosingAxes(x: criteria.xAxis, y: criteria.yAxis)
+        // Tell the report which `--challenge` and `--preset` each combination was given.
         report.chosenChallenges = work.plan.challenges
         report.chosenPresets = work.plan.presets
 
@@ -221,6 +234,7 @@ extension SweepCommand {
         }
 
         if storedCount > 0 {
+            // Name the file only if it is the single source of stored runs.
             let onlyFile = skip.isEmpty ? output : nil
             notes.append(
                 "\(storedCount) of \(count) runs were in \(onlyFile ?? "the files") before")
@@ -233,39 +247,5 @@ extension SweepCommand {
             notes.append(note)
         }
         return notes
-    }
-}
-
-/// Writes each finished run as one line of JSON or CSV.
-private struct RunWriter: Sendable {
-    /// The file of `--output`; nil for standard output.
-    let file: SweepFile?
-    /// The columns of the CSV; nil for JSON.
-    let table: RunTable?
-    /// Returns the place in the sweep of the run at an index, which its JSON records.
-    let job: @Sendable (Int) -> SweepJob
-
-    /// Writes the header of a table. Lines of JSON have none.
-    func writeHeader() throws {
-        if let table { try write(line: table.header) }
-    }
-
-    func write(_ results: RunPool.Results, ofRunAt index: Int) throws {
-        let (report, outcome) = results
-        if let table {
-            try write(line: table.row(of: report.scenario, outcome))
-        } else {
-            try write(line: job(index).line(of: report, outcome).description)
-        }
-    }
-
-    private func write(line: String) throws {
-        if let file {
-            try file.append(line)
-        } else if table != nil {
-            try StandardOutput.writeRawLine(line)
-        } else {
-            try StandardOutput.writeJSON(line)
-        }
     }
 }

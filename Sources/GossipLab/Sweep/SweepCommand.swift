@@ -23,6 +23,7 @@ struct SweepCommand: ParsableCommand {
         case csv
     }
 
+    /// The value of `--runs`: the number of seeds.
     @Option(
         runs: """
             The number of runs of each combination, from --seed on. (default: 10; 3 with \
@@ -46,8 +47,10 @@ struct SweepCommand: ParsableCommand {
     @Option(help: ArgumentHelp("Draw the chart into this file.", valueName: "file"))
     var svg: String?
 
+    /// The options `--goal`, `--x-axis` and `--y-axis`.
     @OptionGroup var axes: ComparisonOptions
 
+    /// The value of `--do`: timed commands for every run, such as `kill n3@2`.
     @Option(name: .customLong("do"), help: .commandsForEveryRun)
     var commands: String?
 
@@ -94,9 +97,10 @@ struct SweepCommand: ParsableCommand {
         try checkOutputs()
         let plan = try SweepPlan(arguments: arguments, seedCount: seeds, commands: commands)
 
+        // An output must not overwrite a latency map, or the other output.
         let latencyMaps = Set(plan.combinations.compactMap(\.network.latencyMap?.name)).sorted()
         try checkFilesDiffer(outputs: ["--output": output, "--svg": svg], inputs: latencyMaps)
-        // `--output` may be among the files of `--skip`, since a pattern for those may match it.
+        // `--output` is not compared with `--skip`, because `--skip *.ndjson` may well match it.
         try checkFilesDiffer(outputs: ["--svg": svg], inputs: skip)
         self.plan = plan
     }
@@ -121,6 +125,7 @@ struct SweepCommand: ParsableCommand {
                     + "with the files of all shards.")
         }
 
+        // With `--output`, `--format text` is allowed, and `--format csv` for an .ndjson file.
         guard let output, let format else { return }
         let repeatsFile = format == .ndjson || (format == .csv && isTableFile)
         if repeatsFile {
@@ -154,6 +159,7 @@ struct SweepCommand: ParsableCommand {
     }
 
     func run() throws {
+        // The argument parser has called `validate`, which sets the plan.
         guard let plan else { throw ExitCode.internalError }
         Scenario.printWarnings(plan.warnings)
         try runSweep(plan)

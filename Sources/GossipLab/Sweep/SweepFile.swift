@@ -7,9 +7,10 @@ import Text
 
 /// The file in which a sweep collects its runs, one per line: the file of `--output`.
 ///
-/// Opening `runs.ndjson` finds the runs that an earlier command has stored there, so that the sweep
-/// appends only the missing runs. The file is locked against other programs as long as this object
-/// exists.
+/// A *sweep* runs every combination of some options with several seeds, and its *plan* lists these
+/// runs. Opening `runs.ndjson` finds the runs that an earlier command has stored there, so that the
+/// sweep appends only the missing runs. The file is locked against other programs as long as this
+/// object exists.
 final class SweepFile: Sendable {
     /// A file format, named after its extension.
     enum Format: String, CaseIterable {
@@ -38,12 +39,12 @@ final class SweepFile: Sendable {
     }
 
     let format: Format
-    /// The sweep that the file belongs to. If an earlier version started the file, the plan has
-    /// the simulation models of that version, so that the new runs behave like the stored ones.
+    /// The sweep that the file belongs to. If an earlier release began the file, this plan
+    /// simulates as that release did, so that the new runs behave like the stored runs.
     let plan: SweepPlan
     /// The runs that were in the file when it was opened, by their indices in the plan.
     let storedRuns: [Int: StoredRun]
-    /// The notice on the lines that are not runs; nil if there are none.
+    /// The warning about lines that were skipped because they are not runs; nil if there are none.
     let notice: String?
 
     private let lines: Mutex<LineFile>
@@ -52,8 +53,8 @@ final class SweepFile: Sendable {
     /// Opens the file at `path` and reads its runs of `plan`. If `use` is `appending`, a missing
     /// file is created.
     ///
-    /// Throws if the file cannot be used, or has other runs or only other text; its content is then
-    /// unchanged.
+    /// Throws, and leaves the content unchanged, if the file cannot be opened or read, has runs of
+    /// another sweep, has text but no runs, or is a table that is not empty.
     init(path: String, plan: SweepPlan, for use: LineFile.Use) throws {
         format = try Format(ofFileAt: path)
         do {
@@ -75,7 +76,9 @@ final class SweepFile: Sendable {
                 }
             case .csv:
                 // An existing table is not replaced, because the user may have edited it.
-                guard try lines.next() == nil, lines.lineNumber == 0 else {
+                // `next` skips blank lines, but `lineNumber` counts them.
+                let isEmpty = try lines.next() == nil && lines.lineNumber == 0
+                guard isEmpty else {
                     throw InputFailure(
                         "'--output \(path)' exists, and a sweep only continues .ndjson files: "
                             + "delete it, or name another file.")
@@ -105,7 +108,8 @@ final class SweepFile: Sendable {
         // Other text is tolerated only in a file that also has runs.
         if matcher.runs.isEmpty, let invalidLine = skipped.firstInvalidLine { throw invalidLine }
 
-        // New runs must not join those of another version of the simulation engine.
+        // New runs must not join runs from a version of the simulation engine with other events.
+        // If no run is missing, nothing is added, so such a file is accepted.
         let hasMissingRuns = matcher.runs.count < matcher.plan.runCount
         if hasMissingRuns, let invalidLine = matcher.firstLineOfOtherEngine { throw invalidLine }
         return skipped
@@ -114,8 +118,9 @@ final class SweepFile: Sendable {
     /// True unless another program has moved, deleted, replaced or changed the file. Checks at most
     /// once a second. Can be used on any thread.
     ///
-    /// `append` also checks before each line. A sweep may take hours, so it stops at once after
-    /// such a change. It does not create the file again, because a deletion may be deliberate.
+    /// `append` also checks, but only when a run has finished. Polling this property lets a sweep,
+    /// which may take hours, stop at once. The sweep does not create the file again, because a
+    /// deletion may be deliberate.
     var isUntouched: Bool {
         watch.withLock { watch in
             if watch.failure != nil { return false }

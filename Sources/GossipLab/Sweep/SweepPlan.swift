@@ -7,16 +7,16 @@ import Search
 ///
 /// `--topology grid,heap --batch-interval 0ms,100ms --runs 3` has 4 combinations and 12 runs. An
 /// option with its values is an *axis*. Any option can be varied, because the values go through the
-/// same parser as those of `run`.
+/// same parser as those of `gossip-lab run`.
 ///
-/// A *model* is one way in which earlier releases simulated differently, such as memberlist sending
-/// values to nodes that were declared dead. Most have a flag that selects them, here
-/// `--legacy-memberlist`. A sweep that such a release has begun continues with its models, so the
-/// plan keeps its arguments, to be made again with them.
+/// A *legacy model* is one way in which earlier releases simulated differently, such as memberlist
+/// sending values to nodes that were declared dead. Most have a flag that selects them, here
+/// `--legacy-memberlist`. A sweep that such a release has begun continues with that release's
+/// models. The plan therefore keeps its arguments, so that it can be created again with the models.
 struct SweepPlan {
     private static let defaultSeedCount = 10
 
-    /// The default number of seeds if a large cluster gets values at an interval. Each such run
+    /// The default number of seeds for a large cluster with `--value-interval`. Each such run
     /// averages thousands of deliveries. The default depends only on the scenario, so that a sweep
     /// can be resumed on any machine.
     private static let fewSeedCount = 3
@@ -26,27 +26,28 @@ struct SweepPlan {
     private(set) var combinations: [Scenario]
     /// The seeds that every combination is run with.
     let seeds: [UInt64]
-    /// The earlier models with which the sweep's file was begun; empty for a new sweep.
+    /// The legacy models with which the sweep's file was begun; empty for a new sweep.
     let legacyModels: [LegacyModel]
-    /// The version that has continued the file without those models; nil if none has.
+    /// The version of the program that has added runs to the file without the `legacyModels`; nil
+    /// if none has.
     var versionWithoutLegacyModels: String?
     /// True if the file has runs that match one of the `combinations` only after a model's flag is
     /// set or cleared, for example because their release stored a flag that had no effect.
     var hasRunsInLegacyForm = false
-    /// The settings that any value of any option gives.
+    /// The settings of all axes together, which tell whether the user gave an option at all.
     let givenSettings: GivenSettings
     /// The warnings about options without an effect in any combination, and about ambiguous values.
     let warnings: [String]
-    /// The name of the preset, if any, that was given for each combination. A key is a combination
-    /// whose seed is set to 0, so that the runs with all seeds share it.
+    /// The value of `--preset` for each combination that has one. A key is the combination's
+    /// scenario with the seed 0, so that the runs with all seeds have the same key.
     private(set) var presets: [Scenario: String] = [:]
-    /// The challenge, if any, that was given for each combination, with the keys of `presets`.
+    /// The value of `--challenge` for each combination that has one, keyed like `presets`.
     private(set) var challenges: [Scenario: BroadcastChallenge] = [:]
 
     private let arguments: [String]
     /// The value of `--runs`; nil if there is none.
     private let seedCount: Int?
-    /// The text of `--do`; nil if there is none.
+    /// The text of `--do`, timed commands such as `kill n3@2`; nil if there is none.
     private let commands: String?
 
     /// Creates the plan for `arguments`: options of a scenario, with lists and ranges among the
@@ -71,11 +72,12 @@ struct SweepPlan {
         let allSeeds = try Self.seeds(from: seedValues, count: seedCount)
         try Self.checkRunCount(of: axes, seedCount: allSeeds.count)
 
-        // 2. The combinations, each as its run with the first seed. Under an earlier model, values
-        // that differ today may give the same run. `space` sets `skipsInactive` for a combination
-        // in which an option has no effect, like a gossip interval without anti-entropy.
+        // 2. The combinations, each as its run with the first seed. Two combinations with the same
+        // scenario are usually a mistake, but a legacy model may remove their difference.
         let space = try ParameterSpace(axes)
         let found = try space.combinations(mayRepeat: !models.isEmpty) { settings, skipsInactive in
+            // `skipsInactive` leaves out options that have no effect in this combination, like a
+            // gossip interval without anti-entropy.
             try settings.firstRun(
                 seed: allSeeds[0], commandText: commands, models: models,
                 skipsInactive: skipsInactive)
@@ -88,7 +90,7 @@ struct SweepPlan {
             challenges[key] = combination.settings.challenge
         }
 
-        // 3. The warnings.
+        // 3. The warnings. With `--do`, no option is reported as having no effect.
         givenSettings = space.settingsPerAxis.joined().reduce(GivenSettings()) { $0.adding($1) }
         let ineffective =
             commands == nil ? givenSettings.ineffectiveOptionWarnings(in: scenarios) : []
@@ -96,7 +98,8 @@ struct SweepPlan {
         warnings = ineffective + ambiguous
 
         // 4. Only the scenarios tell whether fewer seeds are enough.
-        let hasDefaultSeedCount = seedCount == nil && seedValues.count <= 1
+        let hasSeedList = seedValues.count > 1
+        let hasDefaultSeedCount = seedCount == nil && !hasSeedList
         let needsFewSeeds = hasDefaultSeedCount && scenarios.contains(where: Self.hasManyDeliveries)
         seeds = needsFewSeeds ? Array(allSeeds.prefix(Self.fewSeedCount)) : allSeeds
     }
@@ -130,13 +133,14 @@ struct SweepPlan {
         for axis in axes { runCount *= Double(axis.argumentsPerValue.count) }
 
         guard runCount <= Double(SweepOutline.maxRunCount) else {
+            // The number in the message is capped, so that converting it to `Int` cannot overflow.
             throw ValidationError(
                 "these are \(Int(min(runCount, 1e15))) runs, and a sweep has at most "
                     + "\(SweepOutline.maxRunCount): shorten a list, or take fewer '--runs'.")
         }
     }
 
-    /// True if a large cluster gets values at an interval, so that `fewSeedCount` is enough.
+    /// Returns true for a large cluster with `--value-interval`, so that `fewSeedCount` is enough.
     private static func hasManyDeliveries(_ scenario: Scenario) -> Bool {
         scenario.workload.valueInterval != nil && scenario.nodeCount >= 1_000
     }
@@ -154,13 +158,15 @@ struct SweepPlan {
         combinations[index % combinations.count].seeded(seeds[index / combinations.count])
     }
 
-    /// Returns the indices of the runs of `shard`, ascending; all if it is nil.
+    /// Returns the indices of the runs in `shard`, a part of the sweep such as `--shard 3/20`, in
+    /// ascending order; the indices of all runs if `shard` is nil.
     func indices(in shard: Shard?) -> [Int] {
         shard?.runIndices(of: combinations, seedCount: seeds.count) ?? Array(0..<runCount)
     }
 
     /// Returns the function that gives the job of the run at an index. A job is the run's place in
-    /// the sweep, which is stored with the run.
+    /// the sweep, which is stored with the run. `criteria` are the user's goals and the chart's
+    /// axes.
     func jobFactory(comparing criteria: SweepCriteriaText, in shard: Shard?)
         -> @Sendable (Int) -> SweepJob
     {
@@ -173,8 +179,9 @@ struct SweepPlan {
         }
     }
 
-    /// Returns the description of the whole sweep, which every job contains.
+    /// Returns the *outline*, the description of the whole sweep that every job contains.
     private func outline(comparing criteria: SweepCriteriaText) -> SweepOutline {
+        // An input that cannot be read again, such as a pipe, is replaced with its contents.
         var allArguments = arguments.withInlineInputs(of: combinations)
         if let seedCount { allArguments += ["--runs", String(seedCount)] }
         if let commands { allArguments += ["--do", commands] }
@@ -189,8 +196,9 @@ struct SweepPlan {
 
     // MARK: Continuing the sweep of an earlier release
 
-    /// Returns the plan with the earlier models that the `stored` run of `release` has; nil if the
-    /// arguments allow none that makes a difference.
+    /// Returns the plan with the legacy models of `stored`, a run that `release` has written.
+    /// Returns nil if no model is added, because each is ruled out by the arguments or changes no
+    /// run.
     func withLegacyModelsOfRun(_ stored: Scenario, writtenBy release: ReleaseNumber) -> SweepPlan? {
         var plan = self
         for model in LegacyModel.candidates(for: stored, of: release, among: combinations) {
@@ -199,20 +207,23 @@ struct SweepPlan {
         return plan.legacyModels == legacyModels ? nil : plan
     }
 
-    /// Returns the plan with the earlier models under which `collection` has runs of this very
-    /// sweep, such as the shards of an earlier release; otherwise the plan itself.
+    /// Returns this plan with legacy models if the stored runs in `collection` belong to that plan,
+    /// as the shards of an earlier release may; otherwise this plan unchanged.
+    ///
+    /// Each stored run names its sweep by an ID. The ID depends on the sweep's combinations, and so
+    /// on its legacy models.
     func withLegacyModels(ofSweepIn collection: RunCollection) -> SweepPlan {
         let storedIDs = collection.namedSweeps.map(\.outline.id)
         if storedIDs.isEmpty || storedIDs.contains(SweepOutline.id(of: combinations)) {
             return self
         }
 
-        // The ID of a sweep depends on its combinations, and so on its models. Try the models of
-        // each stored sweep's first combination, until the IDs are equal. With `.current` as the
-        // release, no model is tried that only the files of old releases can have.
+        // Try the models of each stored sweep's first combination, until the IDs are equal.
         for sweep in collection.namedSweeps {
             guard let firstIndex = sweep.combinationIndices.min() else { continue }
             let stored = collection.combinations[firstIndex]
+
+            // With the release `.current`, models that only old files can imply are not tried.
             guard let older = withLegacyModelsOfRun(stored, writtenBy: .current) else { continue }
             if SweepOutline.id(of: older.combinations) == sweep.outline.id { return older }
         }

@@ -4,14 +4,17 @@ import Formats
 
 /// The runs that one command is responsible for: a whole sweep or a shard of it.
 ///
-/// It joins the `plan` with the runs that are already stored, in `--output` or in the files of
-/// `--skip`. With `--shard 3/20`, `sweep` has only that part of the plan's runs, so an index in
+/// A *sweep* runs every *combination* of some options with several seeds, and its `plan` lists
+/// these runs. A *shard* is a part of them; `gossip-lab report` later joins the shards' files.
+///
+/// This type joins the `plan` with the runs that are already stored, in `--output` or in the files
+/// of `--skip`. With `--shard 3/20`, `sweep` has only that part of the plan's runs, so an index in
 /// `sweep` need not be the run's index in `plan`.
 ///
 /// Stored runs may come from an earlier release. The plan then adopts that release's behaviour, its
 /// legacy *models*, such as `--legacy-memberlist`, so that old and new runs are comparable.
 struct SweepWork {
-    /// The plan, with the models that its file was begun with.
+    /// The plan, with the legacy models of the stored runs.
     let plan: SweepPlan
     /// The file of `--output`; nil if there is none.
     let file: SweepFile?
@@ -20,10 +23,11 @@ struct SweepWork {
     /// Returns the *job* of the run with an index in `sweep`: the run's place in the whole sweep,
     /// which is stored with its results.
     let jobForRun: @Sendable (Int) -> SweepJob
-    /// `origins[i]` is the program that has made, or will make, run i of `sweep`.
+    /// `origins[i]` is the version of the program that has made, or will make, run i of `sweep`.
     private let origins: [Provenance]
-    /// True if some runs were stored with other *criteria*, the goals and the chart's axes, and the
-    /// answer will come from `gossip-lab report`, which takes the criteria from the stored runs.
+    /// True if the user must be warned that this command's *criteria*, its goals and the chart's
+    /// axes, differ from those of some stored runs. That matters only if `gossip-lab report` will
+    /// give the answer, because it takes the criteria from the stored runs.
     private let hasOtherCriteria: Bool
     /// The file that a warning about legacy models names: that of `--output`, or nil if the models
     /// come from the files of `--skip`.
@@ -35,17 +39,17 @@ struct SweepWork {
         let outputPath = Self.outputPath(of: command)
         let skipped = try Self.readSkipFiles(of: command, except: outputPath)
 
-        // 1. Settle the plan. The typed plan adopts the legacy models of the skipped files, and
-        // then those of the output.
-        let planOfSkipped = typedPlan.withLegacyModels(ofSweepIn: skipped)
+        // 1. Settle the plan. The plan of the command line adopts the legacy models of the files of
+        // `--skip`. Opening the output file then adds the legacy models of that file.
+        let planAfterSkip = typedPlan.withLegacyModels(ofSweepIn: skipped)
         let use: LineFile.Use = command.listJobs ? .reading : .appending
-        let file = try outputPath.map { try SweepFile(path: $0, plan: planOfSkipped, for: use) }
-        let plan = file?.plan ?? planOfSkipped
+        let file = try outputPath.map { try SweepFile(path: $0, plan: planAfterSkip, for: use) }
+        let plan = file?.plan ?? planAfterSkip
         self.file = file
         self.plan = plan
 
-        let areModelsFromSkipped = !planOfSkipped.legacyModels.isEmpty
-        pathWithModels = areModelsFromSkipped ? nil : outputPath
+        let areModelsFromSkip = !planAfterSkip.legacyModels.isEmpty
+        pathWithModels = areModelsFromSkip ? nil : outputPath
 
         // 2. Pick this command's runs from the plan.
         let criteria = command.axes.criteriaText
@@ -54,7 +58,8 @@ struct SweepWork {
         jobForRun = { jobInPlan(planIndices[$0]) }
         let runs = planIndices.map { plan[$0] }
 
-        // 3. Find their stored results. The outline, which identifies the sweep, is in every job.
+        // 3. Find the stored results, in the output file or else in the files of `--skip`.
+        // Every job has the same *outline*, which identifies the sweep, so any job can supply it.
         let skippedRuns = SkippedRuns(skipped, outline: jobInPlan(0).outline)
         let storedRuns = zip(planIndices, runs).map { planIndex, run -> StoredRun? in
             if let inOutput = file?.storedRuns[planIndex] { return inOutput }
@@ -71,14 +76,15 @@ struct SweepWork {
             leavesAnswerToReport && Self.hasCriteria(otherThan: criteria, in: storedRuns)
     }
 
-    /// Returns the file of `--output`; nil if there is none. `--list-jobs` does not create it.
+    /// Returns the file of `--output`; nil if there is none. Also nil if `--list-jobs` finds no
+    /// such file, because listing must not create the file.
     private static func outputPath(of command: SweepCommand) -> String? {
         guard let path = command.output else { return nil }
         if command.listJobs, !LineFile.exists(at: path) { return nil }
         return path
     }
 
-    /// Reads the files of `--skip`, without the output, which a pattern for them may match too.
+    /// Reads the files of `--skip`, except for the output file, which `--skip *.ndjson` may match.
     private static func readSkipFiles(
         of command: SweepCommand, except outputPath: String?
     ) throws -> RunCollection {
@@ -92,7 +98,8 @@ struct SweepWork {
     {
         runs.contains { run in
             guard let run else { return false }
-            return (run.criteria ?? SweepCriteriaText()) != criteria
+            let noCriteria = SweepCriteriaText()
+            return (run.criteria ?? noCriteria) != criteria
         }
     }
 
@@ -102,6 +109,7 @@ struct SweepWork {
     func printWarnings() {
         let missingIndices = sweep.missingRunIndices
 
+        // The file's notice is about lines that are not runs.
         var warnings = [file?.notice, remarkOnModels].compactMap(\.self)
         if !missingIndices.isEmpty, let correction {
             warnings.append("\(correction) in the new runs")
@@ -115,7 +123,8 @@ struct SweepWork {
         Scenario.warnAboutSettingsAndCost(of: missingIndices.lazy.map { sweep.runs[$0] })
     }
 
-    /// The notice on a stored run that would be different today; nil if there is none.
+    /// The notice on the first stored run that would be different today, such as `the protocol was
+    /// corrected after version 0.12.0, so details may differ`; nil if there is none.
     private var correction: String? {
         for (origin, run) in zip(origins, sweep.runs) where origin != .current {
             if let notice = origin.release.correctionNotice(for: PlannedRun(run)) { return notice }
@@ -132,7 +141,7 @@ struct SweepWork {
         let models = plan.legacyModels.map(\.optionOrSubject).joined(separator: " and ")
         var remark = "\(subject) begun with an earlier model, so the sweep continues with \(models)"
 
-        // Another version has continued the file without the models, so it has both kinds of run.
+        // If some version has added runs without the models, the file has runs of both kinds.
         if let version = plan.versionWithoutLegacyModels {
             remark += "; its runs from \(version) lack that, and only 'report' keeps them apart"
         }
@@ -175,7 +184,8 @@ struct SweepWork {
 /// The runs in the files of `--skip`, which may come from this sweep or from others.
 private struct SkippedRuns {
     private let collection: RunCollection
-    /// The combinations, with seed 0, that have a line of this very sweep in the files.
+    /// The combinations for which the files have a run that was made for this sweep, and not for
+    /// another. A combination is represented by its scenario with the seed 0.
     private let combinationsOfSweep: Set<Scenario>
 
     /// Creates the runs in `collection` for the sweep with `outline`.
@@ -186,7 +196,11 @@ private struct SkippedRuns {
 
     /// Returns the stored result of `run`; nil if the sweep must make that run itself.
     func result(of run: Scenario, hasFirstSeed: Bool) -> StoredRun? {
-        guard !collection.runKeys.isEmpty, let stored = collection[run.asStored] else { return nil }
+        // `asStored` is the scenario as it is read back from a file.
+        let hasAnyRuns = !collection.runKeys.isEmpty
+        guard hasAnyRuns, let stored = collection[run.asStored] else { return nil }
+
+        // A run from a version of the simulation engine with other events is not comparable.
         guard stored.origin.engine.hasSameEvents(as: .current) else { return nil }
 
         // A report needs one line of this sweep to know that a combination belongs to it. So if the

@@ -1,0 +1,44 @@
+import Engine
+import Files
+import Formats
+import Maelstrom
+import Search
+
+/// Writes each finished run of a sweep as one line of JSON or CSV, to a file or to standard output.
+///
+/// A *sweep* runs every combination of some options with several seeds. A run's *job* is its place
+/// in the sweep, which a line of JSON records along with the results.
+struct RunWriter: Sendable {
+    /// The file of `--output`; nil for standard output.
+    let file: SweepFile?
+    /// The columns of the CSV; nil for JSON.
+    let table: RunTable?
+    /// Returns the job of the run at an index.
+    let job: @Sendable (Int) -> SweepJob
+
+    /// Writes the header of a table. Lines of JSON have none.
+    func writeHeader() throws {
+        if let table { try write(line: table.header) }
+    }
+
+    /// Writes the line of a run from its `results`: its full report, and its outcome in numbers.
+    func write(_ results: RunPool.Results, ofRunAt index: Int) throws {
+        let (report, outcome) = results
+        if let table {
+            try write(line: table.row(of: report.scenario, outcome))
+        } else {
+            try write(line: job(index).line(of: report, outcome).description)
+        }
+    }
+
+    private func write(line: String) throws {
+        if let file {
+            try file.append(line)
+        } else if table != nil {
+            // A line of CSV is already escaped.
+            try StandardOutput.writeRawLine(line)
+        } else {
+            try StandardOutput.writeJSON(line)
+        }
+    }
+}
