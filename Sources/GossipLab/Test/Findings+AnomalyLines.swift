@@ -1,20 +1,23 @@
 import Checkers
 import Workloads
 
-/// The lines of a report that list a checker's anomalies. `found` has those that are forbidden, and
-/// `allowed` has the others:
+/// The lines of a report that list the *anomalies* that a checker has found in clients' operations,
+/// each with its count. `G1a`, for example, is the read of a value from a refused transaction.
+///
+/// A *consistency model*, such as `read-committed`, forbids some anomalies and allows others.
+/// `found` lists the forbidden ones:
 ///
 ///     found        G1a (2)
 ///     allowed      G2-item (5)
 ///     judged by    read-committed
 extension Findings {
-    /// Returns the lines after the counterexample: the anomalies by name, and the consistency
-    /// models. `source` says where the models came from, such as `the default`; nil for the command
-    /// line.
+    /// Returns these three lines, without those that would be empty. `source` says where the
+    /// models came from, such as `the default`; nil if the user has named them.
     func anomalyLines(
         in workload: any MaelstromWorkload, _ options: WorkloadOptions, modelSource source: String?
     ) -> [String] {
-        // Anomalies that Maelstrom does not name have the workload's name as their type.
+        // List only the anomalies that have a name of their own in the test tool Maelstrom. The
+        // others have the workload's name, such as `broadcast`, as their type.
         let named = anomalies.filter { $0.type != workload.name }
         var facts = [
             Fact("found", Self.list(of: named.filter(\.isForbidden))),
@@ -24,7 +27,10 @@ extension Findings {
         if workload.supportedOptions.contains(.consistencyModels) {
             var rules = options.consistencyModels.map(\.name).joined(separator: ", ")
             if let source { rules += " (\(source))" }
-            if options.keyOrder != .ofTransactions { rules += ", \(options.keyOrder) keys" }
+
+            // The user may add an assumption about each key: `serializable, linearizable keys`.
+            let assumesKeyOrder = options.keyOrder != .ofTransactions
+            if assumesKeyOrder { rules += ", \(options.keyOrder) keys" }
             facts.append(Fact("judged by", rules))
         }
 

@@ -4,7 +4,9 @@ import Search
 import Text
 
 /// The report on a *minimal run*: the smallest run that shrinking has found to fail in the same way
-/// as a larger one.
+/// as a larger one. *Shrinking* tries runs with fewer nodes, requests and faults.
+///
+/// A `Fact` is a line of the report: a label, and a text beside it.
 extension MinimalRun {
     /// The report: a headline, the timeline, the conclusion, and the command that repeats the run.
     var text: String {
@@ -17,7 +19,9 @@ extension MinimalRun {
 
     /// For example, `minimal      2 nodes, 3 requests, no fault, 500 ms: fails in 10 of 10 runs`.
     private var headline: String {
-        let faultCount = scenario.faults.count + scenario.nemesis.families.count
+        // Each scheduled fault counts, and each kind of random fault, such as partitions.
+        let randomFaultKinds = scenario.nemesis.families
+        let faultCount = scenario.faults.count + randomFaultKinds.count
         let sizes = [
             scenario.nodeCount.withNoun("node"),
             requestCount.withNoun("request"),
@@ -27,9 +31,10 @@ extension MinimalRun {
         return Fact("minimal", "\(sizes.joined(separator: ", ")): \(reproducibilityText)").line
     }
 
-    /// The lines below the events of real nodes: the result and the advice.
+    /// The lines below the timeline: the result, its evidence and the advice. Empty for a
+    /// simulated run, as opposed to a run of real programs.
     var conclusion: [String] {
-        let isSimulated = path == nil
+        let isSimulated = path == nil  // Only a run of real programs is stored in a folder.
         if isSimulated { return [] }
 
         var facts = [Fact("result", verdictReason)] + evidence.map { Fact("", $0) }

@@ -1,12 +1,14 @@
 import ArgumentParser
 import Files
 
-/// A stand-in for `maelstrom serve`, which existing scripts may call.
+/// A stand-in for `maelstrom serve`, which existing scripts may call. In the test tool Maelstrom,
+/// that command starts a web server with the results.
 struct ServeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "serve", abstract: "Say which commands show the last test.",
         shouldDisplay: false)
 
+    /// Any arguments are accepted, and ignored.
     @Argument(parsing: .captureForPassthrough) var words: [String] = []
 
     func run() throws {

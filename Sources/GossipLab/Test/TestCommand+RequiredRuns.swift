@@ -5,11 +5,15 @@ import Formats
 import Harness
 import Maelstrom
 
-/// The runs that `--must-pass` adds, because a challenge may need one with partitions and one
-/// without.
+/// The runs that `gossip-lab test --must-pass` adds to those that the user has asked for.
 ///
-/// A *gap* is a reason why a run is not judged in its challenge, such as faults that the
-/// challenge's limits are not meant for. Each added run gets one line:
+/// A *challenge* is an exercise, such as 3d of Gossip Glomers. It may need two runs: one without
+/// faults, which must keep the challenge's *limits* on messages and latency, and one with network
+/// partitions, which need only be correct.
+///
+/// A run is *valid* if its replies are correct, and *passed* if it also meets its challenge. A
+/// *gap* is a reason why a valid run cannot be judged in its challenge, such as faults that the
+/// limits are not meant for. Each added run gets one line:
 ///
 ///     partitions   a second run, with seed 7: passed
 extension TestCommand {
@@ -21,7 +25,8 @@ extension TestCommand {
     func finishMustPassTest(_ initial: TestResult) throws -> TestResult {
         var addedRuns: [AddedRun] = []
         var whole = initial
-        if initial.exitStatus == 0 { whole = try addRequiredRuns(to: initial, &addedRuns) }
+        let isValid = initial.exitStatus == 0
+        if isValid { whole = try addRequiredRuns(to: initial, &addedRuns) }
 
         // Only a JSON report waits for the final verdict. A text report has been written already.
         guard let report = initial.pendingReport else { return whole }
@@ -56,7 +61,9 @@ extension TestCommand {
             if judged.exitStatus != 0 { return judged }
         }
 
-        if initial.outcomes.allSatisfy(\.lacksPartitions) {
+        let needsPartitions = initial.outcomes.allSatisfy(\.lacksPartitions)
+        if needsPartitions {
+            // `partitioned` searches for a seed whose partitions suit the challenge.
             guard let plan = try plan.partitioned else {
                 StandardError.writeLine(
                     "Error: no partition separates nodes: raise '--time-limit'.")
@@ -69,6 +76,7 @@ extension TestCommand {
             if added.exitStatus != 0 { return added }
         }
 
+        // The exit status stays 0 here: the caller turns remaining gaps into "unknown".
         if !judged.challengeGaps.isEmpty {
             let verdict = ChallengeVerdict.notJudged(judged.challengeGaps).text
             StandardError.writeLine("'--must-pass' fails, because the challenge was \(verdict).")
@@ -76,15 +84,17 @@ extension TestCommand {
         return judged
     }
 
-    /// Runs `plan`, and prints a line that ends with the kind of failure, or else with `verdict`.
-    /// With JSON output, the line goes to standard error, so that the output remains one document.
+    /// Runs `plan`, and prints a line that ends with the kind of failure, or else with the word
+    /// from `verdict`. With JSON output, the line goes to standard error, so that the output
+    /// remains one document.
     ///
-    /// If the run passes, `store/latest` points to the previous run again. If it fails, text output
-    /// continues with its full report.
+    /// Each run points the link `store/latest` at its own folder. If the added run passes, the link
+    /// is put back to the previous run. If it fails, text output continues with its full report.
     private func addRun(
         _ plan: TestPlan, titled title: String, to addedRuns: inout [AddedRun],
         verdict: (TestPool.Outcome) -> String
     ) throws -> TestResult {
+        // Nodes that keep data on disk get a fresh folder, without the values of earlier runs.
         let plan = plan.usingDataSubfolder(title.replacing(" ", with: "-"))
         let progress = ProgressLine()
         let pool = TestPool(storingIn: store, mustPass: true)
@@ -92,6 +102,8 @@ extension TestCommand {
 
         let outcomes = pool.run([plan]) { progress.update { "the run with \(title)" } }.outcomes
         progress.clear()
+
+        // The outcome is nil if the run has not finished.
         guard let outcome = outcomes.compactMap(\.self).first else {
             if ProgressLine.isInterrupted {
                 return TestResult(exitStatus: ExitCode.interrupted.rawValue)
@@ -144,8 +156,8 @@ extension TestCommand.TestResult {
             ("store", .string(outcome.path)),
         ]
 
-        // The verdict is that of a test with only this run. A run with partitions need only be
-        // valid: no limit is meant for it.
+        // The verdict is that of a test with only this run. Gaps are taken from `outcomes`, so a
+        // run with partitions is left out of them: it need only be valid.
         var result = Self(exitStatus: outcome.exitStatus)
         if outcome.failure != nil { result.failures = [outcome] }
         let doLimitsApply = outcome.faultFamilies.isEmpty
@@ -161,7 +173,7 @@ extension TestCommand.TestResult {
         let verdict: ChallengeVerdict =
             switch finalStatus {
             case 0: .passed
-            case TestCommand.invalidStatus: .notPassed([])
+            case TestCommand.invalidStatus: .notPassed([])  // The reasons come from `failures`.
             default: .notJudged(challengeGaps)
             }
 
@@ -178,6 +190,8 @@ extension TestCommand.TestResult {
 extension TestPool.Outcome {
     /// The kind of failure, without the words "not passed"; nil if the run has not failed.
     fileprivate var failureKind: String? {
+        // A valid run fails through an objection, such as a deadlock. Its `failure` is then
+        // `not passed (deadlock)`, and the objection's `kind` is `deadlock`.
         if let objection, failure == objection.failure { return objection.kind }
         return failure
     }

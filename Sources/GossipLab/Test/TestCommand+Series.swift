@@ -7,7 +7,9 @@ import Maelstrom
 
 /// The test with many seeds: `--runs 50`, or `--until-failure`.
 ///
-/// `TestSeries` schedules the runs, and `TestSeriesReport` describes their outcomes.
+/// Each *run* starts the user's nodes with another random seed. `TestSeries` schedules the runs, a
+/// `TestPool` executes them, and `TestSeriesReport` describes their outcomes. A run that is valid
+/// may still have an *objection*, such as a deadlock or too many messages.
 extension TestCommand {
     /// The limit for `--until-failure` without `--runs`.
     private static let maxRuns = 100_000
@@ -24,17 +26,19 @@ extension TestCommand {
             progress.update { Self.progressText(of: pool, total: requestedCount, since: start) }
         }
         progress.clear()
+
+        // An obstacle, such as an unusable folder for the results, has stopped the series.
         if let obstacle = pool.obstacle {
             StandardError.writeLine("Error: \(obstacle).")
             return TestResult(exitStatus: Self.noVerdictStatus)
         }
 
-        // Point `latest` at the interesting run, not at the run that happened to start last.
-        // Without a failure, that is a valid run with an objection, such as an exceeded limit.
+        // Point the link `store/latest` at a failed run, or else at a run with an objection, and
+        // not at the run that happened to start last. Prefer a run that is quick to repeat.
         let outcomes = series.outcomes
         let failures = outcomes.quickestFirst.filter { $0.failure != nil }
-        let firstNotPassed = outcomes.quickestFirst.first { $0.objection != nil }
-        if let interesting = failures.first ?? firstNotPassed {
+        let firstWithObjection = outcomes.quickestFirst.first { $0.objection != nil }
+        if let interesting = failures.first ?? firstWithObjection {
             RunStore.linkAsLatest(interesting.path, in: store)
         }
 
@@ -60,7 +64,7 @@ extension TestCommand {
     }
 
     /// Returns the progress of a series, such as `12 of 50 runs, 1 failed, about 9 s left`. `total`
-    /// is nil for an endless series.
+    /// is nil for `--until-failure` without `--runs`.
     private static func progressText(
         of pool: TestPool, total: Int?, since start: ContinuousClock.Instant
     ) -> String {

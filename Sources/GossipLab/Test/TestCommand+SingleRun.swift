@@ -10,6 +10,9 @@ import Workloads
 ///
 /// Progress and mistakes go to standard error while the nodes run, and the report follows at the
 /// end. An *attempt* is one start of the nodes; if it is inconclusive, another replaces it.
+///
+/// By default, nodes run in *virtual time*, which skips ahead while all of them sleep. For that,
+/// the tester *traces* their processes, as a debugger does.
 extension TestCommand {
     private enum Attempt {
         case ended(TestResult)
@@ -27,9 +30,8 @@ extension TestCommand {
             switch try attempt(plan) {
             case .ended(let result): return result
             case .inconclusive(let rerun):
-                // A node may fail to start because it is traced, which virtual time requires. Only
-                // the rerun, without tracing, shows whether that was the cause, so there is nothing
-                // to announce yet.
+                // Announce the rerun, except after a node has failed to start. Tracing may have
+                // caused that failure, but only the rerun, which is not traced, can show it.
                 if rerun.cause != .failedStartup {
                     StandardError.writeLine("Note: \(rerun.announcement)")
                 }
@@ -45,7 +47,8 @@ extension TestCommand {
         } catch {
             let reason = TestRun.startFailureReason(for: error, plan, storingIn: store)
             StandardError.writeLine("Error: \(reason).")
-            let status = error is ProgramFailure ? Self.noVerdictStatus : Self.usageError.rawValue
+            let isProgramToBlame = error is ProgramFailure
+            let status = isProgramToBlame ? Self.noVerdictStatus : Self.usageError.rawValue
             return .ended(TestResult(exitStatus: status))
         }
 
@@ -53,12 +56,16 @@ extension TestCommand {
         var printer = TestRunPrinter(
             for: self, plan: plan, folder: run.store.path, progress: progress)
 
-        // Look for anomalies at most once a second, and print a mistake only after a second of real
-        // time. In virtual time, most runs end before anyone could read an earlier message.
+        // An anomaly is a violation in the clients' replies, such as a lost value.
         run.reportFirstAnomaly(checkInterval: .seconds(1))
         while run.state.isActive {
-            printer.show(run.runTurn(), mistakesOlderThan: .seconds(1))
-            guard progress.update(showing: { run.progressText }) else { break }
+            let notifications = run.runTurn()
+            // Print a mistake only after a second of real time. In virtual time, most runs end
+            // before anyone could read an earlier message.
+            printer.show(notifications, mistakesOlderThan: .seconds(1))
+
+            let shouldContinue = progress.update(showing: { run.progressText })
+            guard shouldContinue else { break }  // The user has pressed Ctrl-C.
         }
         progress.clear()
 
@@ -82,7 +89,8 @@ extension TestCommand {
     }
 
     private func result(of run: TestRun, pendingReport: JSONValue?) -> TestResult {
-        if run.record.isPartial {
+        let wasEndedEarly = run.record.isPartial
+        if wasEndedEarly {
             let status = ExitCode.interrupted.rawValue
             return TestResult(exitStatus: status, pendingReport: pendingReport)
         }
@@ -103,6 +111,8 @@ extension TestCommand {
 
         let pendingReport = try writeOrWithhold(
             run.record.reportText(logPath: run.store.path), run.record.json)
+
+        // Like the test tool Maelstrom, end with its closing words if the run has a verdict.
         if Self.isStartedAsMaelstrom && format == .text && run.record.isJudged {
             try StandardOutput.writeRawLine("\n\(run.record.maelstromClosingText)")
         }
@@ -126,6 +136,8 @@ extension TestRun {
         let elapsedSeconds = Int(now.sinceStart.inSeconds)
         let limitSeconds = Int(limit.inSeconds)
         if elapsedSeconds < limitSeconds { return "\(elapsedSeconds) s of \(limitSeconds) s" }
+
+        // The clients have stopped. Some workloads now let the nodes recover, before a last read.
         return record.plan.workload.hasFinalReads ? "recovering" : "waiting for the last replies"
     }
 }

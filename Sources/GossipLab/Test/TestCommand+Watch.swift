@@ -8,8 +8,9 @@ import Synchronization
 
 /// Watch mode (`--watch`): tests the program again after each edit.
 ///
-/// It remembers the failed runs, and the *minimal run*: the smallest run that shrinking has found
-/// to fail in the same way. They come first after an edit, which then gets an answer such as:
+/// After a failure, it *shrinks* the run: it searches for the smallest run that fails in the same
+/// way, the *minimal run*. After an edit, it first repeats the minimal run and the random seeds
+/// that had failed, and answers with lines (each a `Fact`) such as:
 ///
 ///     minimal run  valid now
 ///     seed 103     still fails: lost values
@@ -27,23 +28,29 @@ extension TestCommand {
         let plan = try plan
         let program = WatchedProgram(
             path: plan.program, arguments: plan.arguments, build: plan.build)
-        if plan.build != nil && WatchedProgram.hasSources(in: store) {
+
+        // With `--build`, the sources are watched, and otherwise the program itself.
+        let watchesSources = plan.build != nil
+        if watchesSources && WatchedProgram.hasSources(in: store) {
             StandardError.writeLine(
                 "Note: the runs are stored beside the sources in '\(store)'; '--store' names "
                     + "another folder.")
         }
-        let watched = plan.build == nil ? "program" : "sources"
+        let watched = watchesSources ? "sources" : "program"
         let waitingNotice = "Waiting for a change to the \(watched). Ctrl-C quits."
 
         var failures: [TestPool.Outcome] = []
         var minimal: MinimalRun?
         while true {
-            if try build(program.build) {
+            let isBuilt = try build(program.build)
+            if isBuilt {
                 try retry(&minimal, &failures)
-                if minimal == nil && failures.isEmpty { failures = try runWholeTest().failures }
+                let areKnownFailuresFixed = minimal == nil && failures.isEmpty
+                if areKnownFailuresFixed { failures = try runWholeTest().failures }
 
                 StandardError.writeLine(waitingNotice)
-                minimal = try shrink(minimal, or: failures.first, until: program) ?? minimal
+                let shrunk = try shrink(minimal, or: failures.first, untilChangeOf: program)
+                if let shrunk { minimal = shrunk }
             } else {
                 StandardError.writeLine(waitingNotice)
             }
@@ -56,10 +63,10 @@ extension TestCommand {
 
     // MARK: Between changes
 
-    /// Shrinks the failure until `program` changes, and prints the minimal run. Returns nil if
+    /// Shrinks `minimal` further, or else `failure`, and prints the new minimal run. Returns nil if
     /// there is nothing to shrink, or if the search fails, which it reports.
     private func shrink(
-        _ minimal: MinimalRun?, or failure: TestPool.Outcome?, until program: WatchedProgram
+        _ minimal: MinimalRun?, or failure: TestPool.Outcome?, untilChangeOf program: WatchedProgram
     ) throws -> MinimalRun? {
         guard let path = Self.folderToShrink(minimal, or: failure) else { return nil }
 
@@ -119,10 +126,10 @@ extension TestCommand {
     /// the runs that still fail.
     ///
     /// A program that is correct for the whole test may fail a smaller run, such as one that lacks
-    /// the node which the program uses as its hub. So a new failure of the minimal run counts only
-    /// in two cases:
+    /// the node through which the program relays all messages. So a new failure of the minimal run
+    /// counts only in two cases:
     ///
-    /// - It is a *proof*: the replies have an anomaly that no size of the test excuses.
+    /// - It is a *proof*: the replies are wrong in a way that no size of the test excuses.
     /// - A seed, which is a run of full size, fails in the same way.
     ///
     /// Otherwise the minimal run is reported as `inconclusive`.
@@ -141,15 +148,15 @@ extension TestCommand {
 
         // 2. Repeat the failed seeds, unless the program is already proven wrong.
         let isProvenWrong = repetition?.isProof ?? false
-        let seeds =
-            isProvenWrong ? RepeatedSeeds(outcomes: failures) : try repeatSeeds(of: failures)
+        var seeds = RepeatedSeeds(outcomes: failures)  // Seeds that are not repeated stay failed.
+        if !isProvenWrong { seeds = try repeatSeeds(of: failures) }
         if ProgressLine.isInterrupted { return }
         failures = seeds.outcomes.filter { $0.failure != nil }
 
         // 3. Report, and keep the minimal run if its failure counts.
         var lines = seeds.facts.map(\.line)
         if let run = repetition?.run {
-            let failureKindsOfSeeds = failures.flatMap(\.failures)
+            let failureKindsOfSeeds = failures.flatMap(\.failures)  // Such as `lost values`.
             let seedFailsAlike = failureKindsOfSeeds.contains(run.failureKind)
             if isProvenWrong || seedFailsAlike {
                 minimal = run
@@ -182,7 +189,7 @@ extension TestCommand {
         let activity = plans.count == 1 ? "the seed that failed before" : "seeds that failed before"
         let results = pool.run(plans) { progress.update { activity } }
         progress.clear()
-        let outcomes = results.outcomes.compactMap(\.self)
+        let outcomes = results.outcomes.compactMap(\.self)  // Nil is an unfinished run.
 
         var facts: [Fact] = []
         if let reason = pool.reasonForRealTime {
@@ -195,7 +202,7 @@ extension TestCommand {
 
 extension TestPlan {
     /// Returns the plan with the seed and the random faults of a failed run, and in real time if
-    /// that run needs it.
+    /// that run had used real time under `--stress`. Otherwise idle time may be skipped.
     fileprivate func repeating(_ failure: TestPool.Outcome) -> TestPlan {
         var plan = self
         plan.scenario.seed = failure.seed
@@ -209,6 +216,7 @@ extension TestPool.Outcome {
     /// The verdict on a seed that had failed before, such as `still fails: lost values`.
     fileprivate var textAfterRepetition: String {
         if let failure { return "still fails: \(failure)" }
+        // An objection, such as too many messages, leaves the run valid but not passed.
         if let objection { return "valid now, but \(objection.failure)" }
         return "valid now"
     }

@@ -6,14 +6,16 @@ import Harness
 import Maelstrom
 import Workloads
 
-/// `gossip-lab test`: runs programs as the nodes of a cluster, and judges them.
+/// `gossip-lab test`: runs programs as the nodes of a cluster, and judges them as the test tool
+/// Maelstrom does.
 ///
 ///     gossip-lab test -w echo --bin ./node.py --runs 20
 ///
 /// A *run* starts the nodes once, with one seed. A *test* is a single run (`runOnce`) or a series
 /// with many seeds (`runSeries`), followed by the runs that `--must-pass` adds
 /// (`finishMustPassTest`). `--test-count` repeats the test, and `--watch` repeats it after each
-/// edit (`runWatchMode`). A *challenge* is a Gossip Glomers exercise, such as 3d.
+/// edit (`runWatchMode`). A *challenge* is a Gossip Glomers exercise, such as 3d. It may limit the
+/// messages and latencies of a run without faults, and may require a run with network partitions.
 struct TestCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "test",
@@ -72,7 +74,7 @@ struct TestCommand: ParsableCommand {
                 + "seeds first."))
     var watch = false
 
-    /// Accepted for compatibility, and ignored: virtual time is the default.
+    /// Accepted for compatibility, and ignored: idle time is skipped unless `--real-time` is given.
     @Flag(inversion: .prefixedNo, help: .hidden)
     var skipIdle: Bool?
 
@@ -88,8 +90,11 @@ struct TestCommand: ParsableCommand {
     @Flag(help: "Show every message between nodes when it arrives.")
     var logNetRecv = false
 
+    /// True if several runs execute concurrently.
+    private var isSeries: Bool { runs != nil || untilFailure }
+
     func validate() throws {
-        _ = try options.plan()
+        _ = try options.plan()  // Throws if an option is wrong.
         if isSeries || watch, let option = conflictingOption {
             throw ValidationError(
                 "'\(option)' needs sequential runs: omit either it or '\(repeatingOption)'.")
@@ -105,6 +110,8 @@ struct TestCommand: ParsableCommand {
     /// The first given option that does not go with a series or with watch mode; nil for none.
     private var conflictingOption: String? {
         if testCount > 1 { return "--test-count" }
+
+        // The options that log a run's events conflict only with a series.
         guard isSeries else { return nil }
         if logStderr { return "--log-stderr" }
         if logNetSend { return "--log-net-send" }
@@ -121,8 +128,9 @@ struct TestCommand: ParsableCommand {
         /// The JSON report, if it waits for the runs that `--must-pass` adds.
         var pendingReport: JSONValue?
 
-        /// The reasons why the challenge is not judged, from the first run that has any. Missing
-        /// partitions do not count, because `--must-pass` adds a run with them.
+        /// The reasons why the challenge cannot be judged, such as another node count than it
+        /// prescribes, from the first run that has any. Missing partitions do not count, because
+        /// `--must-pass` adds a run with them.
         var challengeGaps: [ChallengeVerdict.Gap] {
             for outcome in outcomes {
                 let gaps = outcome.reasonsNotJudged.filter { $0 != .noPartitions }
@@ -132,14 +140,13 @@ struct TestCommand: ParsableCommand {
         }
     }
 
-    /// True if several runs execute concurrently.
-    private var isSeries: Bool { runs != nil || untilFailure }
-
-    /// The plan of the first run.
+    /// The plan of the first run: the program, the workload, the network and the seed.
     var plan: TestPlan {
         get throws {
             var plan = try options.plan()
+            // A protocol file runs in our own node program, whose time-outs rule out virtual time.
             plan.usesVirtualTime = !realTime && !plan.runsProtocolFile
+            // Without a dashboard, a run ends when its last node exits, or in a message storm.
             plan.isUnattended = true
             // In watch mode, the user wants the verdict as early as possible.
             plan.failsFast = watch

@@ -8,7 +8,8 @@ import Workloads
 /// A test's log file, such as `store/latest/log.ndjson`, from which the results can be recomputed.
 ///
 /// Each line is a JSON value: first a description of the test, and then what happened in the run.
-/// Open the log, `read` it, and then take the results from `record`.
+/// Those later lines are *notifications*: events such as a message's delivery, and findings such as
+/// a node's mistake. Open the log, `read` it, and then take the results from `record`.
 struct TestLog: ~Copyable {
     private var reader: TestRecord.Reader
     private var lines: NumberedLines
@@ -52,17 +53,19 @@ struct TestLog: ~Copyable {
     private static let advice = "give the log of a run of 'gossip-lab test' as it was written"
 
     /// Reads all events through a `MessageReader`, which finds the broadcast values in the nodes'
-    /// messages. Passes each event to `take` with its client message and, for a delivery, its
-    /// outcome. Returns the reader that has seen them all.
+    /// messages, and returns that `MessageReader`.
+    ///
+    /// `take` gets each event, the client's request or reply if the event has one, and for a
+    /// delivery its outcome, such as useful or redundant.
     mutating func readValues(
         showing progress: ProgressLine,
         _ take: (TimedEvent, ClientMessage?, MessageOutcome?) -> Void
     ) throws(InputFailure) -> MessageReader {
         var messages = MessageReader(record.plan, loggedAt: lines.path)
         try read(showing: progress) { notification in
-            for (item, outcome) in messages.read(notification) {
-                guard case .event(let entry, _, let message) = item else { continue }
-                take(entry, message, outcome)
+            for (decoded, outcome) in messages.read(notification) {
+                guard case .event(let event, _, let clientMessage) = decoded else { continue }
+                take(event, clientMessage, outcome)
             }
         }
         return messages
@@ -76,7 +79,7 @@ struct TestLog: ~Copyable {
     ) throws(InputFailure) {
         while let line = try lines.next() {
             do {
-                // There is no value if the file was cut off within the line.
+                // A line has no JSON if the file was cut off within it.
                 guard let json = try line.json else { return }
                 if let notification = try reader.read(json) { take(notification) }
                 guard progress.update(showing: { "line \(lines.lineNumber)" }) else { return }

@@ -3,7 +3,8 @@ import Formats
 import Harness
 import Workloads
 
-/// The hint that a run has not tested partitions, because its challenge does not require them:
+/// The hint that a run has not tested network partitions, because its *challenge* (an exercise of
+/// Gossip Glomers, such as 3b) does not require them:
 ///
 ///     untested     partitions, which 3b does not require. To test them too:
 ///                  gossip-lab test --challenge 3b --must-pass --fault …
@@ -15,11 +16,14 @@ extension TestPlan {
     /// them; empty unless one of `results` is about a broadcast challenge that a node can pass
     /// without any partition.
     func linesOnUntestedPartitions(after results: [ChallengeResult]) -> [String] {
-        let hasPartitions =
-            scenario.nemesis.families.contains(.partition)
-            || scenario.faults.contains { $0.fault.isCut }
         guard let result = results.first(where: Self.leavesPartitionsUntested) else { return [] }
-        guard !hasPartitions, nodeNames.count > 1, !program.isEmpty else { return [] }
+
+        let hasRandomPartitions = scenario.nemesis.families.contains(.partition)
+        let hasScheduledCut = scenario.faults.contains { $0.fault.isCut }
+        if hasRandomPartitions || hasScheduledCut { return [] }
+
+        // A partition needs two nodes, and the command needs the path of the program.
+        guard nodeNames.count > 1, !program.isEmpty else { return [] }
 
         var words = ["gossip-lab", "test", "--challenge", result.name, "--must-pass"]
         words += ["--fault", Self.latePartition, "--bin", program]
@@ -29,9 +33,11 @@ extension TestPlan {
         return Fact("untested", text).lines() + [Fact("", words.shellCommand).line]
     }
 
-    /// Returns true if `result` has no failure, in a broadcast challenge without partitions.
+    /// Returns true if `result` has no failure, in a broadcast challenge that requires no
+    /// partitions.
     private static func leavesPartitionsUntested(_ result: ChallengeResult) -> Bool {
-        guard BroadcastChallenge.named(result.name) != nil, result.overallVerdict.failures.isEmpty,
+        let isBroadcastChallenge = BroadcastChallenge.named(result.name) != nil
+        guard isBroadcastChallenge, result.overallVerdict.failures.isEmpty,
             let challenge = Challenge.named(result.name)
         else { return false }
         return !challenge.requiresPartitions

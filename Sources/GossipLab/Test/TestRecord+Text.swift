@@ -7,8 +7,8 @@ import Workloads
 
 /// The text report on a run of real nodes, which `gossip-lab test` prints at the end.
 extension TestRecord {
-    /// Returns the report: the verdict, the costs against the challenge's limits, and the
-    /// statistics. `path` is the path of the log.
+    /// Returns the report: the verdict, its evidence and causes, and the statistics. `path` is the
+    /// path of the log.
     func reportText(logPath path: String) -> String {
         ResultText(run: self, verdict: verdict, judgement: judgement, path: path).text
     }
@@ -21,12 +21,17 @@ extension TestRecord {
 ///     …
 ///     seed         7
 ///
-/// `verdict` has the checker's findings, and `judgement` puts them into words. An *observation* is
-/// something that was seen in the run. A *mistake* is an error of the nodes, which is either proven
-/// or a *hypothesis* that a rule has inferred. A *missed limit* is the mistake of correct nodes
-/// that are too slow or too costly for their challenge.
+/// Each labelled line is a `Fact`. `verdict` has the findings of the *checker*, which sees only the
+/// clients' operations. `judgement` puts them into words, and adds what the nodes' messages show.
 ///
-/// The *main mistake* is the one that the verdict is about. If it is proven, it is in the
+/// - An *anomaly* is a violation that the checker has found, such as a lost value.
+/// - An *observation* is something that was seen in the run, such as requests without a reply.
+/// - A *mistake* is an error of the nodes. It is either proven, or a *hypothesis* that a rule has
+///   inferred.
+/// - A *missed limit* is the mistake of correct nodes that are too slow or too costly for their
+///   *challenge*, an exercise such as 3d.
+///
+/// The *main mistake* is the mistake that the verdict is about. If it is proven, it is in the
 /// `headline`. A hypothesis is usually *postponed* until after the observations.
 private struct ResultText {
     private static let maxOtherMistakes = 3
@@ -90,13 +95,14 @@ private struct ResultText {
         return !staysInHeadline
     }
 
-    /// The verdict and its reason. The rest depends on the main mistake:
+    /// The verdict and its reason, followed by:
     ///
-    /// - If there is none, the evidence of the main observation and the checker's result follow.
-    /// - If it is postponed, nothing follows: it is printed later, after the observations.
-    /// - Otherwise, the lines that prove it, the advice and the checker's result follow.
+    /// - Without a main mistake: the evidence of the main observation, and the checker's result.
+    /// - With a postponed main mistake: nothing, since `postponedCause` prints the mistake.
+    /// - With any other main mistake: its evidence, its advice, and the checker's result.
     private var headline: [String] {
         let verdictLines = Fact(judgement.verdictWord, judgement.reason).lines()
+        // `checkerFinding` is set only if the reason names a mistake in its place.
         let resultLines = judgement.checkerFinding.map { Fact("result", $0).lines() } ?? []
 
         guard let mistake = mainMistake else {
@@ -135,7 +141,8 @@ private struct ResultText {
 
     /// The observations that the headline does not show, each with its evidence.
     private var observations: [String] {
-        // The causes of missed limits say more about the traffic than its summary does.
+        // Once messages are classified, as useful or redundant for example, the causes of missed
+        // limits say more about the traffic than the observation that summarizes it.
         let areMessagesClassified = run.trafficFindings?.outcomes != nil
         let isTrafficExplained = !missedLimits.isEmpty && areMessagesClassified
 
@@ -193,20 +200,24 @@ private struct ResultText {
 
     /// The results in the challenges, and the hint if partitions are untested.
     private var challengeLines: [String] {
+        // A run is not judged if it was ended early, or if a node has exited or never got ready.
         guard run.isJudged else { return [] }
+
+        // The result in the run's own challenge or, if it names none, all results.
+        let resultsThatCount = judgement.decisiveResults
         return judgement.challengeResults.flatMap { Fact($0).lines() }
-            + run.plan.linesOnUntestedPartitions(after: judgement.decisiveResults)
+            + run.plan.linesOnUntestedPartitions(after: resultsThatCount)
     }
 
     /// Sentences about mistakes that do not change the verdict.
     private var notes: [Fact] {
-        // A decisive mistake is more informative than these notes.
+        // A decisive mistake, which explains a wrong result, is more informative than these notes.
         if judgement.mistakes.contains(where: \.kind.isDecisive) { return [] }
         return verdict.findings.notes.map { Fact("note", namingNodes(in: $0)) }
     }
 
     /// Returns `note` with each phrase such as `process 7` extended to `process 7 at n2`, because
-    /// history checkers know only processes.
+    /// the checker knows a client only by its process number, and not the node that it calls.
     private func namingNodes(in note: String) -> String {
         note.replacing(/process (\d+)/) { match in
             let (phrase, digits) = match.output
@@ -253,7 +264,8 @@ private struct ResultText {
         return nil
     }
 
-    /// The way in which the test ran.
+    /// The way in which the test ran. By default, it skips the time in which all nodes sleep; a
+    /// `virtualTimeObstacle` is the reason why it had to use real time instead.
     private var settingFacts: [Fact] {
         var facts: [Fact] = []
         if run.skippedTime > .zero {
@@ -263,7 +275,7 @@ private struct ResultText {
         if let obstacle = run.virtualTimeObstacle {
             facts.append(Fact("real time", "because \(obstacle)"))
         }
-        if run.plan.isStressed { facts.append(.stress) }
+        if run.plan.isStressed { facts.append(.stress) }  // The line about `--stress`.
         return facts + [nodesFact, Fact("seed", "\(run.plan.scenario.seed)")]
     }
 

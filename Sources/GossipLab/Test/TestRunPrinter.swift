@@ -7,8 +7,9 @@ import Workloads
 
 /// Prints to standard error what happens during a single run of `gossip-lab test`.
 ///
-/// It prints the mistakes and counterexamples that the tester finds. The `--log-…` options add the
-/// nodes' own standard error, and messages as they are sent and as they arrive:
+/// It prints what the tester finds: the nodes' *mistakes*, such as a malformed reply, and
+/// *counterexamples*, which are operations that prove a result wrong. The `--log-…` options add the
+/// nodes' own standard error, and messages as they are sent (`>`) and as they arrive (`<`):
 ///
 ///     n0 > n1: {"type":"gossip"}
 ///     n1 < n0: {"type":"gossip"}
@@ -32,8 +33,8 @@ struct TestRunPrinter {
         stderrTail = StderrTail(of: plan.nodeNames, in: folder)
     }
 
-    /// Prints `notifications`, the nodes' new lines, and the mistakes that have waited for `delay`.
-    /// If `delay` is nil, no mistakes are printed.
+    /// Prints `notifications`, the nodes' new lines of standard error, and the mistakes that have
+    /// waited for `delay`. If `delay` is nil, no mistakes are printed.
     mutating func show(
         _ notifications: [ProcessRun.Notification], mistakesOlderThan delay: Duration?
     ) {
@@ -52,14 +53,16 @@ struct TestRunPrinter {
             mistakes.add(mistake)
             return nil
         case .withdrawn(let mistake):
+            // Later events have shown that this was no mistake after all.
             return mistakes.withdraw(mistake)
         case .counterexample(let counterexample):
             return counterexample.text
         case .clientMessage(let source, let destination, let body):
-            // These come only if the plan asks for them.
+            // No flag is checked, because these notifications come only with `--log-net-send`.
             return "\(source) > \(destination): \(String(decoding: body, as: UTF8.self))"
         case .forwarded(let message):
-            // A message forwarded to a node is already printed as a client message.
+            // A node has sent a message in a client's name. Print it only if it goes to a built-in
+            // service, such as `lin-kv`: if it goes to a node, it also comes as a client message.
             guard showsSends, Services.addresses.contains(message.receiver) else { return nil }
             return "\(message.client) > \(message.receiver): \(JSONValue.object(message.body))"
         case .event(let entry, let bytes, _):
@@ -75,6 +78,7 @@ struct TestRunPrinter {
         }
     }
 
+    /// Returns the name of a node or service, such as `n0` or `lin-kv`.
     private func name(of node: NodeID) -> String { plan.addresses[node.index] }
 }
 
@@ -93,7 +97,7 @@ private struct DelayedMistakes {
     mutating func add(_ mistake: Mistake) { waiting.append((mistake, .now)) }
 
     /// Returns the sentence that withdraws a mistake which has proved false; nil if the mistake was
-    /// still waiting, or if its kind is over the limit.
+    /// still waiting, or if more than `maxPrintedPerKind` of its kind have become due.
     mutating func withdraw(_ mistake: Mistake) -> String? {
         if let index = waiting.firstIndex(where: { $0.mistake == mistake }) {
             waiting.remove(at: index)

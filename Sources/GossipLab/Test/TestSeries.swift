@@ -4,9 +4,10 @@ import Harness
 /// The same test with many seeds, several runs at a time. With `--seed 100 --runs 50`, the seeds
 /// are 100 to 149.
 ///
-/// Runs start in groups. In real time, all runs of a group start together, because launching
-/// programs would delay running nodes. Groups grow while the machine's timers are on time, and
-/// shrink when they are late, which shows that the machine is overloaded.
+/// A run uses either real time, or *virtual time*, which skips ahead while all nodes sleep. The
+/// `pool` executes the runs, and gets them in groups. In real time, all runs of a group start
+/// together, because launching programs would delay running nodes. Groups grow while the machine's
+/// timers are on time, and shrink when they are late, which shows that the machine is overloaded.
 struct TestSeries {
     /// The peak number of concurrent runs in real time, and the worst *lateness* of any group: the
     /// p99 of the time by which the machine's timers overran.
@@ -28,10 +29,12 @@ struct TestSeries {
 
     /// Returns the plan of the run at `index` in the series.
     ///
-    /// Under `--stress`, the runs mix two kinds of time, which reveal different data races:
+    /// The option `--stress` looks for data races in the nodes. Its runs mix both kinds of time,
+    /// which reveal different races:
     ///
-    /// - In virtual time, nodes are traced, so the tester can stall their threads. But traced
-    ///   threads seldom run in parallel, which hides races that involve no system call.
+    /// - In virtual time, the tester traces the nodes as a debugger does, so it can stall their
+    ///   threads. But traced threads seldom run in parallel, which hides races that involve no
+    ///   system call.
     /// - In real time, threads run in parallel, but are not stalled.
     ///
     /// The first three runs use virtual time, so that a plain failure shows at once. From the
@@ -58,7 +61,9 @@ struct TestSeries {
             let (groupOutcomes, lateness) = pool.run(
                 group.map(plan(at:)),
                 while: { [pool] in
-                    shouldContinue() && !(endsWithFailure && pool.counts.failed > 0)
+                    guard shouldContinue() else { return false }
+                    let isEndedByFailure = endsWithFailure && pool.counts.failed > 0
+                    return !isEndedByFailure
                 })
             // The outcome of an unfinished run is nil.
             outcomes += groupOutcomes.compactMap(\.self)
@@ -70,7 +75,8 @@ struct TestSeries {
 
             // A program that does not start with the seeds of the first group will not start with
             // others.
-            if !outcomes.contains(where: \.hasStarted) { break }
+            let hasEverStarted = outcomes.contains(where: \.hasStarted)
+            guard hasEverStarted else { break }
             if endsWithFailure && outcomes.contains(where: { $0.failure != nil }) { break }
 
             if lateness > Self.maxTimerLateness {
@@ -86,8 +92,8 @@ struct TestSeries {
 }
 
 extension [TestPool.Outcome] {
-    /// The same runs, with stressed real-time runs last, because they are slow to repeat and
-    /// shrink.
+    /// The same runs, with the real-time runs of `--stress` last, because they are slow to repeat
+    /// and to shrink to a smaller failing run.
     var quickestFirst: Self {
         filter { !$0.isStressedInRealTime } + filter(\.isStressedInRealTime)
     }

@@ -12,11 +12,15 @@ import Text
 ///                  repeat   gossip-lab test --seed 103 --test-count 20 -w echo …
 ///                  shrink   gossip-lab shrink store/3
 ///
-/// A run that Maelstrom would accept may still have an *objection*, such as a missed limit or a
-/// proven mistake. It is then "valid, but not passed", and counted apart from the failures.
+/// A run is *valid* if the test tool Maelstrom would accept it. It may still have an *objection*: a
+/// proven mistake, or a missed limit of its *challenge* (an exercise, such as 3d). It is then
+/// "valid, but not passed", and counted apart from the failures, unless `--must-pass` is given.
+///
+/// A `Fact` is a line of the report: a label, and a text beside it.
 struct TestSeriesReport {
     let outcomes: [TestPool.Outcome]
     let requestedCount: Int
+    /// The number of concurrent runs, and the *lateness*: the time by which timers overran.
     let load: TestSeries.MachineLoad
     /// The words of the command line after the program's name.
     let arguments: [String]
@@ -31,6 +35,12 @@ struct TestSeriesReport {
     }
 
     private var failures: [TestPool.Outcome] { outcomes.filter { $0.failure != nil } }
+
+    /// The share of runs that fail, with its 95 % confidence interval. The estimate calls the
+    /// counted event a success, which here is a failed run.
+    private var failureRate: MeanEstimate {
+        MeanEstimate(successCount: failures.count, of: outcomes.count)
+    }
 
     /// The runs that do not count as failures, but would with `--must-pass`.
     private var unpassed: [TestPool.Outcome] {
@@ -100,7 +110,7 @@ struct TestSeriesReport {
         }
         if count == 1 { return "1 run, valid\(shortfall). That proves little: try --runs 20" }
 
-        let highestRate = MeanEstimate(successCount: 0, of: count).interval?.upperBound ?? 1
+        let highestRate = failureRate.interval?.upperBound ?? 1
         return "all \(runsText) valid\(shortfall): it fails in less than "
             + "\(Self.percent(highestRate)) % of all runs"
     }
@@ -109,7 +119,7 @@ struct TestSeriesReport {
     /// interval in parentheses.
     private var failureSummary: String {
         let count = outcomes.count
-        let rate = MeanEstimate(successCount: failures.count, of: count).interval ?? 0...1
+        let rate = failureRate.interval ?? 0...1
         let range = "\(Self.percent(rate.lowerBound)) to \(Self.percent(rate.upperBound)) %"
 
         var text = "fails in \(failures.count) of \(count.withNoun("run")) (\(range)): "
@@ -128,8 +138,8 @@ struct TestSeriesReport {
 
     private static func percent(_ share: Double) -> String { (share * 100).fixed(0) }
 
-    /// Returns the count for a kind of failure, the finding of a run that is quick to repeat, and
-    /// the commands to repeat and shrink that run.
+    /// Returns the count for a kind of failure, and then the details of one example: its error and
+    /// objection, and the commands that repeat it and shrink it to a smaller run.
     private func lines(about kind: Kind, title: String) -> [String] {
         let example = kind.runs.quickestFirst[0]
 
@@ -140,7 +150,7 @@ struct TestSeriesReport {
             if !repeatsErrorLine { details.append("found    \(finding)") }
         }
 
-        // An intermittent failure is repeated until it occurs.
+        // An intermittent failure may not recur at once, so its command tries up to 20 times.
         let isIntermittent = kind.runs.count < outcomes.count
         let command = repeatCommand(for: example, testCount: isIntermittent ? 20 : 1)
         details.append("repeat   \(command)")
@@ -151,51 +161,11 @@ struct TestSeriesReport {
         return [Fact(kind.runs.count.times, title).line] + details.map { Fact("", $0).line }
     }
 
-    // MARK: The command that repeats a run
-
-    /// Returns the command for up to `testCount` tests with the seed of `run`.
-    private func repeatCommand(for run: TestPool.Outcome, testCount: Int) -> String {
-        // New options go right after the word `test`, so they precede the program's own arguments.
-        func insert(_ options: [String], into words: inout [String]) {
-            words.insert(contentsOf: options, at: min(1, words.count))
-        }
-
-        var words = arguments
-        let hasOnlyObjection = run.failure == nil
-        if hasOnlyObjection && !words.contains("--must-pass") {
-            insert(["--must-pass"], into: &words)
-        }
-        if run.isStressedInRealTime && !words.contains("--real-time") {
-            insert(["--real-time"], into: &words)
-        }
-
-        words = Self.removingSeriesOptions(from: words)
-        var seedOptions = ["--seed", "\(run.seed)"]
-        if testCount > 1 { seedOptions += ["--test-count", "\(testCount)"] }
-        insert(seedOptions, into: &words)
-        return (["gossip-lab"] + words).shellCommand
-    }
-
-    /// Returns `arguments` without the options that choose seeds or repeat runs, such as
-    /// `--runs 50` and `--seed=100`. The program's own arguments, after `--`, all stay.
-    private static func removingSeriesOptions(from arguments: [String]) -> [String] {
-        var kept: [String] = []
-        var rest = arguments[...]
-        while let word = rest.popFirst() {
-            switch word {
-            case "--": return kept + [word] + rest
-            case "--runs", "--seed": _ = rest.popFirst()
-            case "--until-failure", "--watch": continue
-            default:
-                let isJoinedOption = word.hasPrefix("--runs=") || word.hasPrefix("--seed=")
-                if !isJoinedOption { kept.append(word) }
-            }
-        }
-        return kept
-    }
-
     // MARK: The conditions of the runs
 
+    // By default, runs use *virtual time*, which skips ahead while all nodes sleep.
+
+    /// The line about `--stress`, under which some runs of a series use real time.
     private var stressFact: Fact? {
         guard let plan, plan.isStressed else { return nil }
 
@@ -234,6 +204,7 @@ struct TestSeriesReport {
                 + "turns this off")
     }
 
+    /// The first reason why a run had to use real time; nil if none had to.
     private var realTimeFact: Fact? {
         let obstacle = outcomes.lazy.compactMap(\.virtualTimeObstacle).first
         return obstacle.map { Fact("real time", "because \($0)") }
@@ -245,7 +216,7 @@ struct TestSeriesReport {
         let report: JSONValue = [
             "requested-count": JSONValue(requestedCount),
             "failure-count": JSONValue(failures.count),
-            "failure-share": MeanEstimate(successCount: failures.count, of: outcomes.count).json,
+            "failure-share": failureRate.json,
             "valid-but-not-passed-count": JSONValue(unpassed.count),
             "runs": .array(outcomes.map(Self.json(ofRun:))),
         ]
@@ -267,45 +238,6 @@ struct TestSeriesReport {
 
     private static func json(of objection: TestPool.Objection?) -> JSONValue {
         objection.map { ["kind": .string($0.kind), "text": .string($0.text)] } ?? .null
-    }
-
-    // MARK: Anomalies
-
-    /// Plain descriptions of anomalies, for readers who do not know Maelstrom's names.
-    private static let anomalyDescriptions = [
-        "G0": "transactions wrote over each other's values",
-        "G1a": "a refused value was read",
-        "G1b": "a value from the middle of a transaction was read",
-        "G1c": "transactions read each other's writes",
-        "G-single-item": "a transaction read from several states",
-        "G2-item": "transactions missed each other's writes",
-        "lost-update": "an update was lost",
-        "internal": "a transaction did not see its own writes",
-        "incompatible-order": "a list had two orders",
-        "duplicate-elements": "an element came twice",
-        "nonlinearizable": "a key did not behave like a single register",
-        "inconsistent-offsets": "two messages got the same offset",
-        "duplicate": "a message had two offsets",
-        "lost-write": "a message got lost",
-        "unseen": "no poll showed a message",
-        "poll-skip": "a poll left out a message",
-        "int-poll-skip": "a poll left out a message",
-        "nonmonotonic-poll": "a poll went back",
-        "int-nonmonotonic-poll": "a poll went back",
-        "nonmonotonic-send": "a later message got an earlier offset",
-    ]
-
-    /// Returns the description of an anomaly with Maelstrom's name in parentheses, such as
-    /// `a refused value was read (G1a)`. Other kinds of failure are returned unchanged.
-    private static func description(ofFailure kind: String) -> String {
-        // A variant such as `G1c-realtime` shares the description of `G1c`.
-        var anomaly = kind
-        for suffix in ["-realtime", "-process"] where anomaly.hasSuffix(suffix) {
-            anomaly.removeLast(suffix.count)
-        }
-
-        guard let description = anomalyDescriptions[anomaly] else { return kind }
-        return "\(description) (\(kind))"
     }
 }
 
