@@ -1,7 +1,9 @@
 /// A request to the Python process that runs a user's protocol, or a part of such a request.
 ///
 /// A request is its size and one tuple in the format of Python's `marshal` module: the `Kind`, and
-/// then the arguments. Numbers are little-endian. This asks for the fields of the node in slot 3:
+/// then the arguments. Each value begins with a `MarshalCode` (see below), and numbers are
+/// little-endian. This request, in hexadecimal, asks for the attributes (`fields`) of the node that
+/// the process keeps under the number 3:
 ///
 ///     0F 00 00 00   28 02 00 00 00   69 02 00 00 00   69 03 00 00 00
 ///     15 bytes      a tuple of 2     Kind.fields      3
@@ -25,6 +27,7 @@ struct Frame {
         -> [UInt8]
     {
         var frame = Frame()
+        // Leave room for the size.
         frame.append(bits: 0, byteCount: headerSize)
 
         frame.begin(.tuple, count: 1 + argumentCount)
@@ -58,10 +61,12 @@ struct Frame {
         }
     }
 
-    /// Appends the digits of the magnitude, the lowest first. Their count carries the sign.
+    /// Appends the number of digits, which is negative for a negative integer, and then the digits
+    /// of the magnitude in base 2¹⁵, the lowest first.
     private mutating func append(longInteger integer: Int) {
         let digitBits = MarshalCode.digitBits
         let significantBits = Int.bitWidth - integer.magnitude.leadingZeroBitCount
+        // Divide, rounding up.
         let digitCount = (significantBits - 1) / digitBits + 1
 
         begin(.longInteger, count: integer.signum() * digitCount)

@@ -1,8 +1,9 @@
 import Engine
 import JSON
 
-/// The reading of the JSON in which a Python process describes a protocol file, the fields of a
-/// node, or a failure. A part that is missing or has another type reads as a default value.
+/// The reading of the JSON in which a Python process describes a protocol file (a user's protocol
+/// in Python), the fields of a node, or a failure. A part that is missing or has another type reads
+/// as a default value.
 extension JSONValue {
     /// The fields (Python attributes) of a node, from pairs of texts: `[["round", "3"]]`.
     var fields: [ProtocolField] {
@@ -51,7 +52,8 @@ extension ProtocolFailure {
 }
 
 extension ProtocolFile.Declarations {
-    /// Reads the reply to loading a file, which `Program.description` in `_program.py` writes.
+    /// Reads what a protocol file declares, from the reply to loading it. `Program.description` in
+    /// `_program.py` writes that reply.
     ///
     ///     {"handlers": ["pull"], "settings": [["fanout", "int", "3"]], "starts": true}
     init(_ json: JSONValue) {
@@ -59,8 +61,11 @@ extension ProtocolFile.Declarations {
         summary = json.text(at: "summary")
         className = json.text(at: "class")
         pythonVersion = json.text(at: "python")
+        // The hash of the code as release 0.8.0 computed it.
         legacyHash = json.text(at: "legacy_hash")
 
+        // A verb is a type of message. The network never loses the reliable ones, and those for
+        // repair bring values that a node has missed. Records are the nodes' own measurements.
         handlers = json.texts(at: "handlers")
         reliableVerbs = json.texts(at: "reliable_verbs")
         repairVerbs = json.texts(at: "repair_verbs")
@@ -73,6 +78,7 @@ extension ProtocolFile.Declarations {
         handlesStopEvent = json.flag(at: "stops", default: false)
         spreadsValues = json.flag(at: "spreads", default: true)
 
+        // The sources are the file itself and the user's files that it imports.
         if case .object(let textsByPath)? = json.value(at: "sources") {
             paths = textsByPath.members.map(\.key)
         }

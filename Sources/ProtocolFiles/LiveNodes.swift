@@ -3,25 +3,32 @@ import Files
 
 /// A Python process that runs the nodes of a user's protocol, with a record of each node's state.
 ///
-/// The process keeps each node in a numbered *slot*. A node's state is identified by its *version*,
-/// a hash of the events that have led to it, which is 0 before the first event. A `Transition` is
-/// an event with the versions before and after it.
+/// The process keeps each node's Python object in a numbered *slot*. A node's state is identified
+/// by its *version*, a hash of the events that have led to it. A `Transition` is an event with the
+/// versions before and after it.
 ///
-/// The process is only a cache. The engine stores each node as a *checkpoint* of its fields and the
-/// *history* of its events since then. If a slot has another version than the engine's node, as
-/// after a rewind, Python restores the checkpoint, and repeats the history with all output muted.
+/// ## Rebuilding a node
 ///
-/// A round trip costs more than most handlers, so events go to Python in batches of two kinds:
+/// The process is only a cache. The simulation owns each node (a `NodeContext`), and stores it as a
+/// *checkpoint* of its fields and the *history* of its events since then. If a slot has another
+/// version than the simulation's node, as after the user has rewound the run, Python restores the
+/// checkpoint, and repeats the history with all output muted.
+///
+/// ## Running ahead
+///
+/// A round trip costs more than most handlers, so events go to Python in *batches*, before the
+/// simulation asks for them. If a batch takes a node from v1 through v2 to v3 while the simulation
+/// is still at v1, the slot has version v3, and two results wait in its `resultsAhead`.
 ///
 /// - `result` sends the event that is due, with the events that `expect` has announced.
-/// - `prefetch` sends a *sequence*: the simulation's next events in order. Python stops early if an
-///   event may have changed the later ones, as by setting a timer that fires before them.
+/// - `prefetch` sends a *sequence*: the simulation's next events in order. Python stops early after
+///   an event that makes that order uncertain, as by setting a timer that fires before the rest.
 ///
-/// So the simulation and Python need not be at the same event of a node:
+/// ## Lagging behind
 ///
-///                simulation   slot   Python object
-///     ahead      v1           v3     v3     a batch has run; two results wait in `resultsAhead`
-///     lagging    v3           v3     v1     `skip` has noted two events; `prepare` will run them
+/// The simulation may know a result without asking Python, and then calls `skip`. After two such
+/// events from v1 on, the slot has version v3, but the Python object is still at v1. `lagBytes`
+/// records that gap, and `prepare` closes it when the object is needed again.
 struct LiveNodes {
     /// The outcome of a request. A batch that fails midway has both a reply and a failure.
     struct Answer {
@@ -30,15 +37,18 @@ struct LiveNodes {
         var failure: ProtocolFailure?
     }
 
+    /// The version of a node before its first event, and of an empty slot.
+    private static var initialVersion: UInt64 { 0 }
+
     private struct SlotState {
-        /// The `StoredNode.version` of the node; 0 if the slot is empty.
-        var version: UInt64 = 0
-        /// The bytes at the end of that version's history that the node has yet to run.
+        /// The version that the node has once it has caught up on `lagBytes`.
+        var version = LiveNodes.initialVersion
+        /// The number of bytes at the end of the history whose events Python has yet to run.
         var lagBytes = 0
-        /// The results that are ahead of the simulation, the last one first.
+        /// The results that are ahead of the simulation, as a stack: the next one is at the end.
         var resultsAhead: [WaitingResult] = []
 
-        var isEmpty: Bool { version == 0 }
+        var isEmpty: Bool { version == LiveNodes.initialVersion }
     }
 
     private struct WaitingResult {
@@ -52,7 +62,7 @@ struct LiveNodes {
         let transition: Transition
     }
 
-    /// The path of the file, as the user gave it.
+    /// The path of the user's Python file, as the user gave it.
     private let path: String
     /// Nil once the process has ended.
     private var process: PythonProcess?
@@ -62,7 +72,8 @@ struct LiveNodes {
     private var unsentRequests: [UInt8] = []
     /// The events that join the next batch.
     private var expectedEvents: [SlotEvent] = []
-    /// The mistake that has ended the process, and the version to which its event would have led.
+    /// The failure that has ended the process, and the version to which its event would have led.
+    /// The event may have run ahead, so the failure is thrown only when the simulation reaches it.
     private var failure: (versionAfter: UInt64, error: ProtocolFailure)?
 
     init(_ process: PythonProcess, path: String) {
@@ -84,7 +95,8 @@ struct LiveNodes {
 
     // MARK: Events
 
-    /// Returns the result of an event; nil if another event has ended the process.
+    /// Returns the result of an event; nil if the failure of another event has ended the process.
+    /// Throws if this event has failed.
     mutating func result(of transition: Transition, at node: NodeContext, in slot: Int)
         throws(ProtocolFailure) -> EventResult?
     {
@@ -103,6 +115,7 @@ struct LiveNodes {
         }
         expectedEvents.removeAll(keepingCapacity: true)
 
+        // The results go to `resultsAhead`, including that of the event that is due.
         _ = run(batch, isSequence: false)
         return try takeResult(of: transition, in: slot)
     }
@@ -134,9 +147,11 @@ struct LiveNodes {
         return batch.isEmpty ? 0 : run(batch, isSequence: true)
     }
 
-    /// Notes an event whose result is known. The node runs it only if it is needed again.
+    /// Notes an event whose result the simulation knows already, so that `prepare` can run it
+    /// later. A node that is new, or whose slot has another version, needs no note: `prepare` will
+    /// rebuild it from its checkpoint.
     mutating func skip(_ transition: Transition, in slot: Int) {
-        let isNewNode = transition.versionBefore == 0
+        let isNewNode = transition.versionBefore == Self.initialVersion
         guard slot < slots.count, !isNewNode else { return }
         guard slots[slot].version == transition.versionBefore else { return }
 
@@ -144,17 +159,18 @@ struct LiveNodes {
         slots[slot].lagBytes += transition.eventFrame.bytes.count
     }
 
-    /// Brings the node in `slot` into the state of `node` before the next request.
+    /// Queues the requests that bring the Python object in `slot` into the state of `node`.
     mutating func prepare(_ slot: Int, for node: NodeContext) {
         while slots.count <= slot { slots.append(SlotState()) }
 
-        let isNewNode = node.state.version == 0
+        let isNewNode = node.state.version == Self.initialVersion
         if isNewNode || slots[slot].version != node.state.version {
             // A restored node is at its checkpoint, so it lags by its whole history.
             unsentRequests += node.restoreRequest(in: slot)
             slots[slot] = SlotState(version: node.state.version, lagBytes: node.state.history.count)
         }
 
+        // Catch up. Without a lag, this request is empty.
         unsentRequests += node.repeatRequest(lastBytes: slots[slot].lagBytes, in: slot)
         slots[slot].lagBytes = 0
     }
@@ -179,8 +195,9 @@ struct LiveNodes {
         var answer = exchange(Self.request(for: batch, isSequence: isSequence))
         let results = answer.reply?.readList { EventResult(&$0) } ?? []
 
-        // Go backwards, so that each slot's earliest event is handled last. Its result is then the
-        // first to be popped, and the version ends up before the first event that has not run.
+        // Go backwards, so that each slot's earliest event is handled last. Say a node has the
+        // events a, b, c, d, and only a and b have run. Its stack then becomes [b, a], and its
+        // version is the one before c.
         for index in batch.indices.reversed() {
             let slot = batch[index].slot
             if index < results.count {
@@ -225,7 +242,7 @@ struct LiveNodes {
             if failure != nil { end() }
             return Answer(reply: reply, failure: failure)
         } catch {
-            // The process has been ended already, and must not be ended twice.
+            // `PythonProcess.exchange` ends the process before it throws. It must not end twice.
             process = nil
             return Answer(reply: nil, failure: ProtocolFailure("\(error)", in: path))
         }

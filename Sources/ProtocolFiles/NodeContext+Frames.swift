@@ -3,8 +3,9 @@ import JSON
 
 /// The encoding of a node and its events for the Python process that runs a user's protocol.
 ///
-/// The process keeps each node in a numbered *slot*. It can rebuild a node from its *checkpoint*,
-/// the saved fields, and its *history*, the encoded events since then.
+/// A `NodeContext` is all that a node knows during one event. The protocol spreads *values*, which
+/// are numbered from 0. The process keeps each node in a numbered *slot*. It can rebuild a node
+/// from its *checkpoint*, the saved fields, and its *history*, the encoded events since then.
 ///
 /// A `Frame` is a Python value in the binary format of Python's `marshal` module. `Host` in
 /// `_host.py` reads these frames; the comments show them as Python values.
@@ -31,6 +32,7 @@ extension NodeContext {
     /// The settings as an object: `{"fanout":3,"mode":"push"}`.
     private var settingsAsJSON: String {
         let members = settings.map { setting in
+            // Numbers and flags are valid JSON as they are. Text needs quotes.
             let value = setting.kind == .text ? "\(JSONValue.string(setting.value))" : setting.value
             return "\(JSONValue.string(setting.name)):\(value)"
         }
@@ -47,9 +49,12 @@ extension NodeContext {
         }
     }
 
-    /// Returns an event as a part of a batch, or of the node's history.
+    /// Returns an event, encoded for a request or for the node's history.
     ///
     ///     (kind, microseconds, seed, known_value_count, changed_words, connections, details)
+    ///
+    /// `known_value_count` is one more than the highest value that the node has heard of. The last
+    /// three parts are described at the methods that append them.
     func frame(of event: NodeEvent) -> Frame {
         // The seed of this event's random numbers. All its 64 bits would overflow an `Int`.
         let upperBitsOfSeed = Int(seed >> 4)
@@ -85,7 +90,9 @@ extension NodeContext {
         }
     }
 
-    /// Appends `(neighbors, disconnected, value_size)`; `None` if the connections are unchanged.
+    /// Appends `(neighbors, disconnected, value_size)`: the node's neighbours, the peers to which
+    /// it has no connection, and the bytes of a value. Appends `None` instead if the connections
+    /// are known to be those of the previous event.
     private func appendConnections(to frame: inout Frame) {
         guard mayHaveChangedConnections else {
             frame.append(.pythonNone)
@@ -131,6 +138,9 @@ extension NodeEvent {
     ///     timer          (handler, key)
     ///     values         (sender, new), with None as the sender of a client's values
     ///     message        (handler, sender, new, values, about, numbers, text)
+    ///
+    /// A message delivers its `values`, and only mentions those in `about`, as in an offer. Its
+    /// `numbers` and its `text` are any further data of the protocol.
     fileprivate func appendDetails(to frame: inout Frame) {
         switch self {
         case .start, .stop: frame.append(.pythonNone)
@@ -159,7 +169,8 @@ extension NodeEvent {
 }
 
 extension Frame {
-    /// Appends the name of the method that handles a verb or a timer: `on_pull` for `pull`.
+    /// Appends the name of the Python method that handles a timer or a type of message (a *verb*):
+    /// `on_pull` for `pull`.
     fileprivate mutating func append(handlerOf name: String) {
         append(("on_" + name).utf8, as: .internedText)
     }

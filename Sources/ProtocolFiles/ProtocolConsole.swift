@@ -4,13 +4,15 @@ import Platform
 import Synchronization
 import Text
 
-/// The destination of what protocol files (users' protocols in Python) print, and of their
-/// failures, in a program without a screen of its own. It writes nothing until `useStandardError`
-/// is called.
+/// Writes to standard error what protocol files (users' protocols in Python) print, and how they
+/// fail. It serves commands that have no screen of their own, and stays silent until
+/// `useStandardError` is called.
+///
+/// The extensions below connect it to the *runners*, which execute those files for the simulation.
 package enum ProtocolConsole {
     /// The exit status after a failure. It is nil until `useStandardError` turns the console on.
     private static let failureStatus = Mutex<Int32?>(nil)
-    /// Returns the words that tell a run from the others; nil if there is only one.
+    /// The function that names a run by its scenario, such as `seed 3`; nil if runs have no names.
     private static let runNamer = Mutex<(@Sendable (Scenario) -> String)?>(nil)
     /// The terminal codes that move the cursor to the start of its line, and erase that line.
     private static let eraseLine = "\r\u{1B}[K"
@@ -32,10 +34,13 @@ package enum ProtocolConsole {
         return "[\(name(scenario))] "
     }
 
+    /// Writes a line, and ends the program if it `isFatal`. Does nothing while the console is off.
     fileprivate static func write(_ text: String, isFatal: Bool) {
         // The lock stays held during the exit, so that parallel runs report only one failure.
         failureStatus.withLock { status in
             guard let status else { return }
+
+            // On a terminal, the current line may show the progress of the run.
             if StandardError.isTerminal { StandardError.write(eraseLine) }
             StandardError.writeLine(text)
             if isFatal { exit(status) }
@@ -54,7 +59,9 @@ extension PythonRunner: PrintingRunner {
 
 extension ProtocolRunner {
     /// Writes the failure with the seed of its run, and ends the program, if the console is in use.
-    /// If the file's code was never loaded, the message only asks for the file.
+    ///
+    /// An `AbsentRunner` stands for a file that a stored run names, but whose code was not loaded.
+    /// Its failure only asks for that file, so the seed is left out.
     package func report(_ failure: ProtocolFailure, seed: UInt64) {
         let isCodeMissing = self is AbsentRunner
         let text =

@@ -6,32 +6,35 @@ import Text
 
 /// The loading of a protocol file: a user's protocol in Python, as in `--protocol fanout.py`.
 ///
-/// Its *sources* are the file itself and the user's files that it imports. It is loaded again only
-/// if one of them has changed.
-///
 /// This is the entry to the module `ProtocolFiles`. A path goes into `load`, and a `ProtocolFile`
-/// comes out. Its runner takes the events of the engine's nodes, and returns their effects. The
+/// comes out. Its *runner* takes the events of the simulated nodes, and returns their effects. The
 /// Python side is the embedded package `gossip_lab`, in the folder `Kit`. Read `PythonRunner.swift`
 /// next, and then `LiveNodes.swift`.
+///
+/// A file's *sources* are the file itself and the user's files that it imports. Each has a
+/// `FileVersion`, which changes whenever it is saved. The file is loaded again only if one of those
+/// versions has changed.
 ///
 /// Python is a child process, not a library. The programs thus stay one static binary, use the
 /// packages of the user's environment, and survive a handler that crashes or never returns.
 extension ProtocolFile {
     private struct LoadedFile {
         let file: ProtocolFile
+        /// The versions of the sources when they were loaded. `file.sourceVersions` has the present
+        /// ones.
         let versionsAtLoading: [FileVersion?]
 
         var isUpToDate: Bool { versionsAtLoading == file.sourceVersions }
     }
 
-    /// The latest version of each file, by its path. A sweep names the same file in thousands of
-    /// scenarios.
+    /// The latest loading of each file, by its path. It is kept because a sweep over many settings
+    /// names the same file in thousands of scenarios.
     private static let loadedFiles = Mutex<[String: LoadedFile]>([:])
 
     /// Runs the file at `path`, and returns its protocol with the default settings.
     ///
-    /// A file is code. Call this only for a path that the user has typed. The `seed` is that
-    /// of the first run, which then need not load the file again.
+    /// Loading executes the file, so call this only for a path that the user has typed. Pass the
+    /// `seed` of the first run, so that this run can use the process that has loaded the file.
     package static func load(_ path: String, seed: UInt64) throws(ProtocolFailure) -> ProtocolFile {
         if let known = loadedFiles.withLock({ $0[path] }), known.isUpToDate { return known.file }
 
@@ -61,7 +64,8 @@ extension ProtocolFile {
         }
     }
 
-    /// Creates the file that a stored run names, without its code. Running it is a failure.
+    /// Creates a placeholder for a file that a stored run names. Its code is not loaded, and an
+    /// attempt to run it fails with `missingCodeMessage`.
     package init(absent path: String, hash: String) {
         self.init(path: path, hash: hash, declarations: nil, runner: AbsentRunner(path: path))
     }
@@ -73,7 +77,7 @@ extension ProtocolFile {
     }
 
     /// Sends empty requests to a Python process, and waits for each reply. The benchmark times
-    /// these round trips.
+    /// these round trips. Does nothing for a placeholder, which has no `PythonRunner`.
     package func echo(count: Int) throws(ProtocolFailure) {
         try (runner as? PythonRunner)?.echo(count: count)
     }

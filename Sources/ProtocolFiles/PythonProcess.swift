@@ -11,11 +11,14 @@ import Text
 /// The process starts with a short launcher script, `Kit/launch.py`, which writes a zero byte when
 /// it is ready. It then receives the *kit*, the Python package `gossip_lab`, which serves requests.
 ///
-/// The kit is embedded so that nothing has to be installed, and its version always matches the
-/// program's. The copy that `pip` installs is only for editors and unit tests. The process ends
-/// with the program, even if the program is killed.
+/// The kit is embedded in this program, so that nothing has to be installed, and the two always
+/// match. (`pip` also installs a copy of the kit, but only for editors and unit tests.)
+///
+/// The functions named `kit_…` are written in C, in the folder `Kit`. They see to it that the
+/// process ends with this program, even if the program is killed.
 struct PythonProcess: Sendable {
-    /// The seconds to wait for a reply. The process's own watchdog usually answers much sooner.
+    /// The seconds to wait for a reply. If a handler hangs, a watchdog within the process usually
+    /// reports that much sooner.
     private static let timeout: Int32 = 40
     /// Keeps starts from overlapping, which `kit_process_start` forbids.
     private static let startLock = Mutex(())
@@ -53,6 +56,7 @@ struct PythonProcess: Sendable {
         return candidates + ["python3", "python"]
     }
 
+    /// Starts the first of `candidates` that can be started, and returns it with its process.
     private static func startFirst(of candidates: [String]) throws(InputFailure)
         -> (process: kit_process, python: String)
     {
@@ -80,6 +84,7 @@ struct PythonProcess: Sendable {
 
         var output: [UInt8] = []
         while !output.contains(0) {
+            // Give up after a buffer's worth of other output, or if the output ends or stalls.
             guard output.count < buffer.count, case .success(let count) = read(), count > 0 else {
                 end()
                 let text = String(decoding: output, as: UTF8.self).trimmed.onOneLine
@@ -120,10 +125,12 @@ struct PythonProcess: Sendable {
                 end()
                 throw InputFailure("the code has not returned after \(Self.timeout) s")
             default:
+                // The output has ended, or cannot be read.
                 let signal = kit_process_end(process)
                 let cause = signal == 0 ? "" : " with signal \(signal)"
                 throw InputFailure("Python has ended\(cause) without an answer")
             }
+            // `PythonReply.init` is nil until the whole reply has arrived.
             if let completeReply = PythonReply(received) { return completeReply }
         }
     }

@@ -4,8 +4,8 @@ import JSON
 ///
 /// A reply is its size in four bytes, and the tuple `(text, effects)` in Python's `marshal` format.
 /// The text is JSON or empty, and `effects` is a list with an element for each event that has run.
-/// Each value begins with a `MarshalCode`, and numbers are little-endian. The examples below are
-/// bytes in hexadecimal.
+/// Each value begins with a *code* (`MarshalCode`), a byte that gives its type, and numbers are
+/// little-endian. The examples below are bytes in hexadecimal.
 ///
 /// The caller knows the layout and reads from front to back, so most codes are skipped unchecked.
 /// Reading beyond the end gives zeros.
@@ -17,8 +17,8 @@ struct PythonReply {
     /// The number of bytes that have been read.
     private(set) var position = 0
 
-    /// Creates the reply in `bytes`, ready to read its list of effects; nil if they are only its
-    /// beginning.
+    /// Creates the reply in `bytes`, ready to read its list of effects; nil if `bytes` do not yet
+    /// contain the whole reply.
     init?(_ bytes: [UInt8]) {
         self.bytes = bytes
         let size = readBits(byteCount: Frame.headerSize)
@@ -48,15 +48,15 @@ struct PythonReply {
         return min(count, remainingByteCount)
     }
 
-    /// Reads an integer of either form: `69`, `05 00 00 00` is 5.
+    /// Reads a long integer, or an integer of 32 bits: `69`, `05 00 00 00` is 5.
     mutating func readInteger() -> Int {
         if skip(.longInteger) { return readLongInteger() }
         skipCode()
         return readSigned32Bits()
     }
 
-    /// Reads the number of digits, which carries the sign, and then the digits, the lowest first:
-    /// `03 00 00 00`, `00 00`, `00 00`, `02 00` is 2³¹.
+    /// Reads the number of digits, which is negative for a negative integer, and then the digits in
+    /// base 2¹⁵, the lowest first: `03 00 00 00`, `00 00`, `00 00`, `02 00` is 2 × 2³⁰.
     private mutating func readLongInteger() -> Int {
         let signedDigitCount = readSigned32Bits()
         var magnitude = 0

@@ -3,20 +3,23 @@ import Files
 import JSON
 import Synchronization
 
-/// Runs one version of a protocol file, a user's protocol, in Python processes.
+/// Runs a protocol file, a user's protocol in Python, for the simulation engine.
 ///
-/// The engine owns each node's state, and passes it to `handle` with every event. The runner keeps
-/// a live copy of the node in a *slot* of a `Worker`, a process from the `WorkerPool`. If that copy
-/// is lost or in another state, it is rebuilt from the engine's state: a *checkpoint* of the
-/// node's fields, and the *history* of its events since then. Each state has a *version* number,
-/// and a `Transition` is an event that leads from one version to the next.
+/// The engine owns each node's state, and passes it to `handle` with every event. That state is a
+/// *checkpoint* of the node's fields, and the *history* of its events since then. It is identified
+/// by a *version* number, and a `Transition` is an event that leads from one version to the next.
 ///
-/// A process gets the file's text rather than reading its path, so that a save during a sweep
-/// cannot mix two versions.
+/// For speed, the runner keeps a live copy of the node in a *slot* of a `Worker`, a Python process
+/// from the `WorkerPool`. If that copy is lost or has another version, it is rebuilt from the
+/// checkpoint and the history. That happens, for example, when the user *rewinds* a run on the
+/// interactive dashboard.
+///
+/// A process gets the file's text rather than reading its path. So all runs of one runner use the
+/// same code, even if the user saves the file meanwhile.
 final class PythonRunner: ProtocolRunner {
     private static let lastID = Atomic(0)
 
-    /// The reply to the request that has loaded the file.
+    /// Python's description of the file, from the first process that loaded it.
     let loadReply: JSONValue
     /// The path as the user gave it.
     private let path: String
@@ -65,11 +68,13 @@ final class PythonRunner: ProtocolRunner {
             return nil
         }
 
-        // `expect` and `prefetch` take only nodes that have a slot.
+        // Give the node a slot although this event needs none: `expect` and `prefetch` ignore nodes
+        // without one.
         if node.slot == nil { node.slot = try? newSlot(seed: node.runSeed) }
 
-        // Python does not see this event, so the live copy falls behind. It can catch up later from
-        // the history, unless the result has a checkpoint, which empties the history.
+        // Python does not see this event, so the live copy falls behind. `skip` lets it catch up
+        // later from the history. A new checkpoint empties the history, so the copy must then be
+        // rebuilt instead.
         let hasCheckpoint = !result.checkpoint.isEmpty
         if !hasCheckpoint, let slot = node.slot {
             slot.worker.withNodes { $0.skip(transition, in: slot.number) }
@@ -127,11 +132,13 @@ final class PythonRunner: ProtocolRunner {
 
     // MARK: Other requests
 
+    /// Returns the node's Python attributes, for display; empty if they cannot be had.
     func fields(of node: NodeContext) -> [ProtocolField] {
         let hasHadEvents = node.state.version != 0
         guard hasHadEvents, let slot = usableSlot(for: node) else { return [] }
 
         return slot.worker.withNodes { nodes in
+            // Bring the live copy into the node's state first.
             nodes.prepare(slot.number, for: node)
             let request = Frame.request(.fields, argumentCount: 1) { $0.append(slot.number) }
             return nodes.exchange(request).reply?.json?.fields ?? []
@@ -156,6 +163,8 @@ final class PythonRunner: ProtocolRunner {
         return try? newSlot(seed: node.runSeed)
     }
 
+    /// Returns the key of the processes that can serve a run with `seed`. If the file does not
+    /// depend on the seed, all runs share the key with seed 0.
     private func poolKey(for seed: UInt64) -> WorkerPool.Key {
         WorkerPool.Key(runnerID: id, seed: dependsOnSeed ? seed : 0)
     }
@@ -170,7 +179,8 @@ final class PythonRunner: ProtocolRunner {
         let sources = loadReply.value(at: "sources") ?? .null
         let worker = try Self.startWorker(path: path, sources: sources, seed: key.seed).worker
 
-        // Take the slot first, since the pool may hand over or end a process without nodes.
+        // Take the slot first: the pool may end a process without nodes, or give it to another
+        // thread.
         let slot = Worker.Slot(in: worker)
         WorkerPool.add(worker, key: key)
         return slot
@@ -195,7 +205,8 @@ final class PythonRunner: ProtocolRunner {
 }
 
 extension NodeContext {
-    /// The place of the node's live copy, which the engine keeps for the runner; nil at first.
+    /// The place of the node's live copy; nil at first. It is stored in `state.cache`, an untyped
+    /// reference that the engine keeps for the runner.
     fileprivate var slot: Worker.Slot? {
         get { state.cache as? Worker.Slot }
         set { state.cache = newValue }
@@ -210,6 +221,7 @@ extension NodeContext {
             state.checkpoint = checkpoint
             state.history = []
         }
+        // The next event tells Python only how the node's set of values has changed since this one.
         state.previousHeldValueBits = heldValueBits
         state.version = transition.versionAfter
     }

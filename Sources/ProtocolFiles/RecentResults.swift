@@ -1,11 +1,11 @@
-/// A cache of what the handlers of a user's Python protocol have returned in runs on the dashboard,
-/// so that a rewind need not run them again.
+/// A cache of what the handlers of a user's Python protocol have returned for recent events.
 ///
-/// A step back on the dashboard replays a second of the run several times, and needs no Python for
-/// that. A node is restored only to show its fields, or for an event that is new.
+/// When the user steps back in a run on the interactive dashboard, a second of the run is replayed
+/// several times. With this cache, those replays need no Python.
 ///
-/// It keeps two generations, about 32 MB in all, and drops the older one when the newer one is
-/// full.
+/// The key of a result is the node's *version* after the event: a hash of all events that have led
+/// to that state. The cache keeps two generations, about 32 MB in all, and drops the older one when
+/// the newer one is full.
 struct RecentResults {
     private static let generationBytes = 16_000_000
 
@@ -13,7 +13,7 @@ struct RecentResults {
     private var older: [UInt64: EventResult] = [:]
     private var newerBytes = 0
 
-    /// The result that has led to this `StoredNode.version`; nil if it is not kept.
+    /// The result that has led to `version`; nil if it is not kept.
     subscript(version: UInt64) -> EventResult? { newer[version] ?? older[version] }
 
     mutating func insert(_ result: EventResult, leadingTo version: UInt64) {

@@ -4,11 +4,12 @@ import Text
 /// An event that takes a node of a user's Python protocol from one state to the next.
 ///
 /// The *version* of a state is a hash of everything that has led to it. Handlers are deterministic,
-/// so a result that is known for a version holds wherever that version occurs, as after a rewind.
+/// so a result that is known for a version holds wherever that version occurs again, as when the
+/// user rewinds a run.
 struct Transition {
-    /// The event as Python receives it.
+    /// The event, encoded in the bytes that Python receives.
     let eventFrame: Frame
-    /// The `StoredNode.version` before the event; 0 if this is the node's first event.
+    /// The node's version before the event; 0 if this is the node's first event.
     let versionBefore: UInt64
     let versionAfter: UInt64
 
@@ -16,11 +17,15 @@ struct Transition {
         eventFrame = node.frame(of: event)
         versionBefore = version
 
-        // All new nodes have version 0. They differ in the run's seed, and in the request that
-        // creates them, which contains their IDs and settings.
+        // All new nodes have version 0, which cannot tell them apart. So their hash starts from the
+        // run's seed and from `restoreRequest`, the bytes that create the node in Python with its
+        // ID and settings. That request also names a place in the process, which is fixed at 0
+        // here, so that it does not affect the hash.
         let isFirstEvent = version == 0
         let hashOfPast =
             isFirstEvent ? node.restoreRequest(in: 0).stableHash(after: node.runSeed) : version
+
+        // `stableHash(after:)` continues a hash with further bytes.
         versionAfter = eventFrame.bytes.stableHash(after: hashOfPast)
     }
 }

@@ -9,8 +9,8 @@ import Synchronization
 /// next call of `withNodes` lets the process forget that node, and only then is the number *free*
 /// for another node.
 final class Worker: Sendable {
-    /// The place of one node in the process. The copies of a run share it, and the last one
-    /// releases it.
+    /// The place of one node in the process. When a simulated run is copied, the copies share the
+    /// slot. It is released when the last reference to it is gone.
     final class Slot: Sendable {
         let worker: Worker
         let number: Int
@@ -32,6 +32,7 @@ final class Worker: Sendable {
         private var nextNew = 0
         /// The slots whose nodes the process may forget, but has not been told about.
         private var released: [Int] = []
+        /// The slots that the process has been told to forget, whose numbers can be used again.
         private var free: [Int] = []
 
         mutating func allocate() -> Int {
@@ -55,6 +56,7 @@ final class Worker: Sendable {
         }
     }
 
+    /// The process, with the record of the nodes in it.
     private let nodes: Mutex<LiveNodes>
     private let slotNumbers = Mutex(SlotNumbers())
     /// True if a slot may have been released. It saves `withNodes` from locking `slotNumbers`.
@@ -72,7 +74,7 @@ final class Worker: Sendable {
         nodes = Mutex(LiveNodes(process, path: path))
     }
 
-    deinit { endIfWaiting() }
+    deinit { endUnlessBusy() }
 
     var isUsable: Bool { !hasEnded.load(ordering: .relaxed) }
 
@@ -93,8 +95,8 @@ final class Worker: Sendable {
         }
     }
 
-    /// Ends the process, unless it is answering a request.
-    func endIfWaiting() {
+    /// Ends the process, unless a thread is using it. In either case, `isUsable` becomes false.
+    func endUnlessBusy() {
         hasEnded.store(true, ordering: .relaxed)
         nodes.withLockIfAvailable { $0.end() }
     }

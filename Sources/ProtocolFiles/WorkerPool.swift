@@ -2,16 +2,16 @@ import CProtocolKit
 import Platform
 import Synchronization
 
-/// The Python processes of all protocol files (users' protocols). The pool decides in which process
-/// a new node gets its place, a `Worker.Slot`.
+/// The Python processes (`Worker`s) that run the simulated nodes of users' protocol files. The pool
+/// decides in which process a new node gets its place, a `Worker.Slot`.
 ///
 /// Any process of a file can take any node, and serves many nodes: a process for each node would
 /// limit a cluster to hundreds. Each thread keeps to one process, so that parallel runs do not wait
 /// for each other.
 enum WorkerPool {
-    /// The code that a process has loaded.
+    /// Identifies the code that a process has loaded. A node can use any process with its key.
     struct Key: Equatable {
-        /// The ID of the `PythonRunner`, of which each loaded version of a file has its own.
+        /// The ID of the `PythonRunner` that has loaded the file. An edited file gets a new runner.
         let runnerID: Int
         /// The seed of the random numbers while the file was loading.
         let seed: UInt64
@@ -26,19 +26,19 @@ enum WorkerPool {
 
     private static let coreCount = sysconf(Int32(_SC_NPROCESSORS_ONLN))
 
-    /// With this many processes, a new process replaces an idle one, if there is any.
+    /// With this many processes, a new process replaces one without nodes, if there is any.
     private static var softLimit: Int { 2 * coreCount + 4 }
 
     /// The processes, the oldest first.
     private static let entries: Mutex<[Entry]> = {
-        atexit { WorkerPool.endWaitingWorkers() }
+        atexit { WorkerPool.endWorkersUnlessBusy() }
         return Mutex([])
     }()
 
     /// Ends the processes that are not answering a request right now.
-    private static func endWaitingWorkers() {
+    private static func endWorkersUnlessBusy() {
         let allEntries = entries.withLock { $0 }
-        for entry in allEntries { entry.worker.endIfWaiting() }
+        for entry in allEntries { entry.worker.endUnlessBusy() }
     }
 
     /// Returns a new slot in a process with `key`; nil if another process should be started.
@@ -68,8 +68,8 @@ enum WorkerPool {
         return usable.count > coreCount ? usable.first : nil
     }
 
-    /// Adds a process. If there are many, the oldest one without nodes ends, such as that of a
-    /// file's earlier version.
+    /// Adds a process. At the `softLimit`, the oldest process without nodes ends, such as one that
+    /// loaded a file before it was edited.
     static func add(_ worker: Worker, key: Key) {
         entries.withLock { entries in
             entries.removeAll { !$0.worker.isUsable }
