@@ -1,11 +1,16 @@
 package import Engine
 
-/// The measuring of further quantities, such as those in a goal, for runs that have finished.
+/// The measuring of further quantities for simulated runs that have finished.
+///
+/// A `Quantity` is a metric at some time, such as the number of nodes reached after 1.5 s. A
+/// `RunOutcome` has the figures of one run, but only some quantities. To get another, the run is
+/// simulated again from its `Scenario`.
 extension Array where Element == RunOutcome {
-    /// Returns these outcomes with the values of `quantities`; nil if `isWanted`, which is called
-    /// on several threads, has returned false. `scenarios[i]` is the scenario of `self[i]`.
+    /// Returns these outcomes with the values of `quantities`. `scenarios[i]` is the scenario of
+    /// `self[i]`.
     ///
-    /// A run is repeated if its outcome lacks a quantity: a report holds only some metrics.
+    /// Repeated runs call `isWanted` regularly, on several threads. If it returns false, the
+    /// measuring is cancelled, and the result is nil.
     package func measuring(
         _ quantities: [Quantity], in scenarios: [Scenario], while isWanted: @Sendable () -> Bool
     ) -> [RunOutcome]? {

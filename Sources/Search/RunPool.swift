@@ -3,7 +3,7 @@ package import Engine
 import Platform
 import Synchronization
 
-/// Runs many scenarios in parallel, and delivers their reports in the order of the scenarios.
+/// Simulates many scenarios in parallel, and delivers their results in the order of the scenarios.
 ///
 /// Each *worker* is a thread that takes the next scenario whenever it has finished a run. Runs may
 /// finish in any order: if run 2 ends before run 1, its results wait until run 1 is delivered.
@@ -27,7 +27,7 @@ package struct RunPool: Sendable {
         package var elapsed = Duration.zero
     }
 
-    /// The results of a finished run.
+    /// The results of a finished run: its full report, and its outcome, which has the main figures.
     package typealias Results = (report: RunReport, outcome: RunOutcome)
 
     /// The state that the threads share.
@@ -77,10 +77,11 @@ package struct RunPool: Sendable {
     /// The scenarios to run; each must have a time limit.
     private let scenarios: [Scenario]
     private let workerCount: Int?
+    /// The further metrics to measure in each run, such as the nodes reached after 1.5 s.
     private let quantities: [Quantity]
 
-    /// Creates a pool with at most `workerCount` runs at a time, which never exceeds the number of
-    /// cores; nil for one run per core. The outcomes have the values of `quantities`.
+    /// Creates a pool that makes one run per core at a time, or fewer if `workerCount` is lower.
+    /// The outcomes have the values of `quantities`.
     package init(scenarios: [Scenario], workerCount: Int? = nil, quantities: [Quantity] = []) {
         self.scenarios = scenarios
         self.workerCount = workerCount
@@ -91,9 +92,9 @@ package struct RunPool: Sendable {
     ///
     /// `shouldContinue` is called on several threads. Once it has returned false, it must keep
     /// returning false. `onResults` is called for each finished run, with its index among the
-    /// scenarios: in ascending order, without gaps, one call at a time, on any thread. It must not
-    /// ask for the progress. If the pool stops early, finished runs that come after an unfinished
-    /// one are dropped.
+    /// scenarios: in ascending order, without gaps, one call at a time, on any thread. It runs
+    /// under the pool's lock, so it must not ask for the progress. If the pool stops early,
+    /// finished runs that come after an unfinished one are dropped.
     package func run<Failure: Error>(
         while shouldContinue: @escaping @Sendable (_ progress: () -> Progress) -> Bool,
         onResults: @escaping @Sendable (_ index: Int, _ results: Results) throws(Failure) -> Void
@@ -128,7 +129,8 @@ package struct RunPool: Sendable {
         if let failure = state.withLock(\.failure) { throw failure }
     }
 
-    /// Measures the `quantities` of a run; nil if the run or the measuring was stopped.
+    /// Measures the `quantities` of a run, which repeats the run if its report lacks some. Returns
+    /// nil if the run or the measuring was stopped.
     private func results(from report: RunReport, while isActive: () -> Bool) -> Results? {
         guard !report.isInterrupted else { return nil }
         guard let outcome = RunOutcome(report, measuring: quantities, while: isActive) else {

@@ -1,6 +1,7 @@
 package import Engine
 
-/// A minimal failing run of real or simulated nodes, described as text.
+/// A minimal failing run, described as text. Its nodes are either simulated, or *real*: the user's
+/// programs, run as processes.
 ///
 /// It is the result of *shrinking*, which repeats a failing run with less and less in it, such as
 /// fewer nodes and faults, for as long as it still fails. The description tells what happened (the
@@ -11,10 +12,10 @@ package struct MinimalRun: Hashable, Sendable {
     package let operationTime: TimeSpan
     /// The events of the run, abridged if there are many.
     package let timelineEntries: [TimelineEntry]
-    /// False if the report leaves the timeline out: it is abridged, and `verdictReason` and
-    /// `evidence` explain more.
+    /// True if the report prints the timeline. A timeline that had to be abridged may be left out,
+    /// in favour of `verdictReason` and `evidence`.
     package var showsTimeline = true
-    /// The number of requests before the final reads.
+    /// The number of clients' requests, without the reads that check the nodes at the end.
     package var requestCount = 0
     /// The verdict in capitals, such as `INVALID`; nil for a simulated run.
     package var verdictWord: String?
@@ -22,7 +23,7 @@ package struct MinimalRun: Hashable, Sendable {
     package let verdictReason: String
     /// The steps that prove the result, unless the timeline already shows them.
     package var evidence: [String] = []
-    /// The advice; nil if none is known.
+    /// Advice on how to correct the program; nil if none is known.
     package var advice: String?
     /// The command that repeats the run.
     package var command: String
@@ -31,7 +32,7 @@ package struct MinimalRun: Hashable, Sendable {
 
     /// The folder of the run; nil for a simulated run.
     package var path: String?
-    /// The words after `test` that repeat the run.
+    /// The arguments of `gossip-lab test` that repeat the run.
     package var arguments: [String] = []
     /// The most important kind of failure, in a few words: `not passed (deadlock)`.
     package var failureKind = ""
@@ -46,10 +47,12 @@ package struct MinimalRun: Hashable, Sendable {
     /// True if the run fails only under `--must-pass`: its verdict is valid, but the nodes have
     /// shown a defect, such as a deadlock.
     package var failsOnlyUnderMustPass = false
-    /// False if the run must be repeated in real time.
+    /// True if the run can be repeated on a virtual clock, which skips idle time; false if it needs
+    /// real time.
     package var usesVirtualTime = true
-    /// The *hypotheses* (inferred mistakes), such as `no-retry`, that the run supported before it
-    /// was shrunk; nil for a simulated run. A shrunk run may report no other hypotheses.
+    /// The mistakes that the diagnosis inferred from the full run, such as `no-retry`; nil for a
+    /// simulated run. Shrinking removes counterexamples and could thus suggest false mistakes, so
+    /// the shrunk run may report only these.
     package var hypotheses: Set<String>?
 
     package init(
@@ -82,9 +85,11 @@ package struct MinimalRun: Hashable, Sendable {
 }
 
 extension MinimalRun {
-    /// Describes a simulated run of `scenario` that loses a value.
+    /// Simulates `scenario`, in which a broadcast value fails to reach all nodes, and describes it.
     package init(_ scenario: Scenario, command: String) {
         let report = Experiment(scenario).run()
+
+        // Prefer a value that the clients' reads prove lost to one that some node merely lacks.
         let lostValue = report.workload.lost.first ?? report.propagation.incomplete.first
         let timeline = RunTimeline(of: scenario, about: lostValue)
         let reason =

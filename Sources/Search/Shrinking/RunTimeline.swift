@@ -3,8 +3,11 @@ import Formats
 
 /// The timeline of a short run, one event per line.
 ///
-/// Given a value, it shows how that value spread. Otherwise it shows the requests and their
-/// replies. This timeline is about the value 3:
+/// In a run, clients send requests to nodes. Then the clients stop, the nodes get time to recover,
+/// and *final reads* check what they hold. The nodes are simulated, or are *real* programs.
+///
+/// Given a value that a client has broadcast, the timeline shows how that value spread. Otherwise
+/// it shows the requests and their replies. This timeline is about the value 3:
 ///
 ///        0.000 s  the links n0-n1 n0-n2 are cut
 ///        0.125 s  a client gives 3 to n0
@@ -52,7 +55,7 @@ package struct RunTimeline: Sendable {
 
     private let steps: [Step]
     private let narrator: TimelineNarrator
-    /// The lines about exited programs and forwarded requests.
+    /// Further lines from the caller, about programs that exited and requests that were forwarded.
     private let extraEntries: [TimelineEntry]
     /// The interval from the request that led to the decisive mistake until that mistake; nil if
     /// unknown.
@@ -73,6 +76,8 @@ package struct RunTimeline: Sendable {
             focus = nil
             return
         }
+
+        // The event `.invoked` is a client's request.
         let lastRequestBeforeMistake = steps.last { step in
             guard case .invoked(let operation) = step.entry.event else { return false }
             let isAtSameNode = narrator.name(of: operation.node) == mistake.node
@@ -111,7 +116,8 @@ package struct RunTimeline: Sendable {
         for step in steps {
             guard let line = narrator.line(about: step) else { continue }
 
-            // Lines are merged only if they end alike: a lost message never joins a delivered one.
+            // A line is a `phrase`, such as `n0 sends 3 to n1`, and a `suffix`, such as `: lost`.
+            // Only lines with equal suffixes merge, so a lost message never joins a delivered one.
             guard let previous = lines.last, previous.suffix == line.suffix else {
                 lines.append(line)
                 continue
@@ -125,7 +131,7 @@ package struct RunTimeline: Sendable {
             }
         }
 
-        // The sort is stable.
+        // The sort is stable, so lines with the same time keep their order.
         return (lines + extraEntries).sorted { ($0.instant ?? .zero) < ($1.instant ?? .zero) }
     }
 
@@ -184,15 +190,16 @@ package struct RunTimeline: Sendable {
 
         var shown = eventLines
         let clientsStop = shown.firstIndex { $0.phrase == TimelineNarrator.clientsStopPhrase }
-        if narrator.value == nil, let clientsStop { shown = Array(shown[...clientsStop]) }
+        let isAboutRequests = narrator.value == nil
+        if isAboutRequests, let clientsStop { shown = Array(shown[...clientsStop]) }
         if shown.count <= Self.maxLines { return shown + closingLines }
 
         if let focus { return Self.excerpt(of: shown, during: focus) }
         return Self.omittingMiddle(of: shown) + closingLines
     }
 
-    /// Returns the first line of `focus`, which begins with a request, and its last lines, which
-    /// lead up to the mistake:
+    /// Returns the first line during `focus`, the request (`start`), and up to `maxLines` of the
+    /// last lines, which lead up to the mistake (`end`):
     ///
     ///     (omitted)  start  (omitted)  tailStart … end  (omitted)
     private static func excerpt(of lines: [TimelineEntry], during focus: ClosedRange<Instant>)

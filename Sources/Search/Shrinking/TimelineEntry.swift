@@ -1,7 +1,7 @@
 package import Engine
 import Text
 
-/// One line of a `RunTimeline`: an event in words.
+/// One line in the timeline of a run (`RunTimeline`): an event in words.
 ///
 ///     0.125 s  n0 sends 3 to n1 n2: lost, 2 times
 ///
@@ -22,6 +22,7 @@ package struct TimelineEntry: Hashable, Sendable {
         self.phrase = phrase
         self.suffix = suffix
 
+        // Round the time down to whole milliseconds.
         let wholeMilliseconds = instant.microseconds / 1_000
         time = (Double(wholeMilliseconds) / 1_000).fixed(3) + " s"
     }

@@ -6,6 +6,9 @@ import Formats
 /// A line also tells what became of its event, such as the reply to a request or the loss of a
 /// message: `n0 asks seq-kv: read "n" → 4`. That happens later in the run, so the narrator first
 /// goes through all steps and notes it.
+///
+/// A *step* is an event and, if the nodes are real programs, the `body` of its message. A client's
+/// request is an *operation*. A *service* is a store that nodes can call, such as `seq-kv`.
 struct TimelineNarrator: Sendable {
     /// A message as a reply refers to it: by its sender, and the `msg_id` that the sender gave it.
     private struct MessageReference: Hashable {
@@ -23,7 +26,8 @@ struct TimelineNarrator: Sendable {
     /// The names of the nodes, and then those of the services.
     private let names: [String]
 
-    /// The reasons for dropped messages, by message number.
+    /// The reasons for dropped messages, by message number. That number is unique in the run,
+    /// unlike a `msg_id`.
     private var dropReasons: [Int: DropReason] = [:]
     /// The replies between nodes, by the message number of the request.
     private var replies: [Int: RunTimeline.Body] = [:]
@@ -53,6 +57,8 @@ struct TimelineNarrator: Sendable {
                 successfulOperations.insert(operation.number)
                 outcomes[operation.number] = step.body?.replySummary ?? "ok"
             case .failed(let operation, _):
+                // The summary is the error, such as `error 20`. A step without a body, as in a
+                // simulated run, reads `ok` even here.
                 outcomes[operation.number] = step.body?.replySummary ?? "ok"
             case .timedOut(let operation): outcomes[operation.number] = "no answer"
             default: break
@@ -60,7 +66,8 @@ struct TimelineNarrator: Sendable {
         }
     }
 
-    /// Enters `message` in `messageNumbers`, and notes it as a reply if it answers one of those.
+    /// Enters `message` in `messageNumbers`, the messages so far that a reply could refer to. If
+    /// `message` answers one of them, notes it as that request's reply.
     private mutating func matchReply(
         _ message: Message, body: RunTimeline.Body, messageNumbers: inout [MessageReference: Int]
     ) {
@@ -96,8 +103,11 @@ struct TimelineNarrator: Sendable {
             return TimelineEntry(instant, phrase, suffix: loss)
         case .cut(let links) where !links.isEmpty:
             return TimelineEntry(instant, phrase(forCut: links))
+        // A cut of no links means that the network has healed. `.impaired` is a change in the
+        // faults that lose, duplicate or delay messages. These events have their own words.
         case .cut, .impaired: return TimelineEntry(instant, event.phrase())
         case .nodes(let affectedNodes, _):
+            // Nodes were killed, paused, resumed or restarted.
             let words = affectedNodes.map(name(of:)) + [event.phrase()]
             return TimelineEntry(instant, words.joined(separator: " "))
         case .entered(.recovering): return TimelineEntry(instant, Self.clientsStopPhrase)
@@ -114,7 +124,7 @@ struct TimelineNarrator: Sendable {
             return "a client gives \(value) to \(node)"
         }
 
-        // Kafka clients crash and restart from time to time.
+        // In the Kafka workload, a client sometimes crashes, and a new client takes its place.
         if body?.type == "crash" { return "another client comes to \(node)" }
 
         let request = body?.requestSummary ?? "a request"
@@ -122,7 +132,7 @@ struct TimelineNarrator: Sendable {
             return "a client asks \(node): \(request)"
         }
 
-        // The reply to a successful transaction repeats the request.
+        // The reply to a successful transaction (`txn`) repeats the request, so show it only once.
         let isRepeated = body?.type == "txn" && successfulOperations.contains(operation.number)
         let shownRequest = isRepeated ? "txn" : request
         return "a client asks \(node): \(shownRequest) → \(outcome)"
