@@ -14,7 +14,7 @@ struct Bar {
 
     private let glyphs: Glyphs
     private let width: Int
-    /// The value of a bar as long as `width`. It is never zero, because it is a divisor.
+    /// The value at which a bar fills the whole `width`. It is kept above zero, as it is a divisor.
     private let highest: Double
     private let limit: Double?
 
@@ -42,7 +42,8 @@ struct Bar {
     }
 
     private func columnCount(for value: Double) -> Int {
-        // A goal's limit may be negative, and of any size. Its column is then left of the bar.
+        // The user may give any limit, even -1e300. Clamping keeps the conversion to `Int` safe. A
+        // negative column is left of the bar, so the whole bar is beyond the limit.
         let share = max(-1, min(1, value / highest))
         return Int((share * Double(width)).rounded())
     }

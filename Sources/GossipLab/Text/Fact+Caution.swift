@@ -6,18 +6,19 @@ import Text
 ///
 ///     caution      3 values reached all nodes only after the run had ended the faults, at 20 s
 ///
-/// Each initializer returns nil if its caution does not apply. The file also has the advice for a
-/// split brain.
+/// A `Fact` is such a line: a name, and the text beside it. Text that is `nonBreaking` is never
+/// wrapped. Each initializer returns nil if its caution does not apply.
 extension Fact {
-    /// The advice for a split brain, in which the sides of a cut have declared each other dead.
+    /// The advice for a *split brain*: the two sides of a network partition have declared each
+    /// other dead, and stay apart after it has healed.
     static let rejoinAdvice = Fact(
         "advice",
         "memberlist never contacts a dead node again: add " + "'--rejoin-interval 30s'".nonBreaking)
 
     // MARK: Limits of the model
 
-    /// Creates the caution that the model is unreliable for values as large as those of one of
-    /// `scenarios`.
+    /// Creates the caution that the simulation of a protocol is unreliable for values as large as
+    /// those in one of `scenarios`. The protocol supplies the words.
     init?(limitOfModelIn scenarios: [Scenario]) {
         let caveats = scenarios.lazy.compactMap { scenario in
             scenario.broadcastProtocol.traits.wording.valueSizeCaveat?(scenario.workload.valueSize)
@@ -27,7 +28,7 @@ extension Fact {
     }
 
     /// Creates the caution that batches arrive just as the receivers' timers tick in one of
-    /// `scenarios`.
+    /// `scenarios`. A *batch* is the values that a node collects, and sends at its next tick.
     init?(arrivalsAtTicksIn scenarios: [Scenario]) {
         guard let timing = scenarios.lazy.compactMap(\.timingOfArrivalsAtTicks).first else {
             return nil
@@ -44,7 +45,8 @@ extension Fact {
 
     // MARK: Faults that the run itself has ended
 
-    /// Creates the caution that values arrived only after the run had ended its faults.
+    /// Creates the caution that values arrived only after the run had ended its faults. A run
+    /// does that at its time limit, which is called *forced healing*.
     init?(forcedHealingIn report: RunReport) {
         guard let healing = report.forcedHealing else { return nil }
 
@@ -67,8 +69,9 @@ extension Fact {
             "in \(runs), values reached all nodes only after the run had ended the faults")
     }
 
-    /// Creates the caution that the metrics of a protocol file were read after the time limit had
-    /// ended the faults. It describes the first of `allSeries` to which that applies.
+    /// Creates the caution that the metrics of a *protocol file*, a user's protocol in Python, were
+    /// read after the time limit had ended the faults. A series is the runs of one scenario, and
+    /// the caution describes the first series to which it applies.
     init?(endOfFaultsIn allSeries: [RunSeries]) {
         let cautions = allSeries.lazy.compactMap { series in
             Fact(endOfFaultsIn: series.scenario, metrics: series.outcomes.first?.protocolMetrics)
@@ -77,8 +80,9 @@ extension Fact {
         self = caution
     }
 
-    /// A run ends all faults at its time limit, and then goes on for the recovery period. A user's
-    /// protocol file has its `metrics` read only after that, so they may not show the faults:
+    /// A run ends all faults at its time limit, and then goes on for the recovery period. The
+    /// `metrics` of a protocol file, the numbers and marks that its nodes have recorded, are read
+    /// only after that. So they may not show the faults:
     ///
     ///     all faults had ended by the time limit of 20 s, and the recorded numbers and marks were
     ///     read at 30 s: to keep the faults, end the run with '--do end@30s' in place of a time
@@ -89,12 +93,15 @@ extension Fact {
         }
         guard let timeLimit = PlannedRun(scenario).forcedEndOfFaults else { return nil }
 
-        let endOfRun = scenario.script?.end?.sinceStart ?? (timeLimit + scenario.recovery)
+        // A command such as `--do end@30s` overrides the regular end.
+        let commandedEnd = scenario.script?.end?.sinceStart
+        let endOfRun = commandedEnd ?? (timeLimit + scenario.recovery)
         let endSeconds = endOfRun.inSeconds.compactText
         let limitSeconds = timeLimit.inSeconds.compactText
 
+        let isReadAtTimeLimit = scenario.recovery == .zero
         let consequence =
-            scenario.recovery == .zero
+            isReadAtTimeLimit
             ? "nodes that were down until then do not count"
             : "the recorded numbers and marks were read at \(endSeconds) s"
         let option = "'--do end@\(endSeconds)s'".nonBreaking
@@ -116,12 +123,17 @@ extension Scenario {
     /// nil. A fraction of a millisecond then decides whether a node forwards a value with this tick
     /// or with the next.
     fileprivate var timingOfArrivalsAtTicks: BatchTiming? {
+        // No node forwards a value if its origin sends it to all nodes, or has only one peer.
         let forwardsValues = !broadcastProtocol.rule.sendsToAll && nodeCount > 2
         guard forwardsValues else { return nil }
 
-        let batchesInStep =
-            broadcastProtocol.batchClock == .synchronous && broadcastProtocol.batching != .eager
-        guard batchesInStep, let interval = broadcastProtocol.batchTimerInterval else { return nil }
+        let sendsAtOnce = broadcastProtocol.batching == .eager
+        if sendsAtOnce { return nil }
+
+        let allTimersTickTogether = broadcastProtocol.batchClock == .synchronous
+        guard allTimersTickTogether, let interval = broadcastProtocol.batchTimerInterval else {
+            return nil
+        }
 
         guard let latency = network.constantLatency, latency > .zero else { return nil }
         guard latency.microseconds.isMultiple(of: interval.microseconds) else { return nil }

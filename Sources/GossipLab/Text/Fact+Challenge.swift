@@ -1,7 +1,8 @@
 import Engine
 import Formats
 
-/// The lines of a report about a challenge, which is a set of limits that a design must meet:
+/// The lines of a report about a *challenge*, an exercise with limits that a design must meet. A
+/// *design* is a protocol with a topology. Each line is a `Fact`, a name with a text beside it:
 ///
 ///     challenge 3e not passed: 23.51 msgs/op, limit 20
 extension Fact {
@@ -10,36 +11,41 @@ extension Fact {
         self.init("challenge \(result.name)", result.verdictTextWithRunCount)
     }
 
-    /// Creates the line with the command for the whole test of the nodes of `scenario`: one run
-    /// with partitions, and one without. Nil unless `result` lacks one of those runs.
+    /// Creates the line with the command that tests the design of `scenario` fully: in one run with
+    /// partitions, and one without. Nil unless `result` lacks one of those runs.
     ///
     ///     whole test   gossip-lab test --challenge 3d --must-pass --protocol hub -- …
+    ///
+    /// `gossip-lab test` runs the nodes as real processes, and passes them the options after `--`.
+    /// `preset` names the built-in scenario that the user started from, if any.
     init?(testCommandCompleting result: ChallengeResult?, of scenario: Scenario, preset: String?) {
         guard let result else { return nil }
 
-        // The verdict is "passed without partitions".
+        // The only qualifier is that in the verdict "passed without partitions".
         let lacksRunWithPartitions = result.passQualifier != nil
-        // The run is not judged, only because the limits are for runs without faults.
-        let lacksRunWithoutFaults = result.overallVerdict.gaps == [.faults]
+        // The limits are for runs without faults, so a run with faults is not judged by them.
+        let reasonsNotJudged = result.overallVerdict.gaps
+        let lacksRunWithoutFaults = reasonsNotJudged == [.faults]
         guard lacksRunWithPartitions || lacksRunWithoutFaults else { return nil }
 
-        // The nodes' options must describe only the design: the protocol and the topology. So put
-        // these two into a preset, and take the options that describe the result.
+        // The nodes' options must describe only the design, not the load or the network. So copy
+        // the protocol and the topology (`overlay`) into an otherwise unchanged preset, and take
+        // the options that describe this new scenario.
         let preset = preset ?? NamedScenario.maelstromGrid.name
         var design = NamedScenario.named(preset) ?? Scenario()
         design.broadcastProtocol = scenario.broadcastProtocol
         design.overlay = scenario.overlay
         guard let arguments = design.shortestArguments(preset: preset) else { return nil }
 
-        // With '--protocol', the tester finds our node by itself, so that option goes before '--'.
+        // Move '--protocol' in front of '--'. There it makes `test` start our own node program.
         let protocolOption = ["--protocol", design.protocolName]
         let designOptions = design.usualSpelling(of: arguments)
-        let otherOptions = designOptions.replacing(protocolOption, with: [String]())
+        let optionsWithoutProtocol = designOptions.replacing(protocolOption, with: [String]())
 
         var words = ["gossip-lab", "test", "--challenge", result.name, "--must-pass"]
         words += protocolOption
         words.append("--")
-        words += otherOptions
+        words += optionsWithoutProtocol
         self.init("whole test", words.shellCommand)
     }
 

@@ -4,6 +4,9 @@ import Text
 /// The line of a report that divides the traffic by kind of message, in messages and bytes:
 ///
 ///     by kind      push 29,400 (3.76 GB), graft 7,812 (703 kB)
+///
+/// A `Fact` is such a line: a name, and the text beside it. `push` messages spread new values; the
+/// other kinds depend on the protocol.
 extension Fact {
     /// Creates the fact for a run; nil if nothing was sent.
     init?(kindsOf traffic: TrafficCounts, in scenario: Scenario) {
@@ -16,7 +19,10 @@ extension Fact {
     }
 
     private init?(_ name: String, kindsOfRuns runs: [[KindCounts.Entry]], in scenario: Scenario) {
-        let entries = runs.joined().map { $0.displayed(under: scenario.broadcastProtocol.rule) }
+        // An entry has the counts of one kind in one run. The protocol's rule may have its own name
+        // for a kind.
+        let rule = scenario.broadcastProtocol.rule
+        let entries = runs.joined().map { $0.displayed(under: rule) }
         let kinds = entries.grouped(by: \.kind).map { kind, entriesOfKind in
             MeanTraffic(kind: kind, entries: entriesOfKind, runCount: runs.count)
         }
@@ -42,8 +48,10 @@ private struct MeanTraffic {
     /// A key that puts `push` first, and the other kinds in alphabetical order.
     var sortKey: String { kind == KindCounts.push ? "" : kind }
 
-    /// The kind and its traffic: `graft 7,812 (703 kB)`.
+    /// The kind and its traffic: `graft 7,812 (703 kB)`. A mean count that rounds to 0 is `<1`.
     var text: String {
-        "\(kind) \(messageCount.fixedOrLessThan(0)) (\(byteCount.byteText))".nonBreaking
+        let decimalCount = 0
+        return "\(kind) \(messageCount.fixedOrLessThan(decimalCount)) (\(byteCount.byteText))"
+            .nonBreaking
     }
 }

@@ -5,6 +5,9 @@ import Text
 /// `MessageOutcome`:
 ///
 ///     by outcome   12.50 useful + 16.66 redundant msgs/op
+///
+/// A `Fact` is such a line: a name, and the text beside it. A run's *cost* is its messages per
+/// operation of a client, `msgs/op`. A `RunOutcome`, unlike a message's, is the results of a run.
 extension Fact {
     static let outcomesName = "by outcome"
 
@@ -15,7 +18,8 @@ extension Fact {
         self.init(Self.outcomesName, trafficOfRuns: [traffic])
     }
 
-    /// Creates the fact with the means over several runs; nil if nothing was sent.
+    /// Creates the fact with the means over several runs; nil if nothing was sent. For runs that
+    /// `--until-converged` ends, it shows numbers of messages rather than costs.
     init?(_ name: String, outcomesOf runs: [RunOutcome], in scenario: Scenario) {
         let traffic = runs.map { run in
             let cost = scenario.endsAtConvergence ? nil : Metric.messagesPerOperation.value(in: run)
@@ -35,6 +39,7 @@ extension Fact {
             let sum = runs.map { $0.amount(of: outcome) }.reduce(0, +)
             guard sum > 0 else { continue }
             let decimalCount = isPerOperation ? 2 : 0
+            // A mean that would round to zero is written as a bound, such as `<0.01`.
             let mean = (sum / Double(runs.count)).fixedOrLessThan(decimalCount)
             terms.append("\(mean) \(outcome.rawValue)".nonBreaking)
         }

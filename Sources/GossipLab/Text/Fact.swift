@@ -34,7 +34,7 @@ struct Fact {
         return " " + "(mean of \(runCount.groupedWithNoun("run")))".nonBreaking
     }
 
-    /// Returns the fact with `names` in place of `n0`, `n1` ….
+    /// Returns the fact with `names` in place of the nodes' default names, such as `n0`.
     func withNodeNames(_ names: NodeNames) -> Fact { Fact(names.naming(name), names.naming(text)) }
 
     /// The fact in one line of any length. A line break in the text, such as in a file's name, is
@@ -51,7 +51,8 @@ struct Fact {
 
     /// Breaks the text to fit into `columns`, and returns a fact for each line.
     func wrapped(to columns: Int = 80) -> [Fact] {
-        // Two spaces separate the figures of a list, and must survive the wrapping.
+        // Some texts separate their items by two spaces. Wrapping would reduce these to one, so the
+        // first is made non-breaking.
         let protectedText = text.replacing("  ", with: Self.nonBreakingSpace + " ")
         let lines = protectedText.wrapped(to: columns - Self.nameWidth - 1)
         guard !lines.isEmpty else { return [Fact(name, "")] }
@@ -69,67 +70,11 @@ extension String {
     /// The text with spaces at which the lines of a `Fact` are not broken.
     var nonBreaking: String { replacing(" ", with: Fact.nonBreakingSpace) }
 
-    /// The text, changed so that a `Fact` breaks it only after commas, and within long parts.
+    /// The text, changed so that a `Fact` breaks it only after commas. A long part between two
+    /// commas may still be broken at any space.
     var brokenAtCommas: String {
         let longPartLength = 60
         let parts = split(separator: ", ").map(String.init)
         return parts.map { $0.count < longPartLength ? $0.nonBreaking : $0 }.joined(separator: ", ")
     }
-}
-
-extension [NodeID] {
-    /// Returns the names of the first `limit` nodes, for instance `n3 n4 n8 …`.
-    func names(limit: Int = 8) -> String { listed(atMost: limit) }
-}
-
-extension Array {
-    /// Groups the elements by key, in the order of each key's first element.
-    func grouped(by key: (Element) -> String) -> [(key: String, elements: [Element])] {
-        let keys = map(key)
-        var indicesByKey = Dictionary(grouping: indices) { keys[$0] }
-
-        // A dictionary has no order, so each group is taken out where its key first occurs.
-        var groups: [(key: String, elements: [Element])] = []
-        for key in keys {
-            guard let members = indicesByKey.removeValue(forKey: key) else { continue }
-            groups.append((key, members.map { self[$0] }))
-        }
-        return groups
-    }
-}
-
-extension MeanEstimate {
-    /// Half the width of the confidence interval; nil if there is none.
-    var marginOfError: Double? { interval.map { ($0.upperBound - $0.lowerBound) / 2 } }
-}
-
-extension TimeSpan {
-    /// The span as text, in a suitable unit: `7.6 ms`, `31 ms`, `4312 ms`, `12.3 s`.
-    var adaptiveUnitText: String {
-        if self >= .seconds(10) { return inSeconds.fixed(1) + Fact.nonBreakingSpace + "s" }
-
-        let needsDecimal = self < .milliseconds(10) && microseconds % 1_000 > 0
-        return inMilliseconds.fixed(needsDecimal ? 1 : 0) + Fact.nonBreakingSpace + "ms"
-    }
-
-    /// The span in seconds with one decimal: `0.3 s`.
-    var secondsText: String { "\(inSeconds.fixed(1)) s" }
-
-    /// Returns the range up to `last`: `251 to 259 ms`, `100 ms to 12.3 s`, or one span if both
-    /// look the same.
-    func rangeText(to last: TimeSpan) -> String {
-        let firstText = adaptiveUnitText
-        let lastText = last.adaptiveUnitText
-        if firstText == lastText { return lastText }
-
-        // A unit that both ends share is written once.
-        let unit = lastText.drop { $0.isNumber || $0 == "." }
-        let start = firstText.hasSuffix(unit) ? String(firstText.dropLast(unit.count)) : firstText
-        return "\(start) to \(lastText)"
-    }
-}
-
-extension Instant {
-    /// The time since the start, to the millisecond: `8.176 s`.
-    var text: String { sinceStart.inSeconds.fixed(3) + Fact.nonBreakingSpace + "s" }
 }

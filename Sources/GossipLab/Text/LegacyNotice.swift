@@ -6,15 +6,19 @@ import Formats
 ///     old model    memberlist as in 0.6.0: values reach nodes that were declared dead
 ///     for today's  gossip-lab run …
 ///
-/// The notice is empty if no run uses such a model.
+/// Each line is a `Fact`: a name, and the text beside it. The notice is empty if no run uses such a
+/// model.
 struct LegacyNotice {
     private let warnings: [Fact]
-    /// The command that makes the first such run with today's models; nil if there is none.
+    /// The command that repeats the first affected run with today's models; nil if no run is
+    /// affected, or if its scenario cannot be converted.
     private let remedy: Fact?
 
     /// Creates the notice on `scenarios`. `command` returns the shell command for a scenario.
     init(on scenarios: [Scenario], command: (Scenario) -> String = \.command) {
         let modelsByScenario = scenarios.map { PlannedRun($0).flawedLegacyModels }
+
+        // Each model is named once, however many runs use it. All of them have a `flaw`.
         let usedModels = LegacyModel.all.filter(modelsByScenario.joined().contains)
         warnings = usedModels.map { Fact("old model", "\($0.title): \($0.flaw ?? "")") }
 
@@ -39,6 +43,6 @@ struct LegacyNotice {
         return lines
     }
 
-    /// Prints the notice on standard error, for output that is no report.
+    /// Prints the notice on standard error, for a command that prints no report.
     func printWarnings() { Scenario.printWarnings(facts.map { "\($0.name): \($0.text)" }) }
 }

@@ -81,13 +81,15 @@ struct NumberedLines: ~Copyable {
     }
 
     /// Throws unless `line`, the last line read, equals `expected`, which includes the line break.
-    /// A nil `cause` blames the file.
+    /// Without a `cause`, the error says that the file was edited or is of another scenario.
     func check(
         _ line: LineReader.Line, is expected: [UInt8], cause: String? = nil, advice: String
     ) throws(InputFailure) {
+        // `line.bytes` has no line break. If the line was too long, it has only the line's start.
         let isPrefix = expected.starts(with: line.bytes)
         let lacksOnlyLineBreak = line.bytes.count + 1 == expected.count
-        if isPrefix && lacksOnlyLineBreak && line.end != .tooLong { return }
+        let wasReadWhole = line.end != .tooLong
+        if isPrefix && lacksOnlyLineBreak && wasReadWhole { return }
 
         if isPrefix && line.end == .endOfFile { throw failure("it is cut off", advice: advice) }
         throw differenceFailure(
@@ -96,7 +98,7 @@ struct NumberedLines: ~Copyable {
     }
 
     /// Compares `text`, which begins in line `start` of the file, with `expected`. Throws an error
-    /// about the first line that differs. A nil `cause` blames the file.
+    /// about the first line that differs. `cause` has the same default as above.
     func check(
         _ text: String, from start: Int, is expected: String, cause: String? = nil, advice: String
     ) throws(InputFailure) {
@@ -130,7 +132,8 @@ struct NumberedLines: ~Copyable {
                 + "  in the run:  \(Self.excerpt(of: expected, around: firstDifference))")
     }
 
-    /// Returns the bytes on both sides of `offset` as text, with `…` where the line is cut.
+    /// Returns the bytes on both sides of `offset` as text, with `…` where the line is cut. A
+    /// short start of the line is kept whole.
     private static func excerpt(of line: ArraySlice<UInt8>, around offset: Int) -> String {
         let contextLength = 60
         let isNearStart = offset <= 2 * contextLength

@@ -39,12 +39,13 @@ final class ProgressLine: Sendable {
 }
 
 extension RunProgress {
-    /// The progress as text, such as `37 %, 1.2 million events`.
+    /// The progress of a single simulation as text, such as `37 %, 1.2 million events`.
     var text: String {
         "\(Int(share * 100)) %, \((Double(eventCount) / 1e6).fixed(1)) million events"
     }
 }
 
+/// The progress of many simulations that run in parallel.
 extension RunPool.Progress {
     private static let widestBar = 40
     private static let narrowestBar = 5
@@ -58,7 +59,7 @@ extension RunPool.Progress {
         columns: Int = (StandardError.columns ?? 80) - 1,
         isUTF8: Bool = CharacterEncoding.isUTF8
     ) -> String {
-        // A run in progress counts with the share of it that is done.
+        // `shares` has the finished part of each run in progress, from 0 to 1.
         let runsDone = shares.values.reduce(Double(finishedCount), +)
         let share = totalCount == 0 ? 1 : (Double(storedCount) + runsDone) / Double(totalCount)
 

@@ -3,6 +3,11 @@ import Formats
 
 /// The shell command that repeats a run, such as `gossip-lab run --node-count 25 … --seed 7`.
 /// Reports and error messages print it for the user to copy.
+///
+/// - A *preset* is a built-in scenario with a name, such as `blog-heap`.
+/// - A *challenge* is an exercise that prescribes some settings, such as `--challenge 3d`.
+/// - A *script* is the run's timed commands: `--do 'kill n3@5s end@9s'`. It is *endless* if the
+///   clients have no time limit.
 extension Scenario {
     /// The shell command that runs the scenario once.
     var command: String { command(extraOptions: []) }
@@ -15,8 +20,7 @@ extension Scenario {
     ///   `--preset blog-heap --node-count 9`. It is tried for a `preset`, a `challenge` or an
     ///   endless script, but not every scenario has one.
     ///
-    /// A script, the run's timed commands, comes last: `--do 'kill n3@5s end@9s'`. It is *endless*
-    /// if the clients have no time limit.
+    /// The script comes last.
     func command(
         _ name: String = "run", extraOptions options: [String], preset: String? = nil,
         challenge: BroadcastChallenge? = nil
@@ -31,15 +35,18 @@ extension Scenario {
         }
         let isLongForm = shortArguments == nil
 
+        // The usual spelling has `--protocol` for `--dissemination`, for example.
         var words = usualSpelling(of: shortArguments ?? arguments(in: challenge))
         if !words.contains("--seed") { words += ["--seed", "\(seed)"] }
 
         if let script {
-            // Without a preset, '--do' would begin with the dashboard's defaults.
+            // Unless a preset or a challenge is named, '--do' starts from the defaults of the
+            // interactive dashboard. The long form needs those of `run`, which this preset has.
             let namesNoPreset = isLongForm && challenge == nil
             if namesNoPreset { words += ["--preset", NamedScenario.maelstromGrid.name] }
 
-            // The short form of an endless run begins from a scenario without a time limit.
+            // The long form starts from a scenario with a time limit, which an endless run must
+            // lift. The short form starts from a scenario without one.
             let mustLiftTimeLimit = isEndless && isLongForm
             words += ["--do", run.doArgument(for: script, liftsTimeLimit: mustLiftTimeLimit)]
         }
@@ -48,6 +55,7 @@ extension Scenario {
     }
 }
 
+/// A `PlannedRun` is a scenario together with its timed commands.
 extension PlannedRun {
     /// Returns the value of `--do`: the commands of `script`, after any words that they need, such
     /// as `version=0.14.0`, or `endless`, which lifts the time limit of a preset.
@@ -58,10 +66,11 @@ extension PlannedRun {
 }
 
 extension Fact {
-    /// Creates the command that explains a missing value of an invalid `run`; nil if its protocol
-    /// is not judged by values.
+    /// Creates the line of a report with the command that explains a missing value of an invalid
+    /// `run`. Nil if the nodes do not spread values, but compute a result such as an average.
     init?(_ name: String = "explain", explaining run: Scenario, preset: String?) {
-        guard run.broadcastProtocol.traits.goal == nil else { return nil }
+        let onlySpreadsValues = run.broadcastProtocol.traits.goal == nil
+        guard onlySpreadsValues else { return nil }
         self.init(name, run.command("explain", extraOptions: ["--lost"], preset: preset))
     }
 }

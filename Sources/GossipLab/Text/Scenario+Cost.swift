@@ -1,55 +1,17 @@
 import Engine
-import Files
 import Formats
 
-/// The warnings that `gossip-lab` prints on standard error before it starts a run: about settings
-/// that have no effect, and about a cost that grows quadratically.
+/// The warning before a run whose simulation needs time and memory that grow quadratically:
 ///
 ///     gossip-lab: each value is retried in its own message, so time and memory grow with …
+///
+/// There are two causes: nodes that *suspect* many others of having failed, and values that are
+/// retried one by one. Both need faults, which a scenario has from three sources:
+///
+///     faults             planned faults, each with its start and perhaps an end
+///     nemesis            random faults of the kinds in its `families`
+///     scriptedCommands   the timed commands of `--do`, such as `kill n3@5s`
 extension Scenario {
-    /// Prints `warnings` on standard error.
-    static func printWarnings(_ warnings: [String]) {
-        for warning in warnings { printWarning(warning) }
-    }
-
-    /// Prints each warning about the settings of `runs` once. A topology is checked only in the
-    /// first run that has it, and so with one seed.
-    static func warnAboutSettings(of runs: some Sequence<Scenario>) {
-        var checkedTopologies: Set<String> = []
-        var printedWarnings: Set<String> = []
-        for run in runs {
-            let topology = "\(run.nodeCount) \(run.overlay.name)"
-            let isNewTopology = checkedTopologies.insert(topology).inserted
-            let warnings = isNewTopology ? run.warnings : run.settingWarnings
-
-            for warning in warnings where printedWarnings.insert(warning).inserted {
-                printWarning(warning)
-            }
-        }
-    }
-
-    /// Prints the warnings about settings, and the cost warning for the largest of `runs` that
-    /// needs it.
-    static func warnAboutSettingsAndCost(of runs: some Collection<Scenario>) {
-        warnAboutSettings(of: runs)
-
-        let costlyRuns = runs.lazy.filter { $0.costRemark != nil }
-        let largest = costlyRuns.max { $0.nodeCount < $1.nodeCount }
-        if let remark = largest?.costRemark { printWarning(remark) }
-    }
-
-    /// Prints a warning if one of `runs` ignores the topology that the user has chosen.
-    static func warnAboutUnusedTopology(in runs: [Scenario]) {
-        guard let remark = runs.lazy.compactMap(\.unusedTopologyRemark).first else { return }
-        printWarning(remark)
-    }
-
-    private static func printWarning(_ warning: String) {
-        StandardError.writeLine("gossip-lab: \(warning)")
-    }
-
-    // MARK: Quadratic costs
-
     /// The largest cluster for which a run with many suspects takes only seconds.
     private static let maxNodesWithoutRemark = 500
 
@@ -57,7 +19,7 @@ extension Scenario {
     private static let maxRetriesWithoutRemark = 50_000.0
 
     /// A warning if the run's cost is quadratic; otherwise nil.
-    private var costRemark: String? {
+    var costRemark: String? {
         let scriptedFaults = faultsOfCommands
         return suspicionRemark(with: scriptedFaults) ?? retryRemark(with: scriptedFaults)
     }
@@ -66,7 +28,7 @@ extension Scenario {
     private var faultsOfCommands: [Fault] {
         scriptedCommands.compactMap { _, command in
             switch command {
-            case .strike(let fault): fault
+            case .strike(let fault): fault  // The command that starts a given fault.
             case .partition(let kind): .partition(kind)
             default: nil
             }
@@ -79,15 +41,16 @@ extension Scenario {
 
         let hasRandomFaults = !nemesis.families.isEmpty
         let knownFaults = faults.map(\.fault) + scriptedFaults
-        guard hasRandomFaults || knownFaults.contains(where: isWide) else { return nil }
+        guard hasRandomFaults || knownFaults.contains(where: affectsManyNodes) else { return nil }
 
         return "with such faults, each of \(nodeCount) nodes tracks hundreds of suspects: time "
             + "and memory grow with the square of '--node-count'. The practical limit is about "
             + "2000 nodes; '--no-probes' has none."
     }
 
-    /// True if `fault` may make a tenth of the nodes seem dead.
-    private func isWide(_ fault: Fault) -> Bool {
+    /// True if `fault` may make a tenth of the nodes seem dead. `.one` stands for a fault that hits
+    /// a single random node.
+    private func affectsManyNodes(_ fault: Fault) -> Bool {
         switch fault {
         case .partition(let kind): kind != .one
         case .cut(let links): isLarge(links.sources) && isLarge(links.destinations)
@@ -109,14 +72,15 @@ extension Scenario {
             let timeLimit = workload.timeLimit
         else { return nil }
 
-        // Estimate the longest outage. A fault of a command is taken to last for the whole run.
-        // A random fault, which the nemesis causes, lasts up to twice the mean interval.
+        // Estimate the longest outage. A random fault lasts up to twice the nemesis's mean
+        // interval. The fault of a command is taken to last for the whole run.
         var outages = faults.map { ($0.end ?? timeLimit) - $0.start }
         if !nemesis.families.isEmpty { outages.append(min(timeLimit, nemesis.interval * 2)) }
         if !scriptedFaults.isEmpty { outages.append(timeLimit) }
         let seconds = outages.max()?.inSeconds ?? 0
 
         // The outage holds up `valueRate * seconds` values, on average for half of its length.
+        // Each of them is retried once per interval meanwhile.
         let retryCount = workload.valueRate * seconds * seconds / (2 * retryInterval.inSeconds)
         guard retryCount > Self.maxRetriesWithoutRemark else { return nil }
 

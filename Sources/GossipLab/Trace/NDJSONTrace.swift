@@ -3,18 +3,6 @@ import Files
 import Formats
 import Maelstrom
 
-/// A format in which the events of a run are written.
-protocol TraceEncoder {
-    /// The text before the first event.
-    var header: String { get }
-
-    /// Appends the lines about `entry`.
-    mutating func append(_ entry: TimedEvent, to bytes: inout [UInt8])
-
-    /// Returns the text after the last event of `run`, which has ended.
-    func footer(of run: TracedRun) -> String
-}
-
 /// A trace as lines of JSON: a head with the scenario, the events, and an end, which shows that the
 /// trace is complete. `docs/reference/traces.md` describes them.
 ///
@@ -25,10 +13,11 @@ struct NDJSONTrace: TraceEncoder {
     /// The number of the format, which increases when a member changes its meaning.
     static let formatVersion = 1
 
-    /// The starts by which the traces of all versions are recognized, so that they may be
-    /// overwritten. The log of real nodes is left out, because it cannot be made again.
+    /// The beginnings by which the trace files of all versions are recognized. `--output` may
+    /// overwrite such a file. The log that `gossip-lab test` writes about real processes has a
+    /// similar format, but is left out, because it cannot be made again.
     static let kinds = RunLine.linePrefixPatterns.map { runPrefix in
-        // A trace begins like a run that a sweep has stored, with one more member in front. `%`
+        // A trace begins like the stored JSON report on a run, with one more member in front. `%`
         // stands for any number:
         //
         //     run      {"version":"%","engine":%,"scenario":{
@@ -38,9 +27,11 @@ struct NDJSONTrace: TraceEncoder {
     }
 
     private let scenario: Scenario
-    /// The version of Python that runs the protocol file; nil for a built-in protocol.
+    /// The version of Python that runs a user's protocol file; nil for a built-in protocol.
     private let python: String?
 
+    /// Creates the encoder. `python` is for reproducing the head of a stored trace; by default it
+    /// is the version that has loaded the protocol file.
     init(_ scenario: Scenario, python: String? = nil) {
         self.scenario = scenario
         self.python = python ?? scenario.protocolFile?.declarations?.pythonVersion
@@ -50,6 +41,7 @@ struct NDJSONTrace: TraceEncoder {
     /// of Python and the names of the nodes follow if there are any.
     var header: String {
         let versions = [("trace", JSONValue(Self.formatVersion))] + Provenance.current.jsonMembers
+        // This is one object: the members of `versions`, then `scenario`. A nil member is left out.
         var head = JSONValue.report(by: versions, ["scenario": scenario.json])
             .appendingMember("python", python.map(JSONValue.string))
 
@@ -63,6 +55,8 @@ struct NDJSONTrace: TraceEncoder {
         bytes.append(UInt8(ascii: "\n"))
     }
 
+    /// Returns the last line. Its `digest` is a hash of the run's events, and `recorded` has the
+    /// metrics that a protocol file has recorded over time, if any.
     func footer(of run: TracedRun) -> String {
         let end: JSONValue = [
             "at-us": JSONValue(run.now.microseconds), "event": "end",
@@ -74,7 +68,7 @@ struct NDJSONTrace: TraceEncoder {
 }
 
 extension RecordedCurves {
-    /// The times and each metric as arrays of the same length.
+    /// The times and each metric as arrays of the same length: `{"at-us":[…],"load":[…]}`.
     fileprivate var json: JSONValue {
         let times = JSONValue.array(instants.map { JSONValue($0.microseconds) })
         let metrics: [(String, JSONValue)] = curves.map { name, values in

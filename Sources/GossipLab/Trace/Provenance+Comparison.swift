@@ -12,8 +12,9 @@ struct MismatchCause {
     let advice: String
 }
 
-/// Comparison of a stored run with its replay. The `Provenance` is the version and the engine that
-/// wrote the stored run.
+/// Comparison of a stored run with its replay. The `Provenance`, or *origin*, says what wrote the
+/// stored run: the version of the program, and the number of its simulation *engine*. It is
+/// `.current` if both are this program's.
 ///
 /// A replay compares text, but another version may write other JSON members. So the new JSON is
 /// first reshaped to the stored members: if the file has `{"a":1}` and the replay gives
@@ -22,8 +23,8 @@ extension Provenance {
     /// Returns `new` reshaped to the members of `stored`, a JSON object of this origin. The result
     /// equals `stored` if the runs agree in everything that can be compared.
     func comparableJSON(from new: JSONValue, like stored: String) -> JSONValue {
-        // A report of this version needs no reshaping, provided that it has these members. Some
-        // builds with the same version number wrote reports without them.
+        // A report of this version needs no reshaping. The exception is a report from an early
+        // build with the same version number, which lacks these members.
         let laterKeys = ["duplicates-per-node", "until-95-percent-of-nodes", "by-outcome"]
         let hasCurrentShape =
             self == .current && laterKeys.allSatisfy { stored.contains("\"\($0)\":") }
@@ -36,11 +37,14 @@ extension Provenance {
         return storedJSON.updated(with: new, except: ignoredKeys.union(correctedKeys))
     }
 
-    /// Returns the trace line `new`, with its line break, reshaped to the members of `stored`.
+    /// Returns the trace line `new`, with its line break, reshaped to the members of `stored`. The
+    /// members named in `exceptions` keep their stored values, so that they cannot differ.
     func comparableLine(
         from new: [UInt8], like stored: LineReader.Line, except exceptions: Set<String>
     ) -> [UInt8] {
-        if self == .current || new.dropLast().elementsEqual(stored.bytes) { return new }
+        if self == .current { return new }
+        let isAlreadyEqual = new.dropLast().elementsEqual(stored.bytes)
+        if isAlreadyEqual { return new }
 
         guard let storedJSON = try? JSONValue(parsing: stored.bytes[...]),
             let newJSON = try? JSONValue(parsing: new[...])
@@ -51,7 +55,7 @@ extension Provenance {
     /// The members that may differ although the run is the same.
     var ignoredKeys: Set<String> {
         var keys: Set = ["version", "engine"]
-        // `do` has the timed commands, which another engine may write in fewer words.
+        // `do` has the timed commands as text, which another engine may spell more briefly.
         if engine != .current { keys.insert("do") }
         // `digest` is the fingerprint of the run, and `events` is the number of its events.
         if !engine.hasSameDigests(as: .current) { keys.insert("digest") }
@@ -60,11 +64,12 @@ extension Provenance {
     }
 
     /// Returns the cause to report if the replay of `scenario` differs, by the first rule that
-    /// applies; nil if none does. `commands` are those of a session.
+    /// applies; nil if none does. `commands` are those that the user gave during the run.
     ///
     /// 1. The file is from an engine that gives other events.
     /// 2. The protocol, or the effect of the commands, was corrected after the file's version.
-    /// 3. The run uses a protocol file, which may depend on its Python and math library.
+    /// 3. The run uses a user's protocol file, whose results may depend on the version of Python
+    ///    and on the math library.
     func mismatchCause(in scenario: Scenario, commands: [LiveCommand] = []) -> MismatchCause? {
         if let engineMismatchCause { return engineMismatchCause }
 
@@ -72,7 +77,8 @@ extension Provenance {
             return MismatchCause(reason: notice, advice: originalVersionAdvice)
         }
 
-        return scenario.protocolFile == nil ? nil : protocolFileMismatchCause
+        let usesProtocolFile = scenario.protocolFile != nil
+        return usesProtocolFile ? protocolFileMismatchCause : nil
     }
 
     /// The engine as the cause of a difference; nil if it gives the same events as today's.
@@ -116,7 +122,8 @@ extension JSONValue {
     /// Returns this value's structure with the content of `other`. Members that `other` lacks, and
     /// members named in `exceptions`, are unchanged; members that only `other` has are ignored.
     ///
-    /// `{"a":1,"b":1}` updated with `{"a":2,"c":2}` is `{"a":2,"b":1}`.
+    /// `{"a":1,"b":1}` updated with `{"a":2,"c":2}` is `{"a":2,"b":1}`. Arrays of equal length
+    /// are updated element by element. Any other value is replaced by `other`.
     func updated(with other: JSONValue, except exceptions: Set<String> = []) -> JSONValue {
         switch (self, other) {
         case (.object(let own), .object(let others)):

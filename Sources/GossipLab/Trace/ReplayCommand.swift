@@ -7,12 +7,18 @@ import Text
 
 /// `gossip-lab replay`: runs the scenarios of a file again, and compares every line.
 ///
-/// The start of the file shows whether it is a trace, an exported session of the dashboard, or
-/// reports on runs. The first difference is an error; otherwise the command prints a summary:
+/// The start of the file shows which of three kinds it is:
+///
+/// - A *trace* has a line for each event of one run.
+/// - A *session*, which the dashboard exports, is a run with the commands that the user gave.
+/// - *Reports* have the results of one run each.
+///
+/// The first difference is an error; otherwise the command prints a summary:
 ///
 ///     runs         12, all as in the file
 ///
-/// Each line of the summary is a `Fact`. A *digest* is the fingerprint of a run.
+/// Each line of the summary is a `Fact`. A *digest* is the fingerprint of a run. A `LegacyNotice`
+/// adds a warning if a run simulates the flawed behaviour of an earlier release.
 struct ReplayCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
@@ -54,8 +60,11 @@ struct ReplayCommand: ParsableCommand {
 
     /// Runs everything in the file again, and returns the result.
     func replay() throws -> [Fact] {
+        // `typed` loads the Python file at a path that the user has typed.
         let protocolFiles = try protocols.map { try ProtocolFile.typed($0) }
         var lines = try NumberedLines(path: file)
+
+        // The first entry is the first line, or the whole file if that is one indented object.
         let first = try lines.readFirstEntry()
         let json = try? JSONValue(parsing: first.bytes[...])
 
@@ -63,7 +72,7 @@ struct ReplayCommand: ParsableCommand {
             return try replay(TraceFile(first, followedBy: lines), protocolFiles: protocolFiles)
         }
 
-        // Only an indented session is an export. A session on one line is a run among others.
+        // The dashboard exports indented JSON. A single line with commands is read as a report.
         if let json, json.value(at: "commands") != nil, first.spansSeveralLines {
             let session = try Session(
                 json, replaying: first, of: lines, protocolFiles: protocolFiles)
@@ -105,15 +114,17 @@ struct ReplayCommand: ParsableCommand {
         }
         guard let (runCount, lastRun) = verified else { throw ExitCode.interrupted }
 
-        // If an engine with other digests wrote a run, the fact says that they were not compared.
-        let engine = file.incomparableOrigin?.engine ?? .current
+        // Another version of the simulation engine may compute digests differently. If it wrote a
+        // run, the `digest` line says "not compared" in place of the digest.
+        let incomparableEngine = file.incomparableOrigin?.engine
+        let engine = incomparableEngine ?? .current
         let digest = Fact("digest", engine.text(ofDigest: lastRun.outcome.digest))
 
         var facts: [Fact]
         if runCount > 1 {
             facts = [Fact("runs", "\(runCount), all as in the file")]
-            // For several runs, only that remark is shown, and never a digest.
-            if file.incomparableOrigin != nil { facts.append(digest) }
+            // Several runs have no single digest, so the line is only there to say "not compared".
+            if incomparableEngine != nil { facts.append(digest) }
         } else {
             facts = [
                 Fact("scenario", lastRun.scenario.summary), Fact("runs", "1, as in the file"),
@@ -125,10 +136,11 @@ struct ReplayCommand: ParsableCommand {
 
     /// Returns the summary of a session that has been verified.
     private func facts(about session: Session) -> [Fact] {
+        let commandCount = session.entries.count
         let digestText = session.digest.map { session.engine.text(ofDigest: $0) }
         var facts = [
             Fact("scenario", session.scenario.summary),
-            Fact("session", "\(session.entries.count.withNoun("command")), as in the file"),
+            Fact("session", "\(commandCount.withNoun("command")), as in the file"),
             Fact("digest", digestText ?? "not known"),
         ]
         if let scenario = try? session.replayScenario() {

@@ -7,7 +7,7 @@ import Synchronization
 
 /// Verifies a file of JSON reports by running their scenarios again.
 ///
-/// The file has one report per line, as from `gossip-lab run --format ndjson` or a sweep, or a
+/// The file has one report per line, as from `gossip-lab run --format ndjson` or `sweep`, or a
 /// single indented report, as from `--format json`. The reports are read in batches, so the file
 /// may have any length. The scenarios of a batch run in parallel, and are then compared in order.
 ///
@@ -17,12 +17,13 @@ import Synchronization
 struct RunFile: ~Copyable {
     /// A report of the file.
     private struct Entry {
+        /// The parsed report, with its original `text`.
         let run: RunLine
-        /// The scenario of `run`, with the code of its protocol file.
+        /// The scenario of `run`. If its protocol is a user's Python file, it has that file's code.
         let scenario: Scenario
         /// The number of the report's first line.
         let lineNumber: Int
-        /// True if the report is spread over several lines.
+        /// True if the report is indented over several lines.
         let isPretty: Bool
     }
 
@@ -42,8 +43,8 @@ struct RunFile: ~Copyable {
     private let scenarioReader = ScenarioReader()
     /// The protocol files that the user has given.
     private let protocolFiles: [ProtocolFile]
-    /// The origin of the first run from an engine with other *digests*, the fingerprints of runs,
-    /// than today's; nil if there is none.
+    /// The origin of the first run whose *digest*, its fingerprint, cannot be compared, because its
+    /// engine computed digests differently; nil if there is none.
     private(set) var incomparableOrigin: Provenance?
     /// The scenarios so far that use old models with known flaws, one for each set of models.
     private(set) var scenariosWithOldModels: [Scenario] = []
@@ -142,10 +143,11 @@ struct RunFile: ~Copyable {
         do {
             run = try RunLine(parsing: text, with: scenarioReader)
         } catch {
-            // The last line has no line break, or the whole file is `{`.
+            // A first `{` is joined with all lines after it, so it is alone only if none follow.
             let beginsPrettyReport = text == "{"
-            let isCutOff = line.end == .endOfFile || (beginsPrettyReport && isFirstEntry)
-            if isCutOff {
+            let isOnlyOpeningBrace = beginsPrettyReport && isFirstEntry
+            let lacksLineBreak = line.end == .endOfFile
+            if lacksLineBreak || isOnlyOpeningBrace {
                 throw lines.failure("it is cut off", advice: NumberedLines.wrongFileAdvice)
             }
             if beginsPrettyReport {
@@ -158,7 +160,8 @@ struct RunFile: ~Copyable {
 
         var scenario = try run.scenario.withProtocolCode(from: protocolFiles)
 
-        // A scripted run takes the faults after its last command as permanent. A session of the
+        // A report has a `session` if the run had timed commands, such as `kill n3@2s`. A scripted
+        // run takes the faults that remain after its last command as permanent. The interactive
         // dashboard keeps waiting, because the user may still heal them, and so must its replay.
         if let session = run.session, !session.hasPermanentFaults {
             scenario.script?.faultsPermanentAfter = nil
@@ -177,6 +180,7 @@ struct RunFile: ~Copyable {
         case .partial:
             return "give a file with whole runs"
         case .series(let count):
+            // The line sums up `count` runs with different seeds.
             let file = lines.path == "-" ? "FILE" : lines.path.shellQuoted
             let option = protocolFiles.first.map { " --protocol \($0.path.shellQuoted)" } ?? ""
             return "repeat them with 'gossip-lab run --scenario \(file)\(option) --runs \(count) "
@@ -210,21 +214,26 @@ struct RunFile: ~Copyable {
     /// the version that wrote `entry`.
     private static func text(of report: RunReport, like entry: Entry) -> String {
         let stored = entry.run
+
+        // Add the optional parts that the stored report has: the results per group of nodes, and
+        // those of failure detection.
         var results = RunResults(report)
         results.addDetails(
             of: report.scenario, includesGroups: stored.hasGroups,
             includesMembership: stored.hasMembership)
 
+        // A *job* is one run of `gossip-lab sweep`, whose line has further metrics that the sweep
+        // asked for. `{ true }` lets their measurement run to its end.
         let newJSON: JSONValue
         if let job = stored.job, let line = try? job.line(measuring: report, while: { true }) {
-            // A job is one run of a sweep. Its line also has the metrics of the goals and axes.
             newJSON = line
         } else {
-            // A run with timed commands, such as `kill n3@2`, has them in its session.
+            // The report names the same challenge, or exercise, and has the same timed commands.
             let session = stored.session?.recorded(by: report)
             newJSON = results.json(in: stored.challenge, as: session)
         }
 
+        // Another version may have written other members, so keep those of the stored report.
         let comparable = stored.origin.comparableJSON(from: newJSON, like: stored.text)
         return entry.isPretty ? comparable.prettyDescription : comparable.description
     }

@@ -3,7 +3,7 @@ import Files
 import Formats
 import Maelstrom
 
-/// Verifying an export of the dashboard, for `gossip-lab replay`.
+/// Verifying an export of the dashboard, `gossip-tui`, for `gossip-lab replay`.
 ///
 /// A *session* is a scenario with the commands that the user gave while it ran. Its *export* is one
 /// indented JSON object with the session and the results of its run. To verify an export, the
@@ -12,7 +12,8 @@ extension Session {
     /// Creates the session that the dashboard exported as `json`, and runs it again.
     ///
     /// `contents` is the whole `file`, read as one long line. Throws an error about the first line
-    /// that differs from a new export.
+    /// that differs from a new export. `protocolFiles` has the Python code for a session whose
+    /// protocol is not built in.
     init(
         _ json: JSONValue, replaying contents: LineReader.Line, of file: borrowing NumberedLines,
         protocolFiles: [ProtocolFile] = []
@@ -24,6 +25,7 @@ extension Session {
             origin = try Provenance(of: json)
             try self.init(json) { try $0.withProtocolCode(from: protocolFiles) }
         } catch let failure as InputFailure {
+            // Such an error, as for a missing protocol file, is already worded for the user.
             throw failure
         } catch {
             throw InputFailure("'\(file.path)': \(error): \(advice).")
@@ -35,7 +37,8 @@ extension Session {
         let expected = origin.comparableJSON(from: newExport(like: json), like: storedText)
 
         // If the texts differ, the error says whether that version is the likely cause.
-        let cause = origin.mismatchCause(in: scenario, commands: entries.map(\.liveCommand))
+        let commands = entries.map(\.liveCommand)
+        let cause = origin.mismatchCause(in: scenario, commands: commands)
         let firstLineNumber = 1
         try file.check(
             storedText, from: firstLineNumber, is: expected.prettyDescription, cause: cause?.reason,
@@ -44,23 +47,29 @@ extension Session {
 
     /// Runs the session again, and returns its export, with the optional details that `stored` has.
     private func newExport(like stored: JSONValue) -> JSONValue {
-        // Reading `history` runs the session to its end, as the dashboard does. Other subcommands
-        // turn a session's commands into a script, so a replay checks one way against the other.
+        // Reading `history` runs the session to its end, and applies each command as the dashboard
+        // does. `gossip-lab run` instead makes the commands part of the scenario, as a *script*. So
+        // a replay also checks that both ways give the same run.
         let run = history.run
 
-        // The end and the digest come from the new run, and the rest from the stored session.
+        // The end and the digest, a hash of the events, come from the new run. The other fields are
+        // copied from the stored session, so they are not verified.
         var replayed = Session(
             scenario: scenario, entries: entries, end: run.moment, digest: run.digest)
         replayed.scriptAsTyped = scriptAsTyped
         replayed.hasPermanentFaults = hasPermanentFaults
         replayed.comparisonFacts = comparisonFacts
 
+        // The optional details are the results per group of nodes, and those of failure detection.
+        // They take further runs, for which the commands must be a script.
         var results = RunResults(run.finalReport)
         if let scriptedScenario = try? replayScenario() {
             results.addDetails(
                 of: scriptedScenario, includesGroups: stored.value(at: "groups") != nil,
                 includesMembership: stored.value(at: "membership") != nil)
         }
+
+        // `challenge` is the exercise that the session was an attempt at, if any.
         return results.json(in: challenge, as: replayed)
     }
 }

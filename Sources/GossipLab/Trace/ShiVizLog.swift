@@ -10,6 +10,7 @@ import Text
 ///     n4 {"n4":2,"n3":3}
 ///     0.167 s  receives 0 from n3, new
 ///
+/// Here `0` is a *value*, one of the numbers that the nodes spread among themselves.
 /// Clients do not appear in the log, but the nodes' work for them does.
 struct ShiVizLog: TraceEncoder {
     /// Something that happens at one node, which ShiViz draws as a point on that node's line.
@@ -25,8 +26,8 @@ struct ShiVizLog: TraceEncoder {
     /// the events. The second would separate several runs, and is empty.
     static let header = #"(?<host>\S+) (?<clock>{.*})\n(?<event>.*)"# + "\n\n"
 
-    /// The test for a log that we have written. Other programs, such as GoVector, write the same
-    /// header, but not our time before each event.
+    /// Recognizes a log that we have written, which `--output` may overwrite. Other programs, such
+    /// as GoVector, write the same header, but not our time before each event.
     static let kind = FileKind(prefix: header) { text in
         let events = Substring(text.utf8.dropFirst(header.utf8.count))
         // Matches `n4 {"n4":2,"n3":3}`, a line break, and `0.167 s  `.
@@ -37,6 +38,7 @@ struct ShiVizLog: TraceEncoder {
     private var clocks: VectorClocks
     /// The values that each node holds.
     private var heldValues: [ValueSet]
+    /// The names that the topology gives its nodes, such as `New York`.
     private let names: NodeNames
     /// The names as ShiViz takes them: one word each, which needs no escaping in JSON.
     private let hosts: [String]
@@ -48,7 +50,8 @@ struct ShiVizLog: TraceEncoder {
         heldValues = Array(repeating: ValueSet(), count: scenario.nodeCount)
     }
 
-    /// Returns each name as one word, such as `New_York`, or `n0`, `n1` … if two words are equal.
+    /// Returns each name as one word, such as `New_York`. If two of these words would be equal, all
+    /// nodes get their default names, `n0`, `n1` and so on.
     private static func hostNames(for names: NodeNames, nodeCount: Int) -> [String] {
         let jsonSyntax = #""\{}"#.unicodeScalars
         let words = (0..<nodeCount).map { index in
@@ -69,7 +72,8 @@ struct ShiVizLog: TraceEncoder {
         for event in record(entry.event) {
             bytes += "\(hosts[event.node.index]) ".utf8
             clocks.write(event.node, hosts: hosts, into: &bytes)
-            bytes += "\n\(time) s  \(names.naming(event.text).onOneLine.terminalEscaped)\n".utf8
+            let textWithNodeNames = names.naming(event.text)
+            bytes += "\n\(time) s  \(textWithNodeNames.onOneLine.terminalEscaped)\n".utf8
         }
     }
 
@@ -95,15 +99,19 @@ struct ShiVizLog: TraceEncoder {
         case .learned(let node, let value, let source):
             _ = heldValues[node.index].insert(value)
             // A value from another node is shown with the receipt of its message.
-            guard source == nil else { return [] }
+            let isFromNode = source != nil
+            if isFromNode { return [] }
             return recordLocalEvent(at: [node], "a client broadcasts \(value)")
         case .believed(let node, _, _):
+            // The node has changed its view of a peer, for example to "suspect" or "dead".
             return recordLocalEvent(at: [node], event.phrase())
         case .completed(let operation):
+            // A client has got its reply. A broadcast was already shown when the node learned it.
             guard operation.action == .read else { return [] }
             let values = heldValues[operation.node.index].count.valuesText
             return recordLocalEvent(at: [operation.node], "answers a read with \(values)")
         case .nodes(let nodes, let change):
+            // The nodes were killed or paused, for example. A killed node forgets its values.
             if change == .killed {
                 for node in nodes { heldValues[node.index] = ValueSet() }
             }
@@ -140,17 +148,20 @@ struct ShiVizLog: TraceEncoder {
 extension Message.Content {
     private static let maxListed = 8
 
-    /// The content of the message: `17`, `3, 5, 8`, `12 values`, `a digest of 12 values`.
+    /// The content of the message: `17`, `3, 5, 8`, `12 values`, `a digest of 12 values`. A
+    /// *digest* names the values that its sender holds, without delivering them.
     fileprivate var summary: String {
         if case .digest(let held) = payload { return "a digest of \(held.count.valuesText)" }
         guard (1...Self.maxListed).contains(valueCount) else { return valueCount.valuesText }
         return values.map { "\($0)" }.joined(separator: ", ")
     }
 
-    /// The purpose of the message or the protocol's verb, as a suffix such as ` (repair)`; empty
-    /// for the dissemination of new values.
+    /// The purpose of the message, as a suffix such as ` (repair)`; empty if it spreads new values.
+    /// A protocol's own *control message* is named by its verb, as in ` (graft)`.
     fileprivate var purpose: String {
         if let controlMessage { return " (\(controlMessage.verb))" }
+
+        // A `difference` is the reply to a digest. It also requests what its sender lacks.
         return switch (payload, kind) {
         case (.difference(_, let wanted), _): " (request for \(wanted.count.valuesText))"
         case (_, .dissemination): ""

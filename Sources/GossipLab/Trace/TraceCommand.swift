@@ -44,11 +44,13 @@ struct TraceCommand: ParsableCommand {
     @OptionGroup(title: "Scenario")
     var options: ScenarioOptions
 
-    /// The options, such as `--do`, that repeat a session: a run with the user's commands.
+    /// The options that repeat a *session*, a run with the user's timed commands, such as
+    /// `--do 'kill n3@2s'`.
     @OptionGroup(title: "A session of the dashboard")
     var repetition: SessionOptions
 
-    /// The run. It is kept because a pipe can be read only once.
+    /// The run that the options describe. `validate` builds it only once, because an option may
+    /// name a pipe, which cannot be read again.
     private var request = RunRequest()
     private var scenario: Scenario { request.scenario }
 
@@ -66,12 +68,17 @@ struct TraceCommand: ParsableCommand {
         }
 
         if output == "" { throw ValidationError("'--output' needs the name of a file.") }
-        let inputs = [scenario.network.latencyMap?.name, scenario.overlay.givenGraph?.name]
-        try checkFilesDiffer(outputs: ["--output": output], inputs: inputs.compactMap(\.self))
+
+        // The trace must not overwrite a file that the scenario reads.
+        let latencyMapPath = scenario.network.latencyMap?.name
+        let topologyPath = scenario.overlay.givenGraph?.name
+        let inputs = [latencyMapPath, topologyPath].compactMap(\.self)
+        try checkFilesDiffer(outputs: ["--output": output], inputs: inputs)
     }
 
     func run() throws {
         request.printWarnings()
+        // This warns if the run simulates the flawed behaviour of an earlier release.
         LegacyNotice(on: [scenario]).printWarnings()
         switch format {
         case .ndjson: try writeTrace(as: NDJSONTrace(scenario))
@@ -82,6 +89,7 @@ struct TraceCommand: ParsableCommand {
     /// Writes the trace to standard output, or atomically to a file. The only kind of file that it
     /// overwrites is another trace.
     private func writeTrace(as encoder: some TraceEncoder) throws {
+        // Nil for standard output. The type is noncopyable, so it is used in place, as `file?`.
         var file: AtomicFile?
         do {
             if let output {
@@ -102,6 +110,7 @@ struct TraceCommand: ParsableCommand {
             }
             try file.take()?.finish()
         } catch let failure as SystemFailure {
+            // An external change means that another program removed or changed the file meanwhile.
             let advice =
                 failure.isExternalChange
                 ? "repeat the command" : "make room, or name a file elsewhere"
@@ -121,10 +130,12 @@ struct TraceCommand: ParsableCommand {
         let progressLine = ProgressLine(isVisible: !writesToTerminal)
         defer { progressLine.clear() }
 
-        // The header is escaped only for a terminal, because `replay` compares the bytes of a file.
+        // Control characters in the header are escaped for a terminal. A file keeps them, because
+        // `gossip-lab replay` compares its bytes.
         let header = writesToTerminal ? encoder.header.withUnicodeEscapes : encoder.header
         var block = Array(header.utf8)
 
+        // Each piece has the next events of the run.
         while let entries = run.nextPiece() {
             for entry in entries {
                 encoder.append(entry, to: &block)
@@ -136,6 +147,7 @@ struct TraceCommand: ParsableCommand {
 
             let shouldContinue = progressLine.update { run.progress.text }
             guard shouldContinue else {
+                // The user has pressed Ctrl-C.
                 try write(block)
                 throw ExitCode.interrupted
             }
@@ -143,6 +155,8 @@ struct TraceCommand: ParsableCommand {
         try write(block + encoder.footer(of: run).utf8)
 
         progressLine.clear()
+
+        // Warn about the timed commands of `--do`, which may also have ended the run early.
         request.printResultWarnings(run.scriptResult, digest: run.digest)
         if run.scriptResult.endsEarly {
             Scenario.printWarnings(["the run \(scenario.earlyEndText(after: run.now.sinceStart))"])

@@ -7,10 +7,11 @@ import Maelstrom
 /// A file that `gossip-lab trace` wrote: a head with the scenario, a line for each event, and an
 /// end. There are two ways to get its events:
 ///
-/// - `verify` runs the scenario again, and compares every line. `explain` prefers this, because it
-///   then trusts no edited line, and does not have to rebuild the nodes' state from text.
+/// - `verify` runs the scenario again, and compares every line. `gossip-lab explain` prefers this,
+///   because it then trusts no edited line, and need not rebuild the nodes' state from text.
 /// - `read` takes the lines as they are. It is for a trace that cannot be repeated, such as a trace
-///   from a protocol file or from another engine.
+///   from a *protocol file*, a user's protocol in Python, or from another version of the simulation
+///   *engine*.
 ///
 /// The file is read during the run, so it may be a pipe and have any length.
 struct TraceFile: ~Copyable {
@@ -26,8 +27,9 @@ struct TraceFile: ~Copyable {
     let scenario: Scenario
     /// The version and the engine that wrote the trace; `.current` if they are this program's.
     let origin: Provenance
-    /// The advice for a wrong file, unless `mismatchCause` has a better one: the command that
-    /// writes it again or, for an engine with other events, the version that repeats it.
+    /// The advice for a file that differs from the new run, unless `mismatchCause` has its own. It
+    /// names the command that writes the file again. If the file's engine gave other events, it
+    /// names the version that repeats them instead.
     private let generalAdvice: String
     private var lines: NumberedLines
     /// The version of Python that ran the protocol file; nil if the trace names none.
@@ -38,13 +40,15 @@ struct TraceFile: ~Copyable {
     /// True if `verify` can be used, by the first rule that applies:
     ///
     /// 1. The engine that wrote the trace gave other runs, or a protocol file is needed: false.
-    /// 2. The protocol has not been corrected since the trace was written: true.
+    /// 2. No release since the trace was written has corrected the protocol: true.
     /// 3. The file cannot be read twice, like a pipe: false.
-    /// 4. Most runs are unchanged by a correction, so try it: true if a new run matches the file.
+    /// 4. Otherwise, true if a new run matches the file. Most runs are unchanged by a correction.
     ///
     /// The last case is slow, because it runs the whole scenario.
     var canBeRepeated: Bool {
-        guard origin.engineMismatchCause == nil, scenario.protocolFile == nil else { return false }
+        let engineGaveOtherRuns = origin.engineMismatchCause != nil
+        let needsProtocolFile = scenario.protocolFile != nil
+        if engineGaveOtherRuns || needsProtocolFile { return false }
 
         let wasCorrected = origin.release.correctionNotice(for: PlannedRun(scenario)) != nil
         guard wasCorrected else { return true }
@@ -80,6 +84,7 @@ struct TraceFile: ~Copyable {
         // The head is verified like any other line: it must be what `trace` writes for the scenario
         // that was parsed from it. Another version may have written other members, so the new head
         // is first reshaped to have those of the file.
+        // The `ignoredKeys`, such as `version`, may differ.
         let newHead = Array(NDJSONTrace(head.scenario, python: head.python).header.utf8)
         let expected = origin.comparableLine(from: newHead, like: first, except: origin.ignoredKeys)
         try lines.check(first, is: expected, advice: rewriteAdvice)
@@ -105,7 +110,9 @@ struct TraceFile: ~Copyable {
                 "it is not the first line of a trace",
                 advice: "give a file that 'gossip-lab trace' wrote")
         }
-        guard !TestRecord.Reader.canRead(json) else {
+        // `gossip-lab test` writes a log of real processes, which begins like a trace.
+        let isLogOfTest = TestRecord.Reader.canRead(json)
+        if isLogOfTest {
             throw lines.failure(
                 "it is the log of real nodes, which never run twice in the same way",
                 advice: "'gossip-lab report \(lines.path.shellQuoted)' shows its results")
@@ -134,15 +141,16 @@ struct TraceFile: ~Copyable {
 
     /// Runs the scenario again, compares each event with its line, and then passes it to `take`.
     ///
-    /// Returns the number of events and the digest of the run, or nil if `shouldContinue`, which is
-    /// called regularly, returns false. Throws an error about the first line that is not exactly as
-    /// `gossip-lab trace` writes it, or if the file ends early. In a file of another version, only
-    /// the members that both versions have are compared.
+    /// Returns the number of events and their hash, the *digest*. Returns nil if `shouldContinue`,
+    /// which is called regularly, returns false. Throws an error about the first line that is not
+    /// exactly as `gossip-lab trace` writes it, or if the file ends early. In a file of another
+    /// version, only the members that both versions have are compared.
     mutating func verify(
         protocolFiles: [ProtocolFile] = [],
         while shouldContinue: (RunProgress) -> Bool = { _ in true },
         _ take: (TimedEvent) -> Void = { _ in }
     ) throws(InputFailure) -> (eventCount: Int, digest: UInt64)? {
+        // A trace has only the hash of its protocol file, so take the code from the user's files.
         let runnable = try scenario.withProtocolCode(from: protocolFiles)
         if let cause = pythonMismatchCause(running: runnable) { mismatchCause = cause }
 
@@ -236,6 +244,7 @@ struct TraceFile: ~Copyable {
             do {
                 let json = try JSONValue(parsing: line.bytes[...])
                 if json.value(at: "event") == "end" { return }
+                // An event of an unknown kind is skipped.
                 if let entry = try reader.readEvent(json) { take(entry) }
             } catch {
                 throw lines.failure("\(error)", advice: Self.malformedFileAdvice)
