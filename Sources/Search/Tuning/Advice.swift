@@ -1,17 +1,18 @@
-/// The result of a `SettingSearch`: the settings that it recommends, and the runs that support
-/// them.
+/// The result of a search for the cheapest settings of a protocol that meet the user's *goals*,
+/// such as `p99 <= 1s`: the recommended settings, and the simulated runs that support them.
 ///
 /// A *trial* is a choice of settings with the results of its runs. The trials here differ only in
 /// the interval between a node's messages. For example, there may be one each for 120, 150, 200,
 /// 250 and 300 ms, of which `bestIndex` recommends 200 ms.
 package struct Advice: Sendable {
-    /// The best settings at several intervals, the fastest first. If nothing meets the goals, the
-    /// closest settings.
+    /// The best settings at several intervals, the shortest interval first. If no settings meet the
+    /// goals, the best are those that come closest.
     package let trials: [Trial]
     /// The index in `trials` of the recommended trial: the cheapest that meets all goals, unless
     /// `keepsCurrent` is true. It is nil if no trial meets them.
     package let bestIndex: Int?
-    /// The trial with the current settings; nil if they are inconsistent.
+    /// The trial of the *current settings*, which the user had before the search; nil if they are
+    /// inconsistent, and so cannot be run.
     package internal(set) var baseline: Trial?
     /// True if the answer is the current settings, even if others are cheaper.
     package var keepsCurrent = false

@@ -2,10 +2,15 @@
 /// choice of the other settings. It is the first phase of a `SettingSearch`.
 ///
 /// The *period* is the interval between a node's messages. A longer period makes every protocol
-/// slower and cheaper. A *candidate* is one choice of the other settings, such as a fan-out of 3.
+/// slower and cheaper. A *goal* is a limit such as `p99 <= 1s`. A *candidate* is one choice of the
+/// other settings, such as a fan-out of 3, and a *trial* simulates a candidate at one period.
+///
 /// For each candidate, an exponential search goes from slow to fast until a period meets the goals,
 /// and a binary search then finds the longest such period. With 20 periods, of which those up to
-/// index 14 meet the goals, it tries 19, 17, 13, 15 and 14.
+/// index 14 meet the goals, it tries 19 (missed), 17 (missed), 13 (met), 15 (missed) and 14 (met).
+///
+/// A candidate *dominates* another if its nodes send more, as with a fan-out of 4 against 3. If a
+/// candidate misses the goals at a period, the candidates that it dominates would miss them too.
 ///
 /// The search makes no runs itself. Its owner runs the candidates at `indicesToTry()` and calls
 /// `record` for each, until none are left.
@@ -34,8 +39,8 @@ struct PeriodSearch {
 
         /// The period that has come closest to the goals, by `closestLimitRatio`.
         fileprivate(set) var closestIndex = 0
-        /// The lowest `Trial.limitRatio` so far. That is the ratio of the worst metric to its
-        /// limit, so the goals are met at 1 or less.
+        /// The lowest *limit ratio* so far: a trial's highest ratio of a measurement to its limit.
+        /// For the goal `p99 <= 1s`, 1.5 s gives 1.5. The goals are met at 1 or less.
         fileprivate(set) var closestLimitRatio = Double.infinity
 
         /// The step size while no period has met the goals.
@@ -55,14 +60,16 @@ struct PeriodSearch {
     }
 
     private(set) var candidates: [Candidate]
+    /// The names of the settings with which sending more may make the goals harder to meet.
     private let nonMonotonicNames: Set<String>
     /// True if the step size doubles after each miss.
     private let maySkipPeriods: Bool
 
     /// Creates a candidate for each combination of the values of `space.others`.
     init(in space: SearchSpace, maySkipPeriods: Bool) {
-        let choicesPerAxis = space.others.map { axis in axis.values.map(axis.withValue) }
-        candidates = choicesPerAxis.cartesianProduct().map { others in
+        let choicesPerSetting = space.others.map { setting in setting.values.map(setting.withValue)
+        }
+        candidates = choicesPerSetting.cartesianProduct().map { others in
             Candidate(others: others, badIndex: space.period.values.count)
         }
         nonMonotonicNames = space.nonMonotonicNames
@@ -77,8 +84,7 @@ struct PeriodSearch {
             candidates[index].hasUnknownPeriods && candidates[index].badCost < lowestCost
         }
 
-        // A candidate waits while an open one *dominates* it by sending more, as a fan-out of 4
-        // does against 3. The misses of that one may save it some runs.
+        // A candidate waits while an open candidate dominates it, whose misses may save it runs.
         return openIndices.filter { index in
             !openIndices.contains { other in dominates(candidates[other], candidates[index]) }
         }
@@ -140,7 +146,8 @@ struct PeriodSearch {
     }
 
     /// Returns true if `value` is a higher number than `other` (`4` against `3`), or a shorter
-    /// anti-entropy interval (`5s` against `30s`). Other values, such as topologies, have no order.
+    /// interval between anti-entropy exchanges (`5s` against `30s`). Other values, such as
+    /// topologies, have no order.
     private static func sendsMore(with value: String, than other: String) -> Bool {
         if let number = Int(value), let otherNumber = Int(other) { return number > otherNumber }
 

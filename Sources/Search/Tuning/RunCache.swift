@@ -1,10 +1,13 @@
 import Engine
 import Synchronization
 
-/// A cache of runs, shared between searches so that no scenario is run twice.
+/// A cache of simulated runs, which searches for good settings share so that none repeats a run.
 ///
-/// A scenario includes its seed. So if a search raises the number of seeds for some settings from
-/// 10 to 20, only 10 runs are new. New runs are made in parallel.
+/// A *scenario* describes a run completely, including its seed. So if a search raises the number of
+/// seeds for some settings from 10 to 20, only 10 runs are new. New runs are made in parallel.
+///
+/// A run measures either *dissemination*, how values spread, or *failure detection*, how the nodes
+/// notice a crash.
 package final class RunCache {
     private struct Key: Hashable {
         let scenario: Scenario
@@ -23,9 +26,10 @@ package final class RunCache {
     /// The number of runs.
     var count: Int { cachedRuns.count }
 
-    /// Returns the run of each scenario, executing any that are not cached. If
-    /// `isAboutFailureDetection` is true, the runs measure only failure detection; otherwise also
-    /// `quantities`, which must be the same in all calls.
+    /// Returns the run of each scenario, executing any that are not cached.
+    ///
+    /// `quantities` are the measurements that a dissemination run must include, such as the p99
+    /// latency. They are not part of the key, so all calls for dissemination must pass the same.
     func runs(
         of scenarios: [Scenario], measuring quantities: [Quantity], isAboutFailureDetection: Bool
     ) throws -> [TrialRun] {
@@ -72,7 +76,8 @@ package final class RunCache {
             shouldContinue(countBefore + progress().finishedCount)
         }
 
-        // An outcome has only some metrics, so this may repeat runs. It gives nil if it is stopped.
+        // An outcome holds only some measurements. `measuring` repeats each run whose outcome lacks
+        // one of the `quantities`, and returns nil if its closure returns false.
         let measured = outcomes.measuring(quantities, in: scenarios) { [shouldContinue] in
             shouldContinue(countBefore + scenarios.count)
         }

@@ -2,8 +2,11 @@ package import Engine
 
 /// The settings that a search may change, each with the values to choose from.
 ///
+/// The search looks for the cheapest settings that meet *goals* such as `p99 <= 1s`. The goals are
+/// about *dissemination*, how values spread, or *failure detection*, how the nodes notice a crash.
+///
 /// Each setting is an *axis*. The *period* is the axis for the interval between a node's messages,
-/// and every space has one. For a flood, the axes are:
+/// and every space has one. For a protocol that floods values over a topology, the axes are:
 ///
 ///     period   batch-interval   10ms, 12ms, 15ms, …, 60s
 ///     others   topology         grid, line, total, …
@@ -42,13 +45,14 @@ package struct SearchSpace: Hashable, Sendable {
     /// example when bandwidth is scarce. For the others, the search assumes that it never does.
     let nonMonotonicNames: Set<String>
 
-    /// True if a rejoin interval may be added when the cluster would otherwise stay partitioned.
-    /// It is the time between a node's attempts to contact nodes that it considers dead.
+    /// True if the search may add a *rejoin interval*, the time between a node's attempts to
+    /// contact nodes that it considers dead, when the cluster would otherwise stay partitioned.
     ///
     /// The interval is not searched like the other settings, because that would multiply the runs.
     package var mayAddRejoinInterval = false
 
-    /// The anti-entropy intervals to try, the longest first.
+    /// The intervals to try for *anti-entropy*, the periodic exchanges with random peers that
+    /// repair losses; the longest first. Their setting is called `gossip-interval`.
     package static let antiEntropyIntervals = ["30s", "10s", "5s", "2s", "1s"]
 
     /// The rejoin intervals to try, the longest first.
@@ -57,9 +61,10 @@ package struct SearchSpace: Hashable, Sendable {
     /// All settings, the period first.
     package var axes: [Axis] { [period] + others }
 
-    /// Creates the axes for the protocol of `scenario`. `given` are the settings that the user has
-    /// restricted. If `hasFaults` is true, the anti-entropy interval is searched too. For failure
-    /// detection, the axes are the probe settings.
+    /// Creates the axes for the protocol of `scenario`, or for its failure detector.
+    ///
+    /// An axis in `given` has the user's own values, and replaces the axis of the same name.
+    /// `hasFaults` is true if the goals must be met under faults, which may call for other values.
     package init(
         for scenario: Scenario, given: [Axis], hasFaults: Bool = false,
         isAboutFailureDetection: Bool = false
@@ -122,8 +127,11 @@ package struct SearchSpace: Hashable, Sendable {
         return space.axes.contains { $0.name == name }
     }
 
-    /// Returns the name of a setting in the simulated library's own terms. For memberlist,
-    /// `batch-interval` becomes `gossip_interval`, and `suspicion-mult` becomes `suspicion_mult`.
+    /// Returns the name of a setting in the real library that the protocol models, or `setting` if
+    /// it models none.
+    ///
+    /// For HashiCorp's memberlist, the protocol's table turns `batch-interval` into
+    /// `gossip_interval`. A name that the table lacks gets underscores: `suspicion_mult`.
     package static func libraryName(of setting: String, for scenario: Scenario) -> String {
         let libraryNames = scenario.broadcastProtocol.traits.wording.librarySettingNames
         let modelsLibrary = !libraryNames.isEmpty
@@ -136,6 +144,7 @@ package struct SearchSpace: Hashable, Sendable {
     private static let probeIntervalAxis = Axis(
         name: "probe-interval", values: ["200ms", "500ms", "1s", "2s", "5s"])
 
+    /// The factor in the time for which a node is suspected before it is declared dead.
     private static let suspicionAxis = Axis(
         name: "suspicion-mult", numbers: [2, 3, 4, 5, 6, 8, 10, 14])
 
@@ -162,19 +171,22 @@ package struct SearchSpace: Hashable, Sendable {
         let broadcastProtocol = scenario.broadcastProtocol
         let traits = broadcastProtocol.traits
 
+        // Each protocol lists its own settings, such as a fan-out, with the values to try.
         var axes = traits.tuning.settings.map { setting in
             let numbers = hasFaults ? (setting.valuesUnderFaults ?? setting.values) : setting.values
             return Axis(name: setting.name, numbers: numbers)
         }
 
         if broadcastProtocol.routing == .scenarioTopology {
-            let overlays = Overlay.all.filter { $0.nodeCounts.contains(scenario.nodeCount) }
-            axes.append(Axis(name: "topology", values: overlays.map(\.name)))
+            let topologies = Overlay.all.filter { $0.nodeCounts.contains(scenario.nodeCount) }
+            axes.append(Axis(name: "topology", values: topologies.map(\.name)))
         }
 
-        if traits.sending.mayMissNodesWithoutFaults, let exchange = broadcastProtocol.antiEntropy {
-            // After a cut, only anti-entropy delivers the values that gossip missed.
-            let intervals = hasFaults ? antiEntropyIntervals : ["\(exchange.interval)"]
+        let reliesOnAntiEntropy = traits.sending.mayMissNodesWithoutFaults
+        if reliesOnAntiEntropy, let antiEntropy = broadcastProtocol.antiEntropy {
+            // After a partition, only anti-entropy delivers the values that gossip missed. Without
+            // faults, the axis has only the scenario's own interval.
+            let intervals = hasFaults ? antiEntropyIntervals : ["\(antiEntropy.interval)"]
             axes.append(Axis(name: "gossip-interval", values: intervals))
         }
         return axes
@@ -189,8 +201,8 @@ package struct SearchSpace: Hashable, Sendable {
         let isBandwidthLimited = network.nodeBandwidth != nil || network.linkBandwidth != nil
         if isBandwidthLimited { return Set(axes.map(\.name)) }
 
-        // If values have a size, the packets of the memberlist protocol may be full. Its setting
-        // for how often a node sends each value then makes values compete for the room.
+        // memberlist's `retransmit-mult` decides how often a node sends each value. If values have
+        // a payload, packets may be full, and repeating one value then delays the others.
         return scenario.workload.valueSize > 0 ? ["retransmit-mult"] : []
     }
 

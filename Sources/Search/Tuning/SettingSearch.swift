@@ -4,14 +4,18 @@ package import Engine
 /// such as: which settings send the fewest messages, and still meet `p99 <= 1s`?
 ///
 /// The *period* is the interval between a node's messages; a longer period makes every protocol
-/// slower and cheaper. A *trial* is a choice of settings with the results of its runs, and the
-/// *baseline* is the trial of the current settings. The search has three phases, with ever fewer
-/// settings and more runs for each:
+/// slower and cheaper. A *trial* is a choice of settings with the results of its simulated runs,
+/// and the *baseline* is the trial of the user's current settings. The goals must be met under each
+/// *condition*, such as 100 and 1000 nodes. They are about how fast values spread, or about
+/// *failure detection*, how the nodes notice a crash.
+///
+/// The search has three phases, with ever fewer settings and more runs for each:
 ///
 /// 1. A `PeriodSearch` finds the longest period that meets the goals for each choice of the other
 ///    settings, with quick trials. It drops a choice once it cannot beat the cheapest so far.
 /// 2. The cheapest choices, the *finalists*, are ranked with several seeds.
-/// 3. The best finalists are run in full, at their own period and at the periods next to it.
+/// 3. The best finalists are run *in full*, with all seeds and for the whole time, at their own
+///    period and at the periods next to it.
 package struct SettingSearch: Sendable {
     /// A choice of settings that met the goals in the first phase.
     private struct Finalist {
@@ -34,6 +38,7 @@ package struct SettingSearch: Sendable {
         let cost: Double
     }
 
+    /// The settings that may change, the *axes*, each with the values to choose from.
     package private(set) var space: SearchSpace
     /// The settings before the search, in the order of `space.axes`: the period first.
     package private(set) var current: [SearchSpace.SettingChoice]
@@ -58,9 +63,9 @@ package struct SettingSearch: Sendable {
 
     /// Creates a search.
     ///
-    /// `scenarios` returns a scenario with the given settings for each *condition* under which the
-    /// goals must be met, such as 100 and 1000 nodes; nil if the settings are inconsistent. If
-    /// `isBrief` is true, the answer shows only one neighbouring period.
+    /// `scenarios` returns a scenario with the given settings for each condition; nil if the
+    /// settings are inconsistent. If `isBrief` is true, the answer shows only the next shorter
+    /// period beside the best period.
     package init(
         _ space: SearchSpace, current: [SearchSpace.SettingChoice], keepsCurrent: Bool = false,
         goals: [Goal], cost: Quantity, seedCount: Int, isBrief: Bool = false,
@@ -76,35 +81,36 @@ package struct SettingSearch: Sendable {
         slowerNeighborCount = isBrief ? 0 : neighborsPerSide
     }
 
-    /// Runs the search, using and extending the cache `runs`. The first rule that applies decides:
+    /// Runs the search, using and extending `cache`. The first rule that applies decides:
     ///
     /// 1. The current settings are to be kept, and they meet the goals: they are the answer.
     /// 2. The cluster stays partitioned, and may get a *rejoin interval*, at which nodes try to
     ///    reach those that they consider dead: search with that interval.
     /// 3. Otherwise, search the space as it is.
-    package func advice(with runs: RunCache) throws -> Advice {
+    package func advice(with cache: RunCache) throws -> Advice {
+        // A baseline that may be the answer gets more seeds while its verdict is uncertain.
         let baseline =
             if keepsCurrent {
-                try runner.trialUntilDecided(of: current, with: runs)
+                try runner.trialUntilDecided(of: current, with: cache)
             } else {
-                try runner.trial(of: current, seedCount: seedCount, with: runs)
+                try runner.trial(of: current, seedCount: seedCount, with: cache)
             }
 
         if let baseline {
-            if let advice = try adviceToKeepCurrent(baseline, with: runs) { return advice }
-            if try needsRejoinInterval(baseline, with: runs) {
-                return try adviceWithRejoinInterval(with: runs)
+            if let advice = try adviceToKeepCurrent(baseline, with: cache) { return advice }
+            if try needsRejoinInterval(baseline, with: cache) {
+                return try adviceWithRejoinInterval(with: cache)
             }
         }
-        return try adviceFromSearch(baseline: baseline, with: runs)
+        return try adviceFromSearch(baseline: baseline, with: cache)
     }
 
     /// Runs `settings` with few seeds if they are far from the limits, and with more if the verdict
     /// is close. Returns nil if the settings are inconsistent.
     package func trial(
-        of settings: [SearchSpace.SettingChoice], with runs: RunCache
+        of settings: [SearchSpace.SettingChoice], with cache: RunCache
     ) throws -> Trial? {
-        try runner.trialWithSeedsAsNeeded(of: settings, with: runs)
+        try runner.trialWithSeedsAsNeeded(of: settings, with: cache)
     }
 
     /// Returns the scenario that the search uses for run `number` of `scenario`, counted from 0.
@@ -114,34 +120,38 @@ package struct SettingSearch: Sendable {
 
     // MARK: The three phases
 
-    private func adviceFromSearch(baseline: Trial?, with runs: RunCache) throws -> Advice {
-        let candidates = try searchPeriods(with: runs)
-        let finalists = try confirmed(finalists(among: candidates), with: runs)
+    private func adviceFromSearch(baseline: Trial?, with cache: RunCache) throws -> Advice {
+        let candidates = try searchPeriods(with: cache)
+        let finalists = try confirmed(finalists(among: candidates), with: cache)
         let ranking = ranked(finalists)
 
         let trials: [Trial]
         var runnersUp: [Finalist] = []
-        if let winner = try winner(in: ranking, with: runs) {
+        if let winner = try winner(in: ranking, with: cache) {
             trials = winner.trials
             runnersUp = ranking.filter { $0.others != winner.others }
         } else {
-            // No finalist meets the goals, so show the candidate that came closest: that with the
-            // lowest ratio of its worst metric to the limit. Without any, nothing was searched.
+            // No finalist meets the goals, so show the candidate that came closest, at the period
+            // where it did. The limit ratio is 1.5 for a p99 of 1.5 s and the goal `p99 <= 1s`.
             let closest = candidates.min { $0.closestLimitRatio < $1.closestLimitRatio }
+            // There are no candidates only if an axis has no values.
             guard let closest else { throw CancellationError() }
             trials = try neighborTrials(
-                around: closest.closestIndex, others: closest.others, with: runs)
+                around: closest.closestIndex, others: closest.others, with: cache)
         }
 
+        // The trials are in the order of their periods, and the longest period is the cheapest.
         return Advice(
             trials: trials, bestIndex: trials.lastIndex(where: \.meetsGoals), baseline: baseline,
-            runCount: runs.count,
+            runCount: cache.count,
             alternatives: runnersUp.map { (settings: settings(of: $0), cost: $0.cost) })
     }
 
-    /// Runs a `PeriodSearch` to its end, and returns all its candidates.
-    private func searchPeriods(with runs: RunCache) throws -> [PeriodSearch.Candidate] {
-        // Only one period may lie between slow detection and false positives, so skip none there.
+    /// Runs the first phase. Returns a *candidate* for each choice of the other settings, with the
+    /// longest period that was found to meet the goals (`goodIndex`) and its cost (`goodCost`).
+    private func searchPeriods(with cache: RunCache) throws -> [PeriodSearch.Candidate] {
+        // In failure detection, a long period notices crashes late, and a short period declares
+        // live nodes dead. Perhaps only one period does neither, so none may be skipped.
         var search = PeriodSearch(in: space, maySkipPeriods: !runner.isAboutFailureDetection)
 
         while true {
@@ -152,7 +162,7 @@ package struct SettingSearch: Sendable {
                 let candidate = search.candidates[index]
                 return space.settings(periodIndex: candidate.nextIndex, others: candidate.others)
             }
-            let trials = try runner.quickTrials(of: choices, with: runs)
+            let trials = try runner.quickTrials(of: choices, with: cache)
             for (index, trial) in zip(indices, trials) { search.record(trial, at: index) }
         }
     }
@@ -173,13 +183,13 @@ package struct SettingSearch: Sendable {
 
     /// Runs the finalists with several seeds, and shortens the period of each until it meets the
     /// goals. A finalist that misses them even at the shortest period is dropped.
-    private func confirmed(_ finalists: [Finalist], with runs: RunCache) throws -> [Finalist] {
+    private func confirmed(_ finalists: [Finalist], with cache: RunCache) throws -> [Finalist] {
         var confirmed: [Finalist] = []
         var pending = finalists
         while !pending.isEmpty {
             let trials = try runner.trials(
                 of: pending.map(settings(of:)), seedCount: max(2, seedCount / 2), isShortened: true,
-                with: runs)
+                with: cache)
 
             var toRetry: [Finalist] = []
             for (var finalist, trial) in zip(pending, trials) {
@@ -214,7 +224,7 @@ package struct SettingSearch: Sendable {
 
     /// Runs the finalists in full, in the order of `ranking`, and returns the first that meets the
     /// goals, unless a later one is significantly cheaper. Returns nil if none meets them.
-    private func winner(in ranking: [Finalist], with runs: RunCache) throws -> Winner? {
+    private func winner(in ranking: [Finalist], with cache: RunCache) throws -> Winner? {
         var winner: Winner?
         for finalist in ranking {
             // With more seeds, the winner may have become costlier than the next finalist. If it
@@ -222,7 +232,7 @@ package struct SettingSearch: Sendable {
             if let winner, winner.cost <= finalist.cost * Self.significantCostRatio { break }
 
             let trials = try neighborTrials(
-                around: finalist.periodIndex, others: finalist.others, with: runs)
+                around: finalist.periodIndex, others: finalist.others, with: cache)
             guard let cost = trials.last(where: \.meetsGoals)?.cost else { continue }
 
             let isBetter = winner.map { cost * Self.significantCostRatio < $0.cost } ?? true
@@ -234,12 +244,12 @@ package struct SettingSearch: Sendable {
     /// Runs `others` in full at the period with `periodIndex` and at the periods next to it.
     /// Returns the trials, the fastest first, without those whose settings are inconsistent.
     private func neighborTrials(
-        around periodIndex: Int, others: [SearchSpace.SettingChoice], with runs: RunCache
+        around periodIndex: Int, others: [SearchSpace.SettingChoice], with cache: RunCache
     ) throws -> [Trial] {
         let wanted = (periodIndex - fasterNeighborCount)..<(periodIndex + slowerNeighborCount + 1)
         let periodIndices = space.period.values.indices.clamped(to: wanted)
         let choices = periodIndices.map { space.settings(periodIndex: $0, others: others) }
-        return try runner.trials(of: choices, seedCount: seedCount, with: runs).compactMap(\.self)
+        return try runner.trials(of: choices, seedCount: seedCount, with: cache).compactMap(\.self)
     }
 
     private func settings(of finalist: Finalist) -> [SearchSpace.SettingChoice] {
@@ -254,7 +264,8 @@ package struct SettingSearch: Sendable {
     private var currentOthers: ArraySlice<SearchSpace.SettingChoice> { current.dropFirst() }
 
     /// Returns the size of the change from the current settings, not counting the period. It breaks
-    /// ties between finalists. Except for failure detection, every change counts as 1.
+    /// ties between finalists. Except for failure detection, it is 1 if anything changes, or else
+    /// 0.
     private func distanceFromCurrent(_ finalist: Finalist) -> Int {
         if runner.isAboutFailureDetection { return changeInSuspicionMultiplier(finalist) }
 
@@ -276,8 +287,9 @@ package struct SettingSearch: Sendable {
         return distance
     }
 
-    /// Returns the advice to keep the current settings; nil if they must be searched.
-    private func adviceToKeepCurrent(_ baseline: Trial, with runs: RunCache) throws -> Advice? {
+    /// Returns the advice to keep the current settings; nil if a search is needed. They are kept
+    /// only if the space offers each of their values.
+    private func adviceToKeepCurrent(_ baseline: Trial, with cache: RunCache) throws -> Advice? {
         guard keepsCurrent, baseline.meetsGoals else { return nil }
 
         let isCurrentInSpace = zip(space.axes, current).allSatisfy { axis, setting in
@@ -288,14 +300,14 @@ package struct SettingSearch: Sendable {
         else { return nil }
 
         var trials = try neighborTrials(
-            around: periodIndex, others: Array(currentOthers), with: runs)
+            around: periodIndex, others: Array(currentOthers), with: cache)
         guard let index = trials.firstIndex(where: { $0.settings == current }) else { return nil }
 
         // The baseline may have needed more seeds to decide its verdict.
         trials[index] = baseline
         return Advice(
             trials: trials, bestIndex: index, baseline: baseline, keepsCurrent: true,
-            runCount: runs.count)
+            runCount: cache.count)
     }
 
     // MARK: Rejoining
@@ -303,7 +315,7 @@ package struct SettingSearch: Sendable {
     /// Returns true if a rejoin interval may be added, and the cluster needs one: values stay
     /// missing, and live nodes consider each other dead until the end (split brain). Faster gossip
     /// cannot repair that.
-    private func needsRejoinInterval(_ baseline: Trial, with runs: RunCache) throws -> Bool {
+    private func needsRejoinInterval(_ baseline: Trial, with cache: RunCache) throws -> Bool {
         guard space.mayAddRejoinInterval, !baseline.meetsGoals else { return false }
 
         let doValuesStayMissing = baseline.maxLatencyMilliseconds.contains(.infinity)
@@ -311,7 +323,8 @@ package struct SettingSearch: Sendable {
 
         let faulty = baseline.scenarios.filter { $0.hasFaults || $0.network.loss > 0 }
         for number in 0..<seedCount {
-            let results = try runs.runs(
+            // Only a run that measures failure detection reports who was declared dead.
+            let results = try cache.runs(
                 of: faulty.map { scenarioForRun(number, of: $0) }, measuring: [],
                 isAboutFailureDetection: true)
 
@@ -326,20 +339,21 @@ package struct SettingSearch: Sendable {
 
     /// Runs the search with the longest rejoin interval at which the current settings meet the
     /// goals, or with the shortest interval if they never do.
-    private func adviceWithRejoinInterval(with runs: RunCache) throws -> Advice {
+    private func adviceWithRejoinInterval(with cache: RunCache) throws -> Advice {
         var search = self
         let longestFirst = SearchSpace.rejoinAxis.values
         for interval in longestFirst {
             search.space = space.rejoining(every: interval)
             search.current = current + [SearchSpace.rejoinAxis.withValue(interval)]
-            let trial = try runner.trialUntilDecided(of: search.current, with: runs)
+            let trial = try runner.trialUntilDecided(of: search.current, with: cache)
             if let trial, trial.meetsGoals { break }
         }
-        var advice = try search.advice(with: runs)
+        var advice = try search.advice(with: cache)
 
-        // That search counts the interval among its current settings, but to the user it is new.
+        // `search` counts the interval among its current settings, but to the user it is new. So
+        // the baseline is the trial with `0s`, which turns rejoining off.
         let withoutRejoining = current + [SearchSpace.rejoinAxis.withValue("0s")]
-        advice.baseline = try runner.trialUntilDecided(of: withoutRejoining, with: runs)
+        advice.baseline = try runner.trialUntilDecided(of: withoutRejoining, with: cache)
         advice.keepsCurrent = false
         return advice
     }

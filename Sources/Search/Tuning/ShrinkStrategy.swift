@@ -5,6 +5,9 @@ package import Engine
 /// A failure among 25 nodes with random partitions may also occur among 3 nodes with a single cut,
 /// where it is easier to understand. Each `ShrinkStrategy` proposes smaller scenarios, the
 /// *candidates*, and the search goes on from the first candidate that still fails.
+///
+/// A scenario has two sources of faults: `faults` are scheduled for fixed times, and the `nemesis`
+/// causes random faults. Its *time limit* is the time for which clients send requests.
 extension Scenario {
     /// Shrinks a failing scenario until no smaller candidate fails, or `shouldContinue` returns
     /// false.
@@ -28,8 +31,9 @@ extension Scenario {
         return smallest
     }
 
-    /// Returns the smallest scenario like this one in which simulated nodes lose a value with one
-    /// of ten seeds; nil if none does, or if the search was stopped before one was found.
+    /// Shrinks this scenario in the simulator, where a scenario fails if the nodes lose a value
+    /// with one of ten seeds. Returns nil if this scenario does not fail, or if the search was
+    /// stopped before a failure was found.
     ///
     /// `shouldContinue` is called on several threads. The scenario must have a time limit.
     package func smallestFailing(
@@ -85,6 +89,7 @@ private enum ShrinkStrategy: CaseIterable, Sendable {
 
 /// The candidates of each `ShrinkStrategy`.
 extension Scenario {
+    /// Returns a copy to which `change` has been applied.
     private func changed(_ change: (inout Scenario) -> Void) -> Scenario {
         var scenario = self
         change(&scenario)
@@ -93,8 +98,8 @@ extension Scenario {
 
     // MARK: Faults
 
-    /// Returns versions that keep only a part of the faults. The nemesis causes the random faults,
-    /// which come in *families* such as partitions and kills.
+    /// Returns versions that keep only a part of the faults. The random faults come in *families*,
+    /// such as partitions and kills.
     fileprivate func versionsWithFewerFaults(timeLimit: TimeSpan) -> [Scenario] {
         let families = nemesis.families
 
@@ -109,7 +114,7 @@ extension Scenario {
             versions.append(faultless.changed { $0.faults = [fault] })
         }
 
-        // 3. The random faults of one family.
+        // 3. The random faults of one family, if there are several families.
         if families.count > 1 {
             for family in families {
                 versions.append(faultless.changed { $0.nemesis.families = [family] })
@@ -117,7 +122,8 @@ extension Scenario {
         }
 
         // 4. One of the scheduled faults, unless it is the only fault already.
-        if !families.isEmpty || faults.count > 1 {
+        let hasRandomFaults = !families.isEmpty
+        if hasRandomFaults || faults.count > 1 {
             for fault in faults {
                 versions.append(faultless.changed { $0.faults = [fault] })
             }
@@ -160,6 +166,7 @@ extension Scenario {
         var scenario = self
         scenario.workload.timeLimit = newLimit
         scenario.workload.warmUp = scaled(workload.warmUp)
+        // Clients that broadcast at a fixed interval do so more often in the shorter time.
         scenario.workload.valueInterval = workload.valueInterval.map { interval in
             max(.milliseconds(1), scaled(interval))
         }
@@ -181,9 +188,11 @@ extension Scenario {
         return counts.map(withNodeCount)
     }
 
-    /// Returns false if the topology or the scheduled faults need more than `count` nodes.
+    /// Returns false if the topology or the scheduled faults need more than `count` nodes. A fault
+    /// that names n4 needs five nodes, and a single node is allowed no scheduled fault at all.
     private func allowsNodeCount(_ count: Int) -> Bool {
-        guard count >= overlay.nodeCounts.lowerBound else { return false }
+        let minCountForTopology = overlay.nodeCounts.lowerBound
+        guard count >= minCountForTopology else { return false }
         if count == 1 { return faults.isEmpty }
 
         for case .nodes(let namedNodes) in faults.flatMap(\.fault.affectedGroups) {
@@ -192,13 +201,14 @@ extension Scenario {
         return true
     }
 
-    /// Returns the scenario with `count` nodes, and with fan-outs that fit. A single node gets no
-    /// random faults.
+    /// Returns the scenario with `count` nodes, one mean latency for all links, and fan-outs that
+    /// fit. A single node gets no random faults.
     private func withNodeCount(_ count: Int) -> Scenario {
         var scenario = self
         scenario.nodeCount = count
         scenario.network.removePerLinkLatencies()
 
+        // The rule that spreads new values may have a fan-out, and so may anti-entropy.
         let maxFanout = max(1, count - 1)
         let ruleFanout = scenario.broadcastProtocol.rule.fanout
         scenario.broadcastProtocol.rule.fanout = ruleFanout.map { min($0, maxFanout) }
@@ -218,8 +228,8 @@ extension Scenario {
         if workload.isPaced { return [] }
 
         let currentCount = workload.rate * timeLimit.inSeconds
-        let counts: [Double] = [2, 5, 10, 20, 50]
-        return counts.filter { $0 * 1.5 <= currentCount }.map { count in
+        let requestCounts: [Double] = [2, 5, 10, 20, 50]
+        return requestCounts.filter { $0 * 1.5 <= currentCount }.map { count in
             changed { $0.workload.rate = count / timeLimit.inSeconds }
         }
     }
@@ -246,7 +256,7 @@ extension Nemesis.Family {
         case .pause: .pause(.nodes(firstNode))
         case .loss: .loss(links, share: 0.5)
         case .duplicate: .duplication(links, share: 0.5)
-        case .clog: .clog(links, by: .milliseconds(500))
+        case .clog: .clog(links, by: .milliseconds(500))  // Delays every message.
         }
     }
 }

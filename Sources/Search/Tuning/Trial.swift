@@ -1,11 +1,12 @@
 package import Engine
 
-/// A choice of settings with the results of its runs, from which a search learns their cost and
-/// whether they meet the goals.
+/// A choice of settings with the results of its simulated runs, from which a search learns the cost
+/// of the settings and whether they meet the goals.
 ///
-/// The goals must be met under each *condition*, such as 100 and 1000 nodes, and each condition has
-/// its own runs. The verdict comes from the *limit ratio* of a metric to its limit: for the goal
-/// `p99 <= 1s`, 800 ms gives 0.8, and 1.5 s gives 1.5.
+/// A *goal* such as `p99 <= 1s` limits a *metric*, here the p99 latency. A `Quantity` names the
+/// metric to measure. The verdict comes from the *limit ratio* of the metric to its limit: 800 ms
+/// gives 0.8, and 1.5 s gives 1.5. The goals must be met under each *condition*, such as 100 and
+/// 1000 nodes, and each condition has its own runs, which differ in their seeds.
 ///
 /// The goals are either about *dissemination*, how values spread, or about *failure detection*, how
 /// the nodes notice a crash. The two have different runs and different costs.
@@ -33,7 +34,7 @@ package struct Trial: Sendable {
     /// decide.
     package var worstRatioToGoalLimit: Double { highestLimitRatio(of: goals, under: runs.indices) }
 
-    /// The same ratio with the better ends of the intervals.
+    /// The highest limit ratio if the better end of each confidence interval is used.
     private var optimisticLimitRatio: Double {
         highestLimitRatio(of: goals, under: runs.indices, isOptimistic: true)
     }
@@ -44,7 +45,7 @@ package struct Trial: Sendable {
     /// True if the goals are missed, but the limits are within the confidence intervals.
     package var isUndecided: Bool { !meetsGoals && optimisticLimitRatio <= 1 }
 
-    /// True if a few runs show the verdict, because it is not close.
+    /// True if the metrics are so far from their limits that a few runs suffice for the verdict.
     var hasClearVerdict: Bool {
         worstRatioToGoalLimit < Self.clearlyMetRatio
             || optimisticLimitRatio > Self.clearlyMissedRatio
@@ -129,10 +130,12 @@ package struct Trial: Sendable {
         let reports = runs[condition].compactMap(\.membershipReport)
         switch quantity.metric {
         case .falseDeaths:
-            // A node counts once per run, however often it was declared dead.
+            // A false positive is a live node that was declared dead. A node counts once per run,
+            // however often that happened.
             let nodeCounts = reports.map { report in Set(report.falsePositives.map(\.node)).count }
             return MeanEstimate(of: nodeCounts.map(Double.init))
         case .detectionTime:
+            // The estimate is the 95th percentile of the times until all nodes knew of a crash.
             let crashes = reports.flatMap(\.crashes)
             let times = crashes.map { $0.timeUntilAllKnow?.inMilliseconds ?? .infinity }
             return MeanEstimate(detectionTimes: times)
@@ -154,11 +157,13 @@ package struct Trial: Sendable {
         }
 
         let outcomes = runs.joined().compactMap(\.outcome)
-        return outcomes.compactMap { Metric.timeToAllNodes(1).value(in: $0) }
+        // The argument is a quantile of the values' latencies, so 1 is their maximum.
+        let maxLatency = Metric.timeToAllNodes(1)
+        return outcomes.compactMap { maxLatency.value(in: $0) }
     }
 
-    /// The mean of `maxLatencyMilliseconds`, each capped at an hour. It breaks ties between
-    /// settings of nearly equal cost.
+    /// The mean of `maxLatencyMilliseconds`, which breaks ties between settings of nearly equal
+    /// cost. Each time is capped at an hour, so the mean is finite even if a time is not.
     var tailLatencyMilliseconds: Double {
         let millisecondsPerHour = 3_600_000.0
         let capped = maxLatencyMilliseconds.map { min($0, millisecondsPerHour) }

@@ -2,6 +2,9 @@ import Engine
 
 /// Runs the settings that a `SettingSearch` wants to try, and decides how many runs they get.
 ///
+/// The search looks for the cheapest settings that meet *goals* such as `p99 <= 1s`. The goals are
+/// about how fast broadcast values spread, or about *failure detection*, how nodes notice a crash.
+///
 /// A *trial* runs one choice of settings under each *condition*, with several seeds. If the goals
 /// must be met with 100 and with 1000 nodes, a trial with 10 seeds has 20 runs. A trial is nil if
 /// its settings are inconsistent.
@@ -9,6 +12,8 @@ import Engine
 /// A trial's *verdict* is that the goals are met or missed. It is *close* if a metric is so near
 /// its limit that other seeds might change it, and only then are many seeds worth their time. It
 /// is *undecided* if the goals are missed, but their limits are within the confidence intervals.
+///
+/// A *shortened* run has fewer broadcasts and ends sooner, for a quick estimate.
 struct TrialRunner: Sendable {
     /// The goals, all to be met under each condition.
     let goals: [Goal]
@@ -16,16 +21,17 @@ struct TrialRunner: Sendable {
     let cost: Quantity
     /// The number of seeds in a full trial.
     let seedCount: Int
-    /// True if the goals are about failure detection. The runs then have no workload.
+    /// True if the goals are about failure detection. The runs then have no clients.
     let isAboutFailureDetection: Bool
     /// Returns the scenario under each condition; nil if the settings are inconsistent.
     private let scenarios: @Sendable ([SearchSpace.SettingChoice]) -> [Scenario]?
 
     /// The number of seeds that suffices for settings far from the limits.
     private static let minSeedCount = 3
-    /// The maximum number of seeds for a close verdict, as a multiple of `seedCount`.
+    /// The maximum number of seeds for an undecided verdict, as a multiple of `seedCount`.
     private static let maxSeedFactor = 16
-    /// The work limit for a close verdict: the operations of all runs times the node count.
+    /// The work limit for an undecided verdict: the client operations of all runs times the node
+    /// count.
     private static let maxWork = 2_000_000.0
     /// The number of values that clients broadcast in a shortened run.
     private static let shortenedValueCount = 200.0
@@ -45,8 +51,8 @@ struct TrialRunner: Sendable {
 
     /// Returns a rough trial of each choice, from one shortened run per condition.
     ///
-    /// A single crash says little, so failure detection gets a third of the seeds, and all of them
-    /// if the verdict is close.
+    /// Failure detection gets more runs, because a run has only one crash, which says little: a
+    /// third of the seeds, and all of them if the verdict is close.
     func quickTrials(
         of choices: [[SearchSpace.SettingChoice]], with cache: RunCache
     ) throws -> [Trial?] {
@@ -70,6 +76,7 @@ struct TrialRunner: Sendable {
     func trialWithSeedsAsNeeded(
         of settings: [SearchSpace.SettingChoice], with cache: RunCache
     ) throws -> Trial? {
+        // A run of failure detection has only one crash, so a few seeds would say too little.
         let firstCount = isAboutFailureDetection ? seedCount : min(Self.minSeedCount, seedCount)
         let first = try trial(of: settings, seedCount: firstCount, with: cache)
         if let first, first.hasClearVerdict { return first }
@@ -123,8 +130,8 @@ struct TrialRunner: Sendable {
 
         // 1. Make all runs in one batch, so that they run in parallel.
         var batch: [Scenario] = []
-        let allConditions = conditionsPerChoice.compactMap(\.self).joined()
-        for condition in allConditions {
+        let conditionsOfConsistentChoices = conditionsPerChoice.compactMap(\.self)
+        for condition in conditionsOfConsistentChoices.joined() {
             let scenario = isShortened ? shortened(condition) : condition
             for number in 0..<runCount(of: condition, seedCount: seedCount) {
                 batch.append(scenarioForRun(number, of: scenario))
@@ -152,7 +159,8 @@ struct TrialRunner: Sendable {
         }
     }
 
-    /// Returns the cost if the goals are about failure detection; nil for other goals.
+    /// Returns the cost of failure detection, the packets per second of an idle node under the
+    /// first condition; nil if the goals are about something else.
     private func probePacketsPerSecond(under conditions: [Scenario]) -> Double? {
         guard isAboutFailureDetection else { return nil }
         return Experiment(conditions[0]).probeTraffic.packetsPerSecond
@@ -171,7 +179,8 @@ struct TrialRunner: Sendable {
     }
 
     private func runCount(of condition: Scenario, seedCount: Int) -> Int {
-        // A crash samples one node and other faults sample many, so those need fewer runs.
+        // A run without faults of its own tests one node, by crashing it. The faults of a condition
+        // test many nodes in each run, so fewer runs suffice.
         let needsFewerRuns = isAboutFailureDetection && condition.hasFaults
         return needsFewerRuns ? max(2, seedCount / 3) : seedCount
     }
@@ -187,14 +196,15 @@ struct TrialRunner: Sendable {
 
         let victimCount = run.nodeCount / 2
         let victim = NodeID(run.nodeCount - 1 - number % victimCount)
-        let crash = Fault.kill(.nodes(.nodes(NodeSet([victim]))))
+        let onlyVictim = NodeGroup.nodes(NodeSet([victim]))
+        let crash = Fault.kill(.nodes(onlyVictim))
         let crashTime = TimeSpan.seconds(10) + .milliseconds(Int64(number) * 217)
         run.faults = [ScheduledFault(crash, from: crashTime)]
         return run
     }
 
-    /// Returns a shorter scenario, with fewer values and no recovery time beyond what the goals
-    /// allow. A scenario with faults is unchanged.
+    /// Returns the scenario for a shortened run. It is unchanged if it has faults, no requests or
+    /// no time limit, or if the goals are about failure detection.
     private func shortened(_ scenario: Scenario) -> Scenario {
         let workload = scenario.workload
         guard !scenario.hasFaults, !isAboutFailureDetection, workload.rate > 0,
@@ -202,11 +212,13 @@ struct TrialRunner: Sendable {
         else { return scenario }
         var shortened = scenario
 
+        // The clients stop once they have had the time for `shortenedValueCount` broadcasts.
         let seconds = workload.warmUp.inSeconds + Self.shortenedValueCount / workload.valueRate
         let timeForValues = TimeSpan.microseconds(Int64(seconds.rounded(.up) * 1_000_000))
         shortened.workload.timeLimit = min(timeLimit, timeForValues)
 
-        // The last value gets the longest time that any goal allows, and a second more.
+        // The *recovery* is the time from the last broadcast to the final check. The last value
+        // needs only the longest time that any goal allows, and gets a second more.
         let limitsInMilliseconds = goals.filter(\.metric.isTime).compactMap(\.upperLimit)
         let longestMicroseconds = Int64((limitsInMilliseconds.max() ?? 0) * 1_000)
         shortened.recovery = min(scenario.recovery, .microseconds(longestMicroseconds + 1_000_000))
@@ -215,7 +227,7 @@ struct TrialRunner: Sendable {
 }
 
 extension Scenario {
-    /// The scenario without any faults, random or scheduled.
+    /// The scenario without any faults, whether random (the `nemesis`) or scheduled.
     var withoutFaults: Scenario {
         var scenario = self
         scenario.nemesis.families = []

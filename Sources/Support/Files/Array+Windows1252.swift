@@ -28,8 +28,8 @@ extension Array where Element == UInt8 {
     /// points. Five of these are unassigned, and become the replacement character.
     private static let windows1252: [String] = {
         var characters = (UInt8.min...UInt8.max).map { String(Unicode.Scalar($0)) }
-        let differing = "€\u{FFFD}‚ƒ„…†‡ˆ‰Š‹Œ\u{FFFD}Ž\u{FFFD}\u{FFFD}‘’“”•–—˜™š›œ\u{FFFD}žŸ"
-        characters.replaceSubrange(0x80...0x9F, with: differing.map { String($0) })
+        let from0x80To0x9F = "€\u{FFFD}‚ƒ„…†‡ˆ‰Š‹Œ\u{FFFD}Ž\u{FFFD}\u{FFFD}‘’“”•–—˜™š›œ\u{FFFD}žŸ"
+        characters.replaceSubrange(0x80...0x9F, with: from0x80To0x9F.map { String($0) })
         return characters
     }()
 }

@@ -7,15 +7,19 @@ import SystemPackage
 ///     try file.write(svg)  // Appends to a.svg.part.
 ///     try file.finish()    // Renames a.svg.part to a.svg.
 ///
-/// Regenerating a chart must be easy, but must never destroy another file. So it replaces only an
-/// empty file, a file of a given `FileKind`, or a file that the caller wrote and nobody has changed
-/// since. It never replaces a read-only file.
+/// Regenerating a chart must be easy, but must never destroy another file. So only these files are
+/// replaced, and the last two only if they are not read-only:
+///
+/// - An empty file.
+/// - A file of a given `FileKind`, such as our charts, which is recognized by its first bytes.
+/// - A file that the caller wrote, and that nobody has changed since.
 ///
 /// If the program is killed, the `.part` file remains, and the next write of the same path
 /// overwrites it.
 ///
-/// The `.part` file is locked while it is written. `O_TMPFILE` would leave nothing behind, but
-/// needs support from Linux and the file system, and still needs a name to replace a file.
+/// The `.part` file is locked while it is written. A nameless file (`O_TMPFILE`) would leave
+/// nothing behind, but only some file systems on Linux have such files, and replacing a file needs
+/// a name.
 package struct AtomicFile: ~Copyable {
     /// The permission bits that let the owner, the group and others write.
     private static var writePermissions: CInterop.Mode { 0o222 }
@@ -23,7 +27,8 @@ package struct AtomicFile: ~Copyable {
     /// The final path, without symbolic links.
     private let path: String
     private let replaceableKinds: [FileKind]
-    /// The files that the caller has written, which may be replaced whatever their kind.
+    /// The files that the caller has written, which may be replaced whatever their kind. A
+    /// `FileVersion` includes the size and modification time, so a changed file no longer matches.
     private let ownFiles: Set<FileVersion>
     private var partFile: LockedFile
     /// True if the `.part` file must be deleted on deinitialization.
@@ -57,8 +62,8 @@ package struct AtomicFile: ~Copyable {
         self.partFile = partFile
     }
 
-    /// Throws unless `path` is free, or has a file that may be replaced. A kind is recognized by
-    /// its first bytes, of which an unfinished file may have only a part.
+    /// Throws unless `path` is free, or has a file that may be replaced. `isUnfinished` is true for
+    /// a leftover `.part` file, which may end within the first bytes that identify its kind.
     private static func checkReplaceable(
         _ path: String, kinds: [FileKind], ownFiles: Set<FileVersion> = [],
         isUnfinished: Bool = false

@@ -4,8 +4,10 @@ import SystemPackage
 /// A compressed file, streamed through the system's `gzip`, `xz` or `zstd`.
 ///
 /// For `runs.gz`, a child process runs `gzip -dc < runs.gz`, and `next` reads its output from a
-/// pipe. Running these programs avoids three libraries. Data after the compressed stream is an
-/// error, because `gzip` would only warn, and drop the data.
+/// pipe. Running these programs avoids three libraries.
+///
+/// If other data follows the compressed stream, `gzip` drops that data with only a warning. Here it
+/// is an error.
 struct Decompression: ~Copyable, Sendable {
     /// The exit status with which `gzip` warns that it has ignored trailing data.
     private static var warningStatus: Int32 { 2 }
@@ -31,7 +33,8 @@ struct Decompression: ~Copyable, Sendable {
         return start.dropFirst().starts(with: [0x2A, 0x4D, 0x18])
     }
 
-    /// Rewinds `file` by the `count` bytes already read, and starts `program` on it.
+    /// Rewinds `file` by the `count` bytes already read, and starts `program` on it. A pipe cannot
+    /// be rewound, and is refused.
     init(of file: FileDescriptor, by program: String, after count: Int) throws(SystemFailure) {
         let rewoundOffset = try? file.seek(offset: Int64(-count), from: .current)
         guard rewoundOffset != nil else {
@@ -83,7 +86,7 @@ struct Decompression: ~Copyable, Sendable {
         let pipe = try FileDescriptor.pipe()
         defer { try? pipe.writeEnd.close() }
 
-        // The processes of nodes may start at the same time, and must not keep the pipe open.
+        // Other child processes may start at the same time, and must not keep the pipe open.
         for end in [pipe.readEnd, pipe.writeEnd] { _ = fcntl(end.rawValue, F_SETFD, FD_CLOEXEC) }
 
         do {

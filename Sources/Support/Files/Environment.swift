@@ -12,7 +12,8 @@ package enum Environment {
     /// Sets a variable for this process; nil removes it.
     package static func set(_ name: String, to value: String?) {
         if let value {
-            unsafe setenv(name, value, 1)
+            let overwrite: Int32 = 1
+            unsafe setenv(name, value, overwrite)
         } else {
             unsafe unsetenv(name)
         }

@@ -34,7 +34,7 @@ package enum FileIdentity: Hashable, Sendable {
     private static func resolved(_ path: String, linkCount: Int) -> String {
         if let existingPath = realPath(path) { return existingPath }
 
-        // `a/b.txt` has the folder `a/`.
+        // `a/b.txt` has the folder `a/`, with its slash. `b.txt` has the folder "".
         let (folder, name) = path.pathParts
 
         // `realpath` fails on a dangling link, so we follow it ourselves. Links may form a cycle.
@@ -43,7 +43,7 @@ package enum FileIdentity: Hashable, Sendable {
             return resolved(targetPath, linkCount: linkCount + 1)
         }
 
-        // The file is missing, so only its folder can be resolved. An empty `folder` becomes `.`.
+        // The file is missing, so only its folder can be resolved: `a/.`, or `.` for the folder "".
         guard let realFolder = realPath(folder + ".") else { return path }
         return realFolder == "/" ? "/" + name : realFolder + "/" + name
     }

@@ -5,10 +5,9 @@ import SystemPackage
 /// A kind is recognized by a *prefix*, in which `%` stands for a number or a version. For example,
 /// `{"version":"%",` matches a file that begins with `{"version":"0.7.0",`.
 ///
-/// The prefix must be one that only our programs write, such as all attributes of our `<svg>`
-/// element. The first bytes of a format, such as `<svg `, `sequenceDiagram` or `{"version"`, are
-/// also those of the user's own files. For sessions, screens, tables, Mermaid files and ShiViz
-/// logs, `matchesText` checks the rest of the file too.
+/// The prefix must not match the user's own files. `<svg ` would match any drawing, so the prefix
+/// of our charts includes all attributes of the `<svg>` element. Where no prefix is distinctive
+/// enough, as with a Mermaid diagram, the closure `matchesText` checks the rest of the file too.
 ///
 /// A special marker in our files would not do, because the files of released versions lack it.
 package struct FileKind: Sendable {
@@ -51,10 +50,11 @@ package struct FileKind: Sendable {
 
     private static func isDigitOrPoint(_ byte: UInt8) -> Bool { "0123456789.".utf8.contains(byte) }
 
-    /// Returns true if the regular file at `path` is of this kind. An unfinished file is judged by
-    /// its prefix alone.
+    /// Returns true if the regular file at `path` is of this kind. If `isUnfinished` is true, its
+    /// writer may have been interrupted, so it is judged by its prefix alone.
     ///
-    /// The bytes are not decoded: a file with a byte-order mark was saved by another program.
+    /// The prefix is compared with the raw bytes. So a file with a byte-order mark, which another
+    /// program must have saved, does not match.
     func matches(fileAt path: String, isUnfinished: Bool) -> Bool {
         guard let file = try? FileDescriptor.openFile(path, .readOnly) else { return false }
         defer { try? file.close() }

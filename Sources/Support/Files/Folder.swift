@@ -36,8 +36,10 @@ package enum Folder {
         let parent = String(parentWithSlash.unicodeScalars.dropLast())
         if !parent.isEmpty { try create(parent) }
 
-        // Another program may just have created it.
-        guard try createNew(path) || exists(path) else {
+        // If something is there by now, it may be the folder, which another program has just
+        // created.
+        let wasCreated = try createNew(path)
+        guard wasCreated || exists(path) else {
             throw SystemFailure("a file with that name exists")
         }
     }
@@ -58,8 +60,10 @@ package enum Folder {
         try? folder.close()
     }
 
-    /// Points the symbolic link at `path` to `target`, atomically replacing an earlier link whose
-    /// target `isOwn`. Does nothing if anything else is there, or if that is impossible.
+    /// Makes `path` a symbolic link to `target`, atomically. Errors are ignored.
+    ///
+    /// An existing link is replaced only if `isOwn` returns true for its present target. Anything
+    /// else at `path` is left alone.
     package static func updateSymbolicLink(
         _ path: String, to target: String, replacing isOwn: (String) -> Bool
     ) {

@@ -2,10 +2,10 @@ import SystemPackage
 
 /// A file of whole lines, to which only one program at a time can append.
 ///
-/// For example, a sweep stores one run in each line. To resume, it reads all lines with `next`,
-/// removes a last line that a crash left unfinished, and appends the missing runs.
+/// For example, a long series of simulations stores one result in each line. To resume, it reads
+/// all lines with `next`, removes a last line that a crash left unfinished, and appends the rest.
 ///
-/// Unless it is only observed, the file has an advisory lock until the value goes out of scope.
+/// Except with `Use.observing`, the file has an advisory lock until the value goes out of scope.
 package struct LineFile: ~Copyable, Sendable {
     /// A purpose for which a file is opened.
     package enum Use: Sendable {
@@ -46,7 +46,9 @@ package struct LineFile: ~Copyable, Sendable {
         }
 
         if use == .reading { return LineReader(try LockedFile(path: path, .readOnly)) }
-        // `remove(unfinished:)` needs the length that a line has in the file.
+
+        // Conversion to UTF-8 could change the length of a line, and `remove(unfinished:)` needs
+        // the length that the line has in the file.
         return LineReader(try LockedFile(appendingTo: path), preservesBytes: true)
     }
 
@@ -63,7 +65,8 @@ package struct LineFile: ~Copyable, Sendable {
         let line = try reader.next()
         guard let line, line.end == .tooLong else { return line }
 
-        guard line.bytes.last == 0 else {
+        let endsInZero = line.bytes.last == 0
+        guard endsInZero else {
             throw SystemFailure("it has a line of more than \(LineReader.maxLineLength >> 20) MiB")
         }
         // The zeros of a stream such as `/dev/zero` may never end.
@@ -74,7 +77,7 @@ package struct LineFile: ~Copyable, Sendable {
     /// Removes the last line, which has no line break.
     package mutating func remove(unfinished line: LineReader.Line) throws(SystemFailure) {
         try reader.file.truncate(to: reader.file.length - Int64(line.bytes.count))
-        reader.lastEnd = .lineBreak
+        reader.lastEnd = .lineBreak  // Only whole lines remain.
     }
 
     /// Appends `line` and a line break, first terminating the last line if necessary. All lines
@@ -82,7 +85,8 @@ package struct LineFile: ~Copyable, Sendable {
     ///
     /// If it throws, the file's length is unchanged. Also throws the errors of `checkUnmodified`.
     package mutating func append(_ line: String) throws(SystemFailure) {
-        let missingLineBreak = reader.lastEnd == .endOfFile ? "\n" : ""
+        let isLastLineUnterminated = reader.lastEnd == .endOfFile
+        let missingLineBreak = isLastLineUnterminated ? "\n" : ""
         try reader.file.append(Array("\(missingLineBreak)\(line)\n".utf8))
         reader.lastEnd = .lineBreak
     }

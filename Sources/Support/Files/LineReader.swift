@@ -40,8 +40,8 @@ package struct LineReader: ~Copyable, Sendable {
         }
     }
 
-    /// The maximum length of a line in bytes, unless a reader needs less. It is large because the
-    /// first line of a trace may contain a latency map.
+    /// The default for the maximum length of a line, in bytes. It is large because the first line
+    /// of a recorded run may contain the latencies between all its nodes.
     ///
     /// Without a limit, an input such as `/dev/zero` would fill the memory.
     package static let maxLineLength = 64 << 20
@@ -64,7 +64,9 @@ package struct LineReader: ~Copyable, Sendable {
         if path != "-", Stat(path: path)?.type == .directory {
             throw SystemFailure("it is a directory")
         }
-        self.init(LockedFile(path: path, descriptor: try FileDescriptor.openInput(path)))
+        let descriptor = try FileDescriptor.openInput(path)
+        // This initializer of `LockedFile` takes no lock.
+        self.init(LockedFile(path: path, descriptor: descriptor))
     }
 
     /// Creates the reader of an open file. With `preservesBytes`, the lines are not transcoded.
@@ -85,7 +87,7 @@ package struct LineReader: ~Copyable, Sendable {
             if !continuesLine { lineNumber += 1 }
             lastEnd = line.end
 
-            // A part may be blank although its line is not.
+            // A blank part of a long line is kept, because the other parts may not be blank.
             let isPart = continuesLine || line.end == .tooLong
             if isPart || !line.isBlank { return line }
         }

@@ -4,8 +4,8 @@ import SystemPackage
 /// An open file with an advisory lock (`flock`), held until the value goes out of scope.
 ///
 /// Readers share the lock, and a writer has it alone. On a file system without locks, two writers
-/// still notice each other: before each `append`, a writer checks that the file has the length that
-/// it left.
+/// still notice each other: before each `append`, a writer checks that the file's length has not
+/// changed since its own last write.
 package struct LockedFile: ~Copyable, Sendable {
     /// The path with which the file was opened.
     let path: String
@@ -134,7 +134,8 @@ package struct LockedFile: ~Copyable, Sendable {
             // On macOS, fsync leaves the data in the drive's cache. Not every drive supports
             // F_FULLFSYNC.
             let status = fcntl(descriptor.rawValue, F_FULLFSYNC)
-            guard status != -1 || fsync(descriptor.rawValue) == 0 else {
+            let isFlushed = status != -1
+            guard isFlushed || fsync(descriptor.rawValue) == 0 else {
                 throw SystemFailure.fromErrno
             }
         #else

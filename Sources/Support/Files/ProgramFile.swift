@@ -24,8 +24,10 @@ package enum ProgramFile: Hashable, Sendable {
         } else if unsafe access(path, X_OK) != 0 {
             self = .notExecutable
         } else {
+            // `folder` is `bin/` for `bin/node`, and empty for `node`. With a dot, both are paths.
             let (folder, name) = path.pathParts
-            self = .executable(path: FileIdentity.resolved(folder + ".") + "/" + name)
+            let absoluteFolder = FileIdentity.resolved(folder + ".")
+            self = .executable(path: absoluteFolder + "/" + name)
         }
     }
 }

@@ -18,7 +18,7 @@ package enum StandardOutput {
         try writeRawLine(text.withUnicodeEscapes)
     }
 
-    /// Writes `line`, which its own format has escaped, and a line break.
+    /// Writes `line` and a line break. The caller must have escaped any control characters.
     package static func writeRawLine(_ line: String) throws(InputFailure) {
         try write(Array("\(line)\n".utf8))
     }
@@ -47,11 +47,11 @@ package enum StandardError {
     /// The width of the terminal in characters; nil if there is none or its width is unknown.
     package static var columns: Int? { terminalColumns(of: STDERR_FILENO) }
 
-    /// Writes `text` and a line break without delay. Errors are ignored, because there is nowhere
-    /// to report them.
+    /// Writes `text`, with its control characters escaped, and a line break. Nothing is buffered.
+    /// Errors are ignored, because there is nowhere to report them.
     package static func writeLine(_ text: String) { write(text.terminalEscaped + "\n") }
 
-    /// Writes `text` without delay. Errors are ignored, as in `writeLine`.
+    /// Writes `text` as it is. Errors are ignored, as in `writeLine`.
     package static func write(_ text: String) {
         _ = try? FileDescriptor.standardError.writeAll(text.utf8)
     }

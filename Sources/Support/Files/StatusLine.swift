@@ -26,6 +26,7 @@ package struct StatusLine: Sendable {
         nextUpdate = now + Self.updateInterval
 
         let text = makeText().onOneLine.terminalEscaped
+        // `\r` returns to the start of the line, and the padding covers a longer previous text.
         StandardError.write("\r" + text.padded(to: shownWidth))
         shownWidth = text.displayWidth
     }

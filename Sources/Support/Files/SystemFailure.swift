@@ -7,7 +7,7 @@ import SystemPackage
 package struct SystemFailure: Error, CustomStringConvertible {
     /// The reason as text, such as `No space left on device`.
     package let description: String
-    /// True if there is no such file.
+    /// True if there is no such file, as also for `a/b` if `a` is not a directory.
     package private(set) var isMissing = false
     /// True if another program removed or changed the file while we were writing it.
     package private(set) var isExternalChange = false

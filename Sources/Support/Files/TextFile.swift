@@ -20,15 +20,17 @@ package struct TextFile {
     /// The maximum size in bytes, which also stops the reading of an endless file.
     private static let maxSize = 16 << 20
 
-    /// The cached contents of streams, by path. A pipe can be read only once, but options are read
-    /// once for validation and again for use.
+    /// The cached contents of streams, by path. A pipe can be read only once, but a file that a
+    /// command-line option names is read twice: to validate the option, and to use it.
     private static let streamContents = Mutex<[String: String]>([:])
 
     /// The file's text, whichever encoding it has.
     package let text: String
 
-    /// Reads the file at `path`; `-` is standard input. If it is too long, reads only its start if
-    /// `truncatesIfTooLong` is true, and otherwise throws.
+    /// Reads the file at `path`; `-` is standard input.
+    ///
+    /// A file of more than 16 MiB is an error, unless `truncatesIfTooLong` is true. Then only its
+    /// start is read.
     package init(path: String, truncatesIfTooLong: Bool = false) throws(SystemFailure) {
         if let cached = Self.streamContents.withLock({ $0[path] }) {
             text = cached

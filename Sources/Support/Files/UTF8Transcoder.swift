@@ -5,8 +5,8 @@ import SystemPackage
 ///     file ─▶ decompression, if needed ─▶ `pending` ─▶ whole characters in UTF-8
 ///
 /// Everything that the programs read passes through here. A byte-order mark is dropped. UTF-16
-/// without a mark is recognized by its first character, which is always ASCII. Invalid UTF-8 is
-/// decoded as Windows-1252, which spreadsheets write. Compressed files are decompressed.
+/// without a mark is recognized by the zero byte in its first character, which must be ASCII.
+/// Invalid UTF-8 is decoded as Windows-1252, which spreadsheets write.
 struct UTF8Transcoder: ~Copyable {
     private enum Encoding {
         case utf8
@@ -49,9 +49,10 @@ struct UTF8Transcoder: ~Copyable {
             pending += block
 
             if encoding == nil {
-                // A pipe may hand over single bytes.
+                // A pipe may hand over single bytes, too few to tell the format.
                 if pending.count < Self.detectionLength && !isAtEnd { continue }
 
+                // A compressed file starts over, and its decompressed bytes tell the encoding.
                 if decompression == nil, let program = Decompression.program(for: pending) {
                     try startDecompressing(descriptor, by: program)
                     continue
@@ -75,7 +76,7 @@ struct UTF8Transcoder: ~Copyable {
 
     // MARK: The start of the file
 
-    /// Hands the file to `program`, which reads the pending bytes again.
+    /// Hands the file to `program`, such as `gzip`, which reads the pending bytes again.
     private mutating func startDecompressing(
         _ descriptor: FileDescriptor, by program: String
     ) throws(SystemFailure) {
@@ -111,9 +112,10 @@ struct UTF8Transcoder: ~Copyable {
         if first != 0 && second != 0 { return .utf8 }
         if allowsZeros && first == 0 && second == 0 { return .utf8 }
 
-        // At least one byte is zero. In UTF-16, the other is an ASCII character of a text, and none
-        // of those has a lower code than tab.
-        guard max(first, second) >= UInt8(ascii: "\t") else {
+        // One byte is zero. In UTF-16, the other byte is the first character. Codes below tab, as
+        // in `00 01` or `00 00`, do not occur in text.
+        let firstCharacter = max(first, second)
+        guard firstCharacter >= UInt8(ascii: "\t") else {
             throw SystemFailure("it is not text")
         }
         return first == 0 ? .utf16BigEndian : .utf16LittleEndian
@@ -135,8 +137,10 @@ struct UTF8Transcoder: ~Copyable {
     /// Does the work of `removeWholeCharacters` for UTF-8.
     ///
     /// Invalid bytes are decoded as Windows-1252, because Excel writes that encoding, and people
-    /// concatenate files. In other encodings, at least the numbers and line breaks survive.
+    /// concatenate files. If the real encoding is another, the digits and line breaks still
+    /// survive.
     private mutating func removeWholeUTF8(isAtEnd: Bool) -> [UInt8] {
+        // A character that the block cuts off waits for the next block, or it would seem invalid.
         let unfinishedCount = (isAtEnd || preservesBytes) ? 0 : pending.countOfUnfinishedCharacter
         let unfinished = Array(pending.suffix(unfinishedCount))
         pending.removeLast(unfinishedCount)

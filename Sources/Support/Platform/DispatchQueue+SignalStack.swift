@@ -21,6 +21,7 @@ extension DispatchQueue {
 /// Calls `work` with an alternate signal stack, unless the thread has one already.
 private func withSignalStack(_ work: () -> Void) {
     var stack = unsafe stack_t()
+    // With nil as its first argument, `sigaltstack` only reports the thread's present stack.
     let isStackKnown = unsafe sigaltstack(nil, &stack) == 0
     let isStackDisabled = unsafe stack.ss_flags & Int32(SS_DISABLE) != 0
     guard isStackKnown && isStackDisabled else {
