@@ -1,7 +1,8 @@
-/// Finds the anomalies in a history of sends and polls, by Maelstrom's rules.
+/// Finds the anomalies in a history of sends and polls, by the rules of the test tool Maelstrom.
 ///
 /// Each key has a log. A *send* appends a message and learns its *offset*, and a *poll* reads
-/// messages with their offsets.
+/// messages with their offsets. An *operation* of a *process* (a client) may have several sends and
+/// polls. Operations and messages are given by their indices in the history.
 ///
 /// Offsets may have gaps, so the rules compare *ranks*: if the observed offsets of a key are 10, 20
 /// and 50, their ranks are 0, 1 and 2. The analysis has three passes:
@@ -14,7 +15,8 @@ struct KafkaAnalysis {
     private typealias MessageID = KafkaHistory.MessageID
 
     /// The types of anomalies, causes before consequences, with the rule that each breaks. The
-    /// prefix `int-` means that the anomaly lies within one operation.
+    /// prefix `int-` means that the anomaly lies within one operation. In Maelstrom, error 13 says
+    /// that the outcome of a request is unknown.
     private static let rules: KeyValuePairs = [
         "inconsistent-offsets": "Each offset of a key belongs to one message.",
         "duplicate": "Each message has one offset, which 'send_ok' and polls return.",
@@ -47,7 +49,7 @@ struct KafkaAnalysis {
     /// `empty-transaction-graph`.
     private(set) var hasEmptyTransactionGraph = false
 
-    /// The rank of each message, by its last offset if it has several; nil if it has no offset.
+    /// The rank of each message, by its highest offset if it has several; nil if it has no offset.
     private var ranks: [Int?]
     /// The log of each key: its messages by rank.
     private var logs: [[MessageID]]
@@ -82,9 +84,10 @@ struct KafkaAnalysis {
 
         for index in anomalies.indices {
             let type = anomalies[index].type
-            // Other sends may come between those of one operation.
+            // `int-send-skip` is reported but allowed: other clients' sends may get offsets between
+            // the sends of one operation.
             anomalies[index].isForbidden = type != "int-send-skip"
-            // A later poll may show the message.
+            // These two are not final, because a later poll may still return the message.
             anomalies[index].isCertain = !["lost-write", "unseen"].contains(type)
         }
         return anomalies
@@ -104,7 +107,7 @@ struct KafkaAnalysis {
         let message: MessageID
     }
 
-    /// Fills `ranks` and `logs` for one key, and returns the rank of each message's first offset.
+    /// Fills `ranks` and `logs` for one key, and returns the rank of each message's lowest offset.
     ///
     /// Reports an offset with two messages (`inconsistent-offsets`), and a message with two offsets
     /// (`duplicate`):
@@ -177,6 +180,7 @@ struct KafkaAnalysis {
     /// - `unseen`: the send succeeded and no poll returned the message, whether it is lost or not.
     private mutating func checkDelivery(of messages: [MessageID], firstRanks: [MessageID: Int]) {
         let polled = messages.filter { history.messages[Int($0)].firstPollOperation != nil }
+        // A message without a rank counts as lower than all others.
         let highestPolled = polled.max { (ranks[Int($0)] ?? -1) < (ranks[Int($1)] ?? -1) }
         let highestPolledRank = highestPolled.flatMap { ranks[Int($0)] } ?? -1
 
@@ -190,7 +194,8 @@ struct KafkaAnalysis {
                     [history.sendEvidence(of: message), history.pollEvidence(of: message)])
             }
 
-            guard !isPolled, outcome == .ok else { continue }
+            let isUnseen = outcome == .ok && !isPolled
+            guard isUnseen else { continue }
             if let rank = firstRanks[message], let highestPolled, rank <= highestPolledRank {
                 found.addInOrder(
                     "lost-write", "a message was lost: \(history.keyAndMessage(of: message))",
@@ -216,8 +221,10 @@ struct KafkaAnalysis {
     /// Replays the operations in the order of completion, and compares each message that a process
     /// sends or polls with its previous message of the same key.
     private mutating func checkProcesses() {
+        // The cursors of each process, by its number.
         var pollCursors: [Int: Cursors] = [:]
         var sendCursors: [Int: Cursors] = [:]
+        // Operations that never completed come last.
         let completionOrder = history.operations.indices.sorted {
             (history.operations[$0].end?.index ?? .max)
                 < (history.operations[$1].end?.index ?? .max)
@@ -239,7 +246,8 @@ struct KafkaAnalysis {
         }
     }
 
-    /// Reports a send that went back in the log, or that left a gap within one operation.
+    /// Reports a send that repeats the previous message, goes back in the log, or skips a rank
+    /// within one operation. A send that got no offset and was never polled is not checked.
     private mutating func checkSend(
         of message: MessageID, in operation: Int, _ cursors: inout Cursors
     ) {
@@ -318,18 +326,21 @@ struct KafkaAnalysis {
 
     // MARK: Causality
 
-    /// Looks for messages that were polled before they were sent, which form cycles in the
-    /// dependency graph.
+    /// Looks for messages that were polled before they were sent.
+    ///
+    /// Such a message makes a cycle in the `dependencyGraph()`. For example, a send must precede
+    /// the poll that returned its message, but that poll ended before the send began.
     private mutating func checkCausality() {
         let graph = dependencyGraph()
         hasEmptyTransactionGraph = !graph.hasDataDependencies && !graph.hasOrderingEdges(.realtime)
 
         let summary = "a message was polled before it was sent"
         for finding in CycleSearch.findings(in: graph, upTo: .realtime) {
+            // `G1c`, or `G1c-realtime` if the cycle needs an edge of the real-time order.
             let type = finding.form.name + finding.ordering.anomalySuffix
-            // The version of an edge is its message, or -1 if the edge is of the real-time order.
-            let dataStep = finding.example?.steps.first { $0.version >= 0 }
-            if let message = dataStep?.version {
+            // An edge from a send to a poll has the message as its `version`; other edges have -1.
+            let sendToPoll = finding.example?.steps.first { $0.version >= 0 }
+            if let message = sendToPoll?.version {
                 found.addInOrder(
                     type, "\(summary): \(history.keyAndMessage(of: message))",
                     [history.pollEvidence(of: message), history.sendEvidence(of: message)])
@@ -339,8 +350,11 @@ struct KafkaAnalysis {
         }
     }
 
-    /// Returns the graph of the sends and polls, with an edge from each send that did not fail to
-    /// the polls of its message, and with the real-time order.
+    /// Returns the graph of which operation must precede which. The graph calls an operation a
+    /// *transaction*, and has two kinds of edges:
+    ///
+    /// - `writeRead`: from each send that did not fail to the polls of its message.
+    /// - The *real-time order*: from a successful operation to those that began after its end.
     private func dependencyGraph() -> DependencyGraph {
         var graph = DependencyGraph(transactionCount: history.operations.count, hasRegisters: false)
         var events: [DependencyGraph.Event] = []
@@ -368,7 +382,8 @@ struct KafkaAnalysis {
 }
 
 extension [Anomaly] {
-    /// Adds an instance of an anomaly, with its evidence in history order.
+    /// Adds an instance of an anomaly, with its evidence in history order. Later instances of the
+    /// same type are only counted.
     fileprivate mutating func addInOrder(
         _ type: String, _ summary: @autoclosure () -> String,
         _ evidence: @autoclosure () -> [Evidence?]

@@ -1,15 +1,21 @@
 import JSON
 
-/// The checker of `kafka`, with Maelstrom's rules: no message may be lost, duplicated or reordered.
+/// The checker of the workload `kafka`, with the rules of the test tool Maelstrom: no message may
+/// be lost, duplicated or reordered.
 ///
-/// It collects the sends and polls in a `KafkaHistory`, has `KafkaAnalysis` find the anomalies, and
-/// turns them into a verdict. Where Maelstrom's checker would abort, the verdict is unknown.
+/// Each key has a log. A *send* appends a message and learns its *offset* in the log, and a *poll*
+/// reads messages with their offsets.
+///
+/// The checker collects the sends and polls in a `KafkaHistory`, has `KafkaAnalysis` find the
+/// anomalies, and turns them into a verdict. Where Maelstrom's checker would abort, the verdict is
+/// unknown.
 package struct KafkaChecker: HistoryChecker {
     private var history = KafkaHistory()
 
     /// Creates the checker of a run.
     package init() {}
 
+    /// Records `operation`. Always returns nil, because replies are judged only together.
     @discardableResult
     package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         history.add(operation)
@@ -22,10 +28,11 @@ package struct KafkaChecker: HistoryChecker {
         }
         let analysis = KafkaAnalysis(history)
         let anomalies = analysis.anomalies
-        if let obstacle = history.emptyKeyObstacle { return .unknown(because: obstacle, anomalies) }
+        if let reason = history.emptyKeyComplaint { return .unknown(because: reason, anomalies) }
 
         var forbiddenNames = anomalies.filter(\.isForbidden).flatMap(\.maelstromNames)
-        // A history in which no send or poll is known to follow another is invalid, too.
+        // Maelstrom also rejects a history in which no send or poll is known to follow another,
+        // which it calls an *empty transaction graph*.
         if analysis.hasEmptyTransactionGraph { forbiddenNames.append("empty-transaction-graph") }
         let results = Self.results(of: anomalies, forbiddenNames: forbiddenNames)
 
@@ -44,6 +51,7 @@ package struct KafkaChecker: HistoryChecker {
 
     /// Returns the results with Maelstrom's names, such as
     /// `{"bad-error-types": ["unseen"], "error-types": ["unseen"], "unseen": {"count": 2}}`.
+    /// The "bad" types are the *forbidden* ones, which make the history invalid.
     private static func results(of anomalies: [Anomaly], forbiddenNames: [String]) -> JSONObject {
         let allNames = Set(forbiddenNames + anomalies.flatMap(\.maelstromNames))
         var results: JSONObject = [
@@ -73,10 +81,11 @@ extension Anomaly {
 /// The two cases in which Maelstrom's checker aborts.
 extension KafkaHistory {
     /// The anomaly of polled messages that no client sent; nil if there are none. Maelstrom has no
-    /// name for it.
+    /// name for this anomaly, so its type is simply `kafka`.
     ///
     /// Its summary reads `a poll of key 7 shows 8, a message that nobody sent`.
     fileprivate var unsentMessageAnomaly: Anomaly? {
+        // The history knows a message from a send or a poll, so one without a send was only polled.
         let unsentIndices = messages.indices.filter { messages[$0].sendOperation == nil }
         guard let firstIndex = unsentIndices.first else { return nil }
         let unsent = messages[firstIndex]
@@ -101,6 +110,7 @@ extension KafkaHistory {
     /// same offset, if there is one.
     private func evidence(ofUnsent unsent: MessageID) -> [Evidence] {
         let key = messages[Int(unsent)].key
+        // The `observations` of a message are the offsets that replies have given to it.
         guard let offset = messages[Int(unsent)].observations.first?.offset else { return [] }
 
         let rival = messages.indices.first { index in
@@ -114,7 +124,7 @@ extension KafkaHistory {
 
     /// The reason for an unknown verdict if a poll returned an empty list for a key of which no
     /// offset is known; otherwise nil.
-    fileprivate var emptyKeyObstacle: String? {
+    fileprivate var emptyKeyComplaint: String? {
         let keysWithOffsets = Set(messages.filter { !$0.observations.isEmpty }.map(\.key))
         for case .poll(let key, let entries) in operations.lazy.flatMap(\.steps)
         where entries.isEmpty && !keysWithOffsets.contains(key) {

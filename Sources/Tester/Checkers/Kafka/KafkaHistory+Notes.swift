@@ -1,6 +1,8 @@
 /// Finds *starved* clients, whose polls stay empty although their keys have messages.
 ///
-/// Maelstrom accepts that if other clients get the messages, so it is a note and not an anomaly.
+/// Each key has a log of messages. A client, or *process*, is *assigned* some keys, and then
+/// *polls* them for the messages that clients have sent. The test tool Maelstrom accepts starvation
+/// if other clients get the messages, so it is only a note, and does not change the verdict.
 extension KafkaHistory {
     /// The polls of a client that were empty although one of its keys had a message.
     private struct FruitlessPolls {
@@ -10,7 +12,7 @@ extension KafkaHistory {
         /// The time at which the first of these polls began.
         let startNanoseconds: Int64
         var count = 0
-        /// The time from the start to the end of the last of these polls.
+        /// The time from `startNanoseconds` until the last of these polls ended.
         var durationNanoseconds: Int64 = 0
 
         /// True if the wait is too long to be replication lag.
@@ -23,6 +25,7 @@ extension KafkaHistory {
     /// process 2 never got any. …`
     var notes: [String] {
         let starved = starvedClients
+        // The note names the client with the lowest number, and counts the others.
         guard let (process, polls) = starved.min(by: { $0.key < $1.key }) else { return [] }
 
         let others = starved.count > 1 ? ", nor did \(starved.count - 1) more" : ""
@@ -38,6 +41,7 @@ extension KafkaHistory {
         let firstSends = firstAcknowledgementNanoseconds
         var fruitlessPolls: [Int: FruitlessPolls] = [:]
         var assignedKeys: [Int: Set<KeyID>] = [:]
+        // The clients that have received a message.
         var servedProcesses: Set<Int> = []
 
         let invocationOrder = operations.indices.sorted {

@@ -33,15 +33,20 @@ struct KafkaHistory: Sendable {
         case assign(Set<KeyID>)
     }
 
+    /// A client's request with its reply.
     struct Operation: Sendable {
+        /// The number of the client.
         let process: Int
         let begin: HistoryOperation.Moment
+        /// The completion; nil if the history ends before it.
         let end: HistoryOperation.Moment?
         let outcome: HistoryOperation.Outcome
+        /// True for an assign, even if it did not succeed and so has no steps.
         let isAssignment: Bool
         let steps: [Step]
 
-        /// True if the operation neither assigns keys nor sends a message.
+        /// True if the operation neither assigns keys nor sends a message. A poll cannot be told by
+        /// its steps, because it has none if its reply has no keys.
         var isPoll: Bool {
             if isAssignment { return false }
             for case .send in steps { return false }
@@ -69,11 +74,12 @@ struct KafkaHistory: Sendable {
 
     private(set) var operations: [Operation] = []
     private(set) var messages: [Message] = []
+    /// The keys and the values, *interned*: each distinct one has a number, counting from 0.
     private(set) var keys = Interner()
     private var values = Interner()
     /// Each message by its interned key (the high 32 bits) and value (the low 32 bits).
     private var messageIDs: [UInt64: MessageID] = [:]
-    /// The additional offsets of messages that have more than one.
+    /// The offsets after the first, for messages that a faulty node has given more than one.
     private var otherOffsets: [MessageID: Set<Int>] = [:]
     /// The messages in the latest poll of each key.
     private var latestPolls: [KeyID: [Entry]] = [:]
@@ -90,9 +96,11 @@ struct KafkaHistory: Sendable {
     ///     [["send", "7", [12, 3]], ["poll", {"9": [[0, 5]]}]]
     mutating func add(_ operation: HistoryOperation) {
         let isOk = operation.outcome == .ok
+        // Without a successful reply, the request still tells which messages were sent.
         let value = isOk ? operation.result : operation.request
         guard case .array(let elements) = value else { return }
 
+        // A `subscribe` chooses keys too, and is treated as an assign.
         let isAssignment = ["assign", "subscribe"].contains(operation.function)
         let steps: [Step]
         if isAssignment {
@@ -134,8 +142,9 @@ struct KafkaHistory: Sendable {
     ///     ["send", "7", [12, 3]]
     private mutating func parseSend(_ parts: [JSONValue], isOk: Bool) -> Entry {
         let key = internKey(parts[1])
-        guard isOk, case .array(let pair) = parts[2], pair.count == 2 else {
-            return Entry(message: internMessage(parts[2], of: key), offset: nil)
+        let payload = parts[2]  // A message, or the pair `[offset, message]`.
+        guard isOk, case .array(let pair) = payload, pair.count == 2 else {
+            return Entry(message: internMessage(payload, of: key), offset: nil)
         }
         return Entry(message: internMessage(pair[1], of: key), offset: pair[0].wholeNumber)
     }
@@ -144,8 +153,8 @@ struct KafkaHistory: Sendable {
     ///
     ///     [[12, 3], [13, 8]]
     ///
-    /// Nodes may return the same long list repeatedly, so the key's latest poll is compared first,
-    /// and equal lists share their storage.
+    /// Nodes may return the same long list repeatedly. So a message that has the same position in
+    /// the key's latest poll is not looked up again, and equal lists share their storage.
     private mutating func parsePolledList(_ list: JSONValue, of key: KeyID) -> [Entry] {
         guard case .array(let pairs) = list else { return [] }
         let latest = latestPolls[key] ?? []
@@ -190,6 +199,7 @@ struct KafkaHistory: Sendable {
             let message = Int(entry.message)
             messages[message].sendOperation = operation
             guard let offset = entry.offset else { return }
+            // A send is recorded even if a poll has already shown its offset.
             registerOffset(offset, of: entry.message)
             messages[message].observations.append(Observation(offset: offset, operation: operation))
         case .poll(_, let entries):
@@ -198,7 +208,7 @@ struct KafkaHistory: Sendable {
                 if messages[message].firstPollOperation == nil {
                     messages[message].firstPollOperation = operation
                 }
-                // Most polls repeat known messages.
+                // Most polls repeat known offsets, so only a new offset is recorded.
                 if let offset = entry.offset, registerOffset(offset, of: entry.message) {
                     let observation = Observation(offset: offset, operation: operation)
                     messages[message].observations.append(observation)

@@ -1,7 +1,7 @@
 package import JSON
 
 /// The messages in the reply to a poll of the workload `kafka`: for each key, a list of
-/// `[offset, message]` pairs.
+/// `[offset, message]` pairs. An *offset* is the position of a message in the log of its key.
 ///
 /// A poll may have thousands of messages. Only the highest offset of each key is kept.
 package struct PolledMessages: Sendable {
@@ -22,6 +22,7 @@ package struct PolledMessages: Sendable {
                 guard case .array(let pair) = message, pair.count == 2,
                     case .number(let number) = pair[0], number.isWhole
                 else { return nil }
+                // An offset that is too large for an `Int` is well formed, but is not kept.
                 if let offset = number.integer { highest = max(highest ?? offset, offset) }
             }
             highestOffsets[list.key] = highest

@@ -1,6 +1,7 @@
 package import JSON
 
-/// One type of misbehaviour in a history, with the operations that prove one instance of it.
+/// One type of misbehaviour in a *history*, the record of the clients' requests and their outcomes,
+/// with the operations that prove one instance of it.
 ///
 /// For example, an anomaly of the type `inconsistent-offsets` has this summary and evidence:
 ///
@@ -10,7 +11,7 @@ package import JSON
 package struct Anomaly: Sendable {
     private static var maxEvidenceCount: Int { 6 }
 
-    /// The name in Maelstrom, such as `G1a`.
+    /// The name in the test tool Maelstrom, such as `lost-write`.
     package let type: String
     /// True if the anomaly makes the history invalid.
     package var isForbidden = true
@@ -39,7 +40,7 @@ package struct Anomaly: Sendable {
         self.advice = advice
     }
 
-    /// The anomaly with its evidence, which Maelstrom's results do not include.
+    /// The anomaly as JSON. Unlike Maelstrom's results, it includes the evidence, as the `story`.
     package var json: JSONValue {
         let lines = evidence.map { line -> JSONValue in
             [
@@ -58,6 +59,7 @@ package struct Anomaly: Sendable {
     private static func abridged(_ evidence: [Evidence]) -> [Evidence] {
         guard evidence.count > maxEvidenceCount, let last = evidence.last else { return evidence }
 
+        // Two lines are reserved: one for the gap, and one for the last step.
         let headCount = maxEvidenceCount - 2
         let omittedCount = evidence.count - headCount - 1
         let firstOmitted = evidence[headCount]
@@ -68,8 +70,8 @@ package struct Anomaly: Sendable {
 }
 
 extension [Anomaly] {
-    /// Adds an instance of an anomaly. Only the first instance of each type is described; nil
-    /// evidence is dropped.
+    /// Adds an instance of an anomaly. The first instance of a type gets the summary and the lines
+    /// of evidence that are not nil. Later instances are only counted.
     mutating func add(
         _ type: String, _ summary: @autoclosure () -> String,
         _ evidence: @autoclosure () -> [Evidence?]
@@ -81,7 +83,8 @@ extension [Anomaly] {
         }
     }
 
-    /// Returns the anomalies in the order of `table`, which maps every type to its advice.
+    /// Returns the anomalies in the order of `table`, each with the advice that `table` has for its
+    /// type. A type that is not in `table` is left out.
     func ranked(by table: KeyValuePairs<String, String>) -> [Anomaly] {
         table.compactMap { type, advice in
             var anomaly = first { $0.type == type }
@@ -95,7 +98,7 @@ extension [Anomaly] {
 package struct Evidence: Hashable, Sendable {
     /// The number of the client.
     package let process: Int
-    /// The entry of the history that shows it.
+    /// The position and the time of the event in the history.
     package let moment: HistoryOperation.Moment
     /// A clause without its subject, such as `read 3 from key 7`.
     package let text: String

@@ -4,6 +4,9 @@ package import JSON
 ///
 /// For example, the verdict is invalid, the reason is `a message was lost: key 7, message 3`, and
 /// an anomaly of the type `lost-write` has the operations that prove it.
+///
+/// A *history* records the requests of a test's clients, and their outcomes. Verdicts and results
+/// follow those of the test tool Maelstrom.
 package struct Findings: Sendable {
     package var validity: Validity
     /// The results with Maelstrom's names, without the verdict.
@@ -14,16 +17,18 @@ package struct Findings: Sendable {
     package var reason: String
     /// Notes on mistakes that do not change the verdict.
     package var notes: [String]
-    /// The first mistake in `notes` that the history proves, as a clause such as `all reads
-    /// returned null`; nil if there is none.
+    /// A mistake that the history proves although Maelstrom lets it pass, as a clause such as `all
+    /// reads returned null`; nil if there is none. It is the first such mistake in `notes`.
     package var defect: String?
-    /// A short description of the failure that does not depend on its extent, such as
-    /// `lost values`; nil if there is no failure, or if the types of `anomalies` describe it.
+    /// The failure in a few words, without counts or keys, such as `lost values`; nil if there is
+    /// no failure, or if the types of `anomalies` describe it.
     package var failureKind: String?
-    /// For each value of a set that reached all reads, the whole milliseconds until the last read
-    /// without it; ascending. Empty for other workloads.
+    /// The times, in ascending milliseconds, that values took to become *stable*: from when a value
+    /// was known to be in a set until the last read that lacked it. Empty unless the clients add
+    /// values to a set and read it.
     package var stableLatencies: [Int] = []
-    /// The first value that a set has lost; nil if there is none.
+    /// The first value that was known to be in the set, but is missing from the last read; nil if
+    /// there is none.
     package var firstLost: Int?
 
     /// Creates the findings of a checker.

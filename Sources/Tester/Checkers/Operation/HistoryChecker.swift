@@ -2,9 +2,9 @@
 ///
 /// The caller adds the operations one at a time, and asks for `findings()` to get the verdict.
 ///
-/// This is the entry to the module `Checkers`, which has our counterparts of Jepsen's checkers Elle
-/// and Knossos. `HistoryOperation`s go in, and `Findings` come out. The module does not depend on
-/// the engine. Read `HistoryOperation.swift` next. The other parts are:
+/// This is the entry to the module `Checkers`, which has our counterparts of Elle and Knossos, the
+/// checkers of the test tool Jepsen. `HistoryOperation`s go in, and `Findings` come out. The module
+/// does not depend on the simulator. Read `HistoryOperation.swift` next. The other parts are:
 ///
 /// - `RegisterChecker`: the linearizability of registers, as in Knossos.
 /// - `TransactionChecker`: the anomalies of transactions, as in Elle.
@@ -12,15 +12,15 @@
 /// - `KafkaChecker`: lost, duplicated and reordered messages in logs.
 /// - `HistoryReader`: the operations in a file such as `history.edn`.
 package protocol HistoryChecker: Sendable {
-    /// Adds an operation that has ended, or one that is still open when the run ends. Returns the
-    /// mistake of a live node, if the reply alone shows one.
+    /// Adds an operation that has ended, or one that still awaits its reply when the run ends.
+    /// Returns a node's mistake if the reply alone shows one, so that it can be reported at once.
     ///
     /// Operations may come in any order.
     @discardableResult
     mutating func add(_ operation: HistoryOperation) -> ReplyMistake?
 
-    /// Frees the state that is needed only for concurrent operations. Every operation invoked
-    /// before the history entry `index` must have completed.
+    /// Lets the checker free what it keeps only while operations overlap. Every operation that
+    /// began before the position `index` in the history must have completed.
     mutating func settle(before index: Int)
 
     /// Returns the findings on all operations so far.
@@ -30,11 +30,12 @@ package protocol HistoryChecker: Sendable {
     /// if the workload has no keys. The number 7 and the string "7" are the same key.
     func keyHistory(ofKey key: String) -> [Evidence]?
 
-    /// Returns the findings under each of several consistency models, from a single analysis; nil
-    /// for workloads without transactions.
+    /// Returns the findings under each of several consistency models, such as serializability, from
+    /// a single analysis; nil for workloads without transactions.
     func findings(underEach models: [ConsistencyModel]) -> [Findings]?
 
-    /// Advice to pass `--initial-value` if registers had a value before any write; otherwise nil.
+    /// Advice to pass `--initial-value` if a key seems to have had a value before any write;
+    /// otherwise nil.
     var initialValueAdvice: String? { get }
 }
 
@@ -51,7 +52,7 @@ package struct ReplyMistake: Hashable, Sendable {
     package let finding: String
     /// A sentence or two that say what would be right.
     package let advice: String
-    /// True if the mistake makes the result incorrect.
+    /// True if the reply is wrong; false if it is only odd, like a set that lists a value twice.
     package let isHarmful: Bool
 
     package init(_ finding: String, advice: String, isHarmful: Bool = true) {

@@ -4,7 +4,8 @@ import Text
 /// A client's request and its outcome, as recorded in a history.
 ///
 /// A history is a list of *entries*. An operation has one entry for its invocation and, unless it
-/// is still open, one for its completion. These two entries are a read of key 5 that returns 1:
+/// is still *open*, one for its completion. In the format of the test tool Jepsen, these two
+/// entries are a read of key 5 that returns 1:
 ///
 ///     {:type :invoke, :process 3, :f :read, :value [5 nil]}
 ///     {:type :ok, :process 3, :f :read, :value [5 1]}
@@ -46,23 +47,24 @@ package struct HistoryOperation: Sendable {
     package let process: Int
     /// The kind of request, such as `read` or `txn`.
     package let function: String
-    /// The value of the request, in the form of Jepsen's histories.
+    /// The `:value` of the invocation, such as `[5, null]` for the read above.
     package let request: JSONValue
     /// The entry with the invocation.
     package let begin: Moment
     package private(set) var outcome = Outcome.open
     /// The entry with the outcome; nil for an open operation.
     package private(set) var end: Moment?
-    /// The completion's value, or the request's value if the operation is open.
+    /// The `:value` of the completion, such as `[5, 1]`; the `request` if the operation is open.
     package private(set) var result: JSONValue
-    /// True for an operation of the final phase.
+    /// True for an operation at the end of a test, after the nodes have had time to recover.
     package let isFinal: Bool
     /// The error that the client got instead of a valid reply; null if there was none.
     package var error = JSONValue.null
     /// The index of the node that received the request; nil if the history does not say.
     package var node: Int?
-    /// The values that a read returned, in a compact form that its checker knows. Used instead of
-    /// `result`, because full lists would make each read slower than the last.
+    /// The values that a read of a set returned, in a compact type that only the set's checker
+    /// knows. It replaces `result`, because the set grows, and so full lists would make each read
+    /// slower than the last.
     package var compactReadValues: (any Sendable)?
 
     /// Creates an operation. If `end` is nil, the operation is open.
@@ -79,7 +81,8 @@ package struct HistoryOperation: Sendable {
         if let end { finish(at: end.moment, end.outcome, end.result) }
     }
 
-    /// Returns a line of evidence, at the time when the client saw the outcome.
+    /// Returns a line for a counterexample, such as `read 1`, at the time when the client saw the
+    /// outcome. For an open operation, it has the time of the invocation.
     package func evidence(_ text: String) -> Evidence { Evidence(process, at: end ?? begin, text) }
 
     /// Ends an open operation.

@@ -16,7 +16,8 @@ package struct Interner: Sendable {
     package mutating func intern(of value: JSONValue) -> Int32 {
         let next = Int32(values.count)
 
-        // Most values are integers, which compare faster than strings.
+        // A JSON number is stored as text. Most values are integers, which are faster to look up as
+        // an `Int`. Either table returns `next` for a new value.
         let number: Int32
         if case .number(let text) = value, let integer = text.integer {
             number = numbersOfIntegers[integer, default: next]
@@ -30,7 +31,8 @@ package struct Interner: Sendable {
         return number
     }
 
-    /// Returns the number of the first value whose text is `text`; nil if there is none.
+    /// Returns the number of the first value whose text is `text`; nil if there is none. The text
+    /// `7` finds the number 7 as well as the string "7".
     func number(ofText text: String) -> Int32? {
         values.firstIndex { $0.plainText == text }.map(Int32.init)
     }

@@ -1,6 +1,6 @@
 package import JSON
 
-/// Shorthands for reading JSON of an unknown shape, such as the values of a history.
+/// Shorthands for reading JSON of an unknown shape, such as the requests and replies in a test.
 extension JSONValue {
     /// The text of a string; nil for any other value.
     package var string: String? { if case .string(let text) = self { text } else { nil } }
@@ -14,7 +14,8 @@ extension JSONValue {
     /// The text of a string without its quotation marks, and the JSON text of any other value.
     package var plainText: String { string ?? description }
 
-    /// True for a step of a transaction, such as `["r", 7, null]`.
+    /// True for a step of a transaction, which is a read, a write or an append with its key and its
+    /// value: `["r", 7, null]`, `["w", 7, 3]`, `["append", 7, 3]`.
     package var isTransactionStep: Bool {
         arrayOrEmpty.count == 3 && ["r", "w", "append"].contains(arrayOrEmpty[0])
     }
@@ -22,6 +23,7 @@ extension JSONValue {
     /// The value as an integer; nil if it is not a number or has a nonzero fraction.
     package var wholeNumber: Int? {
         guard case .number(let number) = self else { return nil }
+        // `integer` reads a text such as `12`. The detour through `Double` also reads `12.0`.
         return number.integer ?? Double(number.text).flatMap { Int(exactly: $0) }
     }
 
@@ -33,6 +35,6 @@ extension JSONValue {
 }
 
 extension JSONObject {
-    /// The `type` of a message; empty if it has none.
+    /// The field `type` of a message, such as `read` in `{"type": "read"}`; empty if it has none.
     package var type: String { self["type"]?.string ?? "" }
 }

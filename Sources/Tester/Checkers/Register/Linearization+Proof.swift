@@ -1,5 +1,9 @@
 /// Shrinks a history that is not linearizable to the few operations that prove it.
 ///
+/// A history of operations on a register is *linearizable* if some order of them explains all
+/// results, with each operation taking effect between its invocation and its completion. A *history
+/// index* is the position of an invocation or a completion, and so serves as a time.
+///
 /// For example, of a long history with a stale read, only `write 2` and a later `read 1` remain.
 /// The other operations of that period are not deleted, but made *open* by removing their
 /// completion: they may take effect or not. The proof therefore holds whatever they did.
@@ -7,23 +11,27 @@ extension Linearization {
     /// Returns a short proof that no order explains `operations[failed]`, on a register that starts
     /// with one of `initialValues`.
     ///
-    /// - Returns: The indices into `operations` of the few that form the proof, and the position in
-    ///   the history from which they are impossible, whatever the register held there.
+    /// The proof is sought in a *window*: the part of the history from some start up to the
+    /// completion of the failed operation.
+    ///
+    /// - Returns: The indices into `operations` of the few that form the proof, and the history
+    ///   index at which their window starts.
     static func proof(
         of operations: [RegisterOperation], from initialValues: Set<Int32>, at failed: Int
     ) -> (operations: [Int], start: Int) {
         var search = ProofSearch(operations, from: initialValues, failingAt: failed)
 
-        // 1. Cut off the beginning of the history.
+        // 1. Cut off as much of the beginning of the history as possible.
         let start = search.latestStart()
 
-        // 2. Collect the rest. Reads come first, so that they are dropped first: writes are more
-        // informative.
+        // 2. Collect the rest: `window[i]` stands for `operations[candidates[i]]`. Reads come
+        // first, so that step 3 rather keeps the writes, which are more informative.
         let candidates = search.candidates(from: start)
             .sorted { operations[$0].isRead && !operations[$1].isRead }
         let window = search.window(of: candidates, from: start)
 
-        // If the search cannot confirm that the window is impossible, name only the failure.
+        // If the budget does not suffice to confirm that the window is impossible, name only the
+        // failed operation.
         search.renewBudget()
         guard search.isImpossible(window, from: start) else {
             return ([failed], search.historyStart)
@@ -36,9 +44,9 @@ extension Linearization {
     }
 }
 
-/// Repeated checks of parts of one history, on a shared budget.
+/// Repeated checks of windows of one history, on a shared budget.
 ///
-/// A *window* is the part of the history from some start up to the completion that failed.
+/// The budget counts *states*: the intermediate results that `Linearization.check` visits.
 private struct ProofSearch {
     /// The number of states that may be visited to find the start, and again to shrink the window.
     /// A longer proof is better than a long wait.
@@ -51,6 +59,7 @@ private struct ProofSearch {
 
     private let operations: [RegisterOperation]
     private let initialValues: Set<Int32>
+    /// Every value that the register may ever hold.
     private let allValues: Set<Int32>
     /// The history index of the first invocation.
     let historyStart: Int
@@ -101,9 +110,11 @@ private struct ProofSearch {
 
     /// Returns true if no order explains the window; false also if the budget does not suffice.
     mutating func isImpossible(_ window: [RegisterOperation], from start: Int) -> Bool {
-        // The register's value is known only before the first operation.
+        // The register's value is known only before the first operation. A window that starts later
+        // must be impossible whatever the register held.
         let values = start <= historyStart ? initialValues : allValues
 
+        // `budget` can be negative, because a check is charged only afterwards.
         let granted = max(0, min(Self.budgetPerCheck, budget))
         var remaining = granted
         let outcome = Linearization.check(window, from: values, budget: &remaining)
@@ -113,7 +124,7 @@ private struct ProofSearch {
         return if case .impossible = outcome { true } else { false }
     }
 
-    /// Returns the window with as many operations open as leave it impossible.
+    /// Makes as many operations of the window open as it can, while the window stays impossible.
     ///
     /// As in delta debugging, it tries to open each half, then each quarter, and so on down to
     /// single operations.

@@ -1,6 +1,9 @@
 /// A linearizability check for one register: decides whether its operations can be ordered so that
 /// each takes effect between its invocation and its completion.
 ///
+/// A *register* holds one value, which clients read, write, or compare and set: `cas(from, to)`
+/// writes `to` only if the value is `from`. Operations are given by their indices in `operations`.
+///
 /// In this history, the read may return 1 or 2, because it overlaps the second write. A read that
 /// began after the second write had completed could only return 2.
 ///
@@ -12,8 +15,8 @@
 ///
 /// The check makes one pass over the history and keeps every state that is still possible. This is
 /// just-in-time linearization: an operation takes effect only when a completion requires it (Gavin
-/// Lowe, Testing for linearizability, 2017). Reads take effect immediately, because they rule
-/// nothing out.
+/// Lowe, Testing for linearizability, 2017). A read takes effect as soon as the register has its
+/// value, because a read changes nothing and so rules nothing out.
 ///
 /// An open operation takes effect only when its value is needed, and equal open operations take
 /// effect in order. Time-outs therefore do not multiply the states.
@@ -26,23 +29,24 @@ struct Linearization {
         case unknown(String)
     }
 
-    /// The limit on pending operations, and separately on the open operations that matter. Each
-    /// occupies a *slot*, which is one bit of a `SlotSet`.
+    /// The limit on pending operations, and separately on open operations. Each occupies a *slot*,
+    /// a number below this limit, so that a set of operations fits into the bits of a `SlotSet`.
     private static var maxConcurrency: Int { 128 }
 
     /// A state that is possible at one point of the history.
     private struct State: Hashable {
+        /// The value of the register.
         var value: Int32
-        /// The pending operations that have taken effect.
+        /// The slots of the pending operations that have taken effect.
         var appliedPending = SlotSet()
-        /// The open operations that have taken effect.
+        /// The slots of the open operations that have taken effect.
         var appliedOpen = SlotSet()
         /// True if an open operation wrote the value and nothing has needed it yet. Only an
         /// operation that needs the value may follow; otherwise the open operation was pointless.
         var isValueUnused = false
 
-        /// Returns true if `action` may take effect next. Only a cas can follow an unused value: a
-        /// write would overwrite it, and the reads that match it have been applied already.
+        /// Returns true if `action` may take effect next. Only a cas can follow an unused value. A
+        /// write would overwrite the value, and a pending read of it would already have used it.
         func allows(_ action: RegisterOperation.Action) -> Bool {
             if case .cas = action { true } else { !isValueUnused }
         }
@@ -66,7 +70,7 @@ struct Linearization {
     private var openActions: [RegisterOperation.Action] = []
 
     /// Checks `operations` on a register that starts with one of `values`. Visits at most `budget`
-    /// states.
+    /// states. The value 0 stands for null.
     static func check(
         _ operations: [RegisterOperation], from values: Set<Int32> = [0], budget: Int = 1_000_000
     ) -> Outcome {
@@ -93,6 +97,7 @@ struct Linearization {
         for event in Self.events(of: operations) {
             if event.isCompletion {
                 guard complete(event.operation) else {
+                    // The message names the default budget.
                     if budget <= 0 { return .unknown("more than a million states are possible") }
                     return .impossible(at: event.operation)
                 }
@@ -113,6 +118,7 @@ struct Linearization {
         let operation: Int
         let isCompletion: Bool
 
+        /// Orders by position in the history. At the same position, an invocation comes first.
         func precedes(_ other: Event) -> Bool {
             if historyIndex != other.historyIndex { return historyIndex < other.historyIndex }
             return !isCompletion && other.isCompletion
@@ -146,7 +152,8 @@ struct Linearization {
             }
         }
 
-        // A useful cas needs a value in turn, which can make more operations useful.
+        // A useful cas needs a value in turn: if a read needs 2, an open `cas(1, 2)` is useful, and
+        // then so is an open `write(1)`. Repeat until no more are found.
         var useful: Set<Int> = []
         var previousCount: Int
         repeat {
@@ -191,7 +198,7 @@ struct Linearization {
         pendingOperationBySlot[slot] = index
         slotByPendingOperation[index] = slot
 
-        // A read takes effect immediately in each state whose value it matches. `state(after:)` is
+        // A read takes effect immediately in each state whose value it matches. `resultingValue` is
         // the register's value after an operation, or nil if it cannot take effect on this value.
         let operation = operations[index]
         if operation.isRead {
@@ -272,7 +279,7 @@ struct Linearization {
         return successors
     }
 
-    /// Returns the state after applying all pending reads that match its value.
+    /// Returns the state after applying all pending reads that returned its value.
     private func applyingReads(to state: State) -> State {
         var state = state
         for (slot, index) in pendingOperationBySlot.enumerated() {
@@ -285,11 +292,13 @@ struct Linearization {
 
     // MARK: Sets of states and slots
 
-    /// A set of states that drops dominated states: a state is redundant if an otherwise equal
-    /// state has used a subset of its open operations. An unused open operation may still take
-    /// effect or not, so it only leaves more choices.
+    /// A set of states without the *dominated* ones, which have used more open operations than an
+    /// otherwise equal state.
+    ///
+    /// For example, a state that has used the open operations {a} dominates one that has used
+    /// {a, b}. It may still apply b or not, so it explains every future that the other explains.
     private struct MinimalStates {
-        /// For each value and set of pending operations, the sets of open operations that reach it.
+        /// The `appliedOpen` sets of the states. A key is a state with that set left empty.
         private var openSets: [State: [SlotSet]] = [:]
         /// The keys of `openSets` in insertion order, which makes the search deterministic.
         private var keys: [State] = []
@@ -301,6 +310,7 @@ struct Linearization {
 
             let isDominated = sets.contains { $0.isSubset(of: state.appliedOpen) }
             if isDominated { return }
+            // Drop the states that the new one dominates.
             sets.removeAll { state.appliedOpen.isSubset(of: $0) }
             sets.append(state.appliedOpen)
             openSets[key] = sets

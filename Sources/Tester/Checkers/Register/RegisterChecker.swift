@@ -1,13 +1,15 @@
 package import JSON
 
-/// The checker of `lin-kv`: each key must be a linearizable register, as in Knossos.
+/// The checker of the workload `lin-kv`: each key must be a linearizable register. It follows the
+/// test tool Maelstrom, and its checker Knossos.
 ///
 /// A *register* is one value that clients read, write, and compare and set (cas). It is
 /// *linearizable* if every operation takes effect at one instant between its request and its reply.
 /// The checker sorts the operations by key, has `Linearization` judge each key, and explains the
 /// first key that fails: `a read of key 5 returned 1, a stale or future value`.
 package struct RegisterChecker: HistoryChecker {
-    /// The interned null, and the interned initial value if it is not null.
+    /// Keys and values are *interned*: each distinct one gets a number, counting from 0. These are
+    /// the numbers of null, and of the initial value if it is not null.
     private static var nullValue: Int32 { 0 }
     private static var givenInitialValue: Int32 { 1 }
 
@@ -26,12 +28,14 @@ package struct RegisterChecker: HistoryChecker {
         if case .known(let value) = initialValue { _ = values.intern(of: value) }
     }
 
+    /// Records `operation`. Always returns nil, because replies are judged only together.
     @discardableResult
     package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
-        // The argument of a read is the value that it returned.
+        // The *argument* is the value of a write, the `[from, to]` of a cas, or a read's result.
         let (keyValue, argument) = operation.keyAndArgument
         let key = Int(keys.intern(of: keyValue))
-        if key == histories.count { histories.append(RegisterHistory()) }
+        let isNewKey = key == histories.count
+        if isNewKey { histories.append(RegisterHistory()) }
         histories[key].operations.append(operation)
 
         if let constraint = constraint(of: operation, argument: argument) {
@@ -41,8 +45,8 @@ package struct RegisterChecker: HistoryChecker {
         return nil
     }
 
-    /// Returns the operation for `Linearization`; nil if it says nothing about the register, like a
-    /// failed operation or a read without a reply.
+    /// Returns the operation as a *constraint*, the form that `Linearization` judges; nil if it
+    /// says nothing about the register, like a failed operation or a read without a reply.
     private mutating func constraint(
         of operation: HistoryOperation, argument: JSONValue
     ) -> RegisterOperation? {
@@ -50,6 +54,7 @@ package struct RegisterChecker: HistoryChecker {
             let action = action(of: operation, argument: argument)
         else { return nil }
 
+        // An *open* operation has an unknown outcome: it may take effect later, or never.
         let isOpen = operation.outcome != .ok
         if isOpen, case .read = action { return nil }
         return RegisterOperation(
@@ -80,6 +85,7 @@ package struct RegisterChecker: HistoryChecker {
     package func findings() -> Findings {
         var results = JSONObject()
         var failedKeys: [JSONValue] = []
+        // Only the first key that fails, and the first that cannot be checked, are explained.
         var anomaly: Anomaly?
         var obstacle: String?
         for (key, history) in zip(keys.values, histories) {
@@ -117,11 +123,14 @@ package struct RegisterChecker: HistoryChecker {
         guard histories.count == 1 else {
             return Findings(.valid, reason: "all \(histories.count) keys are linearizable")
         }
-        let subject = keys.values[0] == .null ? "the register" : "key \(keys.values[0])"
+        // A history of a single register needs no keys, and its key is then null.
+        let onlyKey = keys.values[0]
+        let subject = onlyKey == .null ? "the register" : "key \(onlyKey)"
         return Findings(.valid, reason: "\(subject) is linearizable")
     }
 
-    /// The note on reads of null after a successful write; nil if there are none.
+    /// The note on reads of null after a successful write; nil if there are none. They do not
+    /// change the verdict, because Maelstrom accepts a read of null at any time.
     private var noteOnNullReads: String? {
         guard let key = histories.firstIndex(where: \.hasNullReadAfterWrite) else { return nil }
         return "Reads of null after a successful write pass in Maelstrom, such as those of key "
@@ -144,6 +153,8 @@ package struct RegisterChecker: HistoryChecker {
         }
     }
 
+    /// Advice if keys seem to have had values before any write. It names the value if they all had
+    /// the same, and otherwise suggests `any`. Nil unless registers begin with null.
     package var initialValueAdvice: String? {
         guard startsAsNull else { return nil }
 
@@ -196,6 +207,7 @@ package struct RegisterChecker: HistoryChecker {
         of operation: HistoryOperation, onKey key: JSONValue, in history: RegisterHistory
     ) -> Explanation {
         let value = operation.keyAndArgument.argument
+        // A history of a single register has no key to name.
         let ofKey = key == .null ? "" : " of key \(key)"
         let read = "a read\(ofKey) returned \(value)"
 
@@ -238,121 +250,4 @@ package enum InitialValue: Sendable {
     case known(JSONValue)
     /// Any value, which may differ between keys.
     case any
-}
-
-/// The operations on one key.
-private struct RegisterHistory: Sendable {
-    /// The number of early operations that are searched for an initial value.
-    private static var initialValueSearchLength: Int { 64 }
-
-    var operations: [HistoryOperation] = []
-    /// The operations that constrain the register, and their indices in `operations`.
-    var constraints: [RegisterOperation] = []
-    var operationIndices: [Int] = []
-
-    func operation(ofConstraint index: Int) -> HistoryOperation {
-        operations[operationIndices[index]]
-    }
-
-    var inInvocationOrder: [HistoryOperation] {
-        operations.sorted { $0.begin.index < $1.begin.index }
-    }
-
-    /// The first value that an early operation observed before any write; nil if there is none.
-    var apparentInitialValue: JSONValue? {
-        for operation in inInvocationOrder.prefix(Self.initialValueSearchLength) {
-            if let value = valueBeforeAnyWrite(observedBy: operation) { return value }
-        }
-        return nil
-    }
-
-    /// Returns the value that an operation observed before any write; nil if there is none.
-    ///
-    /// Another write or cas rules this out if it succeeded before the operation began, or if it may
-    /// have written the value before the operation ended.
-    func valueBeforeAnyWrite(observedBy operation: HistoryOperation) -> JSONValue? {
-        guard operation.outcome == .ok, let observed = operation.observedValue,
-            let end = operation.end?.index
-        else { return nil }
-        let begin = operation.begin.index
-
-        let isRuledOut = operations.contains { other in
-            guard let written = other.writtenValue, other.outcome != .failed,
-                other.begin.index != begin
-            else { return false }
-            let succeededBefore = other.outcome == .ok && (other.end?.index ?? .max) < begin
-            return succeededBefore || (written == observed && other.begin.index < end)
-        }
-        if isRuledOut { return nil }
-        return observed
-    }
-
-    /// True if a read that began after a successful write or cas returned null.
-    var hasNullReadAfterWrite: Bool {
-        let writes = operations.filter { $0.function != "read" && $0.outcome == .ok }
-        guard let firstWriteEnd = writes.compactMap({ $0.end?.index }).min() else { return false }
-
-        return operations.contains { operation in
-            guard operation.function == "read", operation.outcome == .ok else { return false }
-            return operation.keyAndArgument.argument == .null
-                && operation.begin.index > firstWriteEnd
-        }
-    }
-}
-
-extension HistoryOperation {
-    /// The key and the argument of an operation on a register. A history with a single register has
-    /// no keys, and the key is null. A successful read has its result as the argument.
-    ///
-    ///                     with key 5                   without a key
-    ///     read, write     [5, 1]                       1
-    ///     cas             [5, [1, 2]] or [5, 1, 2]     [1, 2]
-    fileprivate var keyAndArgument: (key: JSONValue, argument: JSONValue) {
-        let value = outcome == .ok ? result : request
-        if function == "cas", case .array(let parts) = value, parts.count == 3 {
-            return (parts[0], .array([parts[1], parts[2]]))
-        }
-        guard case .array(let pair) = value, pair.count == 2 else { return (.null, value) }
-        if function == "cas" {
-            guard case .array = pair[1] else { return (.null, value) }
-        }
-        return (pair[0], pair[1])
-    }
-
-    /// The value that the operation would write; nil for a read.
-    fileprivate var writtenValue: JSONValue? {
-        let argument = keyAndArgument.argument
-        if function == "write" { return argument }
-        if function == "cas" { return argument.arrayOrEmpty.last }
-        return nil
-    }
-
-    /// The value that a successful read returned or a successful cas replaced; nil for a read of
-    /// null, and for a write.
-    fileprivate var observedValue: JSONValue? {
-        let argument = keyAndArgument.argument
-        if function == "read", argument != .null { return argument }
-        if function == "cas", argument.arrayOrEmpty.count == 2 { return argument.arrayOrEmpty[0] }
-        return nil
-    }
-
-    /// A line of evidence about the operation, at the time of its completion, such as
-    /// `cas from 1 to 2 (invoked at 0.040 s, failed)`.
-    fileprivate var registerEvidence: Evidence {
-        let argument = keyAndArgument.argument
-        let action =
-            switch (function, argument) {
-            case ("write", _): "write \(argument)"
-            case ("cas", .array(let pair)) where pair.count == 2:
-                "cas from \(pair[0]) to \(pair[1])"
-            default: outcome == .ok ? "read \(argument)" : "read "
-            }
-        let ending =
-            switch outcome {
-            case .ok: ""
-            case .failed: ", failed"
-            case .indeterminate, .open: ", outcome unknown"
-            }
-        return evidence("\(action) (invoked at \(begin.text)\(ending))")
-    }
 }

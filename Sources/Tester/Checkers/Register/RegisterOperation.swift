@@ -1,10 +1,14 @@
-/// An operation on a single register, reduced to what `Linearization` needs.
+/// An operation on a *register*, which holds one value, reduced to what `Linearization` needs.
 ///
-/// Values are interned, and 0 stands for nil. For example, `.cas(1, 2)` with the indices 4 and 9
-/// changed the value from 1 to 2 at some point between the history entries 4 and 9.
+/// Each distinct value is replaced by a number, and 0 stands for null. A *history index* is the
+/// position of an event among all invocations and completions. For example, `.cas(1, 2)` with the
+/// indices 4 and 9 changed the value from 1 to 2 at some point between the events 4 and 9.
 struct RegisterOperation: Sendable {
+    private static var nullValue: Int32 { 0 }
+
     enum Action: Hashable, Sendable {
-        /// A read that returned a value. Nil matches every state, as in Maelstrom.
+        /// A read that returned a value. A read of null is possible whatever the register holds, as
+        /// in the test tool Maelstrom.
         case read(Int32)
         case write(Int32)
         /// A compare-and-set from the first value to the second.
@@ -31,12 +35,13 @@ struct RegisterOperation: Sendable {
         }
     }
 
-    /// Returns the register's value after the operation; nil if it cannot take effect in `state`.
-    func resultingValue(from state: Int32) -> Int32? {
+    /// Returns the register's value after the operation; nil if the operation cannot take effect
+    /// while the register holds `current`.
+    func resultingValue(from current: Int32) -> Int32? {
         switch action {
-        case .read(let value): (value == 0 || value == state) ? state : nil
+        case .read(let value): (value == Self.nullValue || value == current) ? current : nil
         case .write(let value): value
-        case .cas(let from, let to): from == state ? to : nil
+        case .cas(let from, let to): from == current ? to : nil
         }
     }
 }

@@ -1,0 +1,70 @@
+import JSON
+
+/// The operations on one key, which is a *register*: a value that clients read, write, and compare
+/// and set (cas).
+///
+/// It also finds evidence for advice, such as a value that the key had before any write. The
+/// `index` of an operation's `begin` or `end` is its position in the history, and serves as a time.
+struct RegisterHistory: Sendable {
+    /// The number of early operations that are searched for an initial value.
+    private static var initialValueSearchLength: Int { 64 }
+
+    var operations: [HistoryOperation] = []
+    /// The operations that say something about the register, in the form that `Linearization`
+    /// judges. A failed write, for example, is not among them.
+    var constraints: [RegisterOperation] = []
+    /// The index in `operations` of each of the `constraints`.
+    var operationIndices: [Int] = []
+
+    func operation(ofConstraint index: Int) -> HistoryOperation {
+        operations[operationIndices[index]]
+    }
+
+    var inInvocationOrder: [HistoryOperation] {
+        operations.sorted { $0.begin.index < $1.begin.index }
+    }
+
+    /// The first value that an early operation observed before any write; nil if there is none.
+    var apparentInitialValue: JSONValue? {
+        for operation in inInvocationOrder.prefix(Self.initialValueSearchLength) {
+            if let value = valueBeforeAnyWrite(observedBy: operation) { return value }
+        }
+        return nil
+    }
+
+    /// Returns the value that a successful read or cas found in the register, if the register must
+    /// have had it before any write; otherwise nil.
+    ///
+    /// That is ruled out by another write or cas that succeeded before `operation` began, or that
+    /// may have written this value before `operation` ended.
+    func valueBeforeAnyWrite(observedBy operation: HistoryOperation) -> JSONValue? {
+        guard operation.outcome == .ok, let observed = operation.observedValue,
+            let end = operation.end?.index
+        else { return nil }
+        let begin = operation.begin.index
+
+        let isRuledOut = operations.contains { other in
+            guard let written = other.writtenValue, other.outcome != .failed else { return false }
+            let isOperationItself = other.begin.index == begin
+            if isOperationItself { return false }
+
+            let succeededBefore = other.outcome == .ok && (other.end?.index ?? .max) < begin
+            if succeededBefore { return true }
+            return written == observed && other.begin.index < end
+        }
+        if isRuledOut { return nil }
+        return observed
+    }
+
+    /// True if a read that began after a successful write or cas returned null.
+    var hasNullReadAfterWrite: Bool {
+        let writes = operations.filter { $0.function != "read" && $0.outcome == .ok }
+        guard let firstWriteEnd = writes.compactMap({ $0.end?.index }).min() else { return false }
+
+        return operations.contains { operation in
+            guard operation.function == "read", operation.outcome == .ok else { return false }
+            let valueRead = operation.keyAndArgument.argument
+            return valueRead == .null && operation.begin.index > firstWriteEnd
+        }
+    }
+}
