@@ -7,7 +7,9 @@ extension Double {
     package func fixed(_ digits: Int, isGrouped: Bool = false) -> String {
         var scale = 1
         for _ in 0..<digits { scale *= 10 }
-        // `abs` would overflow on `Int.min`.
+
+        // Count in units of the last digit: 400 for 3.996 with two digits. `Int.min` is refused
+        // because `abs` would overflow on it.
         guard let scaled = Int(exactly: (self * Double(scale)).rounded()), scaled != .min else {
             return significant()
         }
@@ -23,13 +25,13 @@ extension Double {
     }
 
     /// Returns the number with about `digits` significant digits, however large or small it is:
-    /// `50.25`, `123457`, `1.2e-7`.
+    /// `50.25`, `1.2e-7`. Without an exponent, all digits before the point are kept: `123457`.
     package func significant(_ digits: Int = 4) -> String {
         guard isFinite else { return "\(self)" }
-        // Zero, and the subnormal numbers next to it.
-        guard isNormal else { return "0" }
+        if isZero || isSubnormal { return "0" }
 
         let (mantissa, exponent) = scientificNotation
+        // With 4 digits, the numbers from 0.001 to 999,999,999 are written without an exponent.
         let plainExponents = -3...(2 * digits)
         if plainExponents.contains(exponent) {
             let decimals = max(0, digits - 1 - exponent)
@@ -57,7 +59,7 @@ extension Double {
     /// Returns `2.5` for `2.500`, and `20` for `20.00`.
     private static func trimmingZeroDecimals(_ number: String) -> String {
         var text = number
-        while text.contains("."), text.last == "0" || text.last == "." { text.removeLast() }
+        while text.contains(".") && (text.last == "0" || text.last == ".") { text.removeLast() }
         return text
     }
 
@@ -66,8 +68,11 @@ extension Double {
     package func fixedOrLessThan(_ digits: Int) -> String {
         let text = fixed(digits, isGrouped: true)
         let roundsToZero = text == Double.zero.fixed(digits)
-        // The bound has a 1 in place of the last zero.
-        return roundsToZero ? "<\(text.dropLast())1" : text
+        guard roundsToZero else { return text }
+
+        // Replace the last zero: `0.00` becomes `0.01`.
+        let smallestShown = "\(text.dropLast())1"
+        return "<\(smallestShown)"
     }
 
     /// The number with thousands separators and no decimals: `1,240`. It is `no number` for NaN,
@@ -79,7 +84,7 @@ extension Double {
     package var withOneDecimal: String { fixed(1, isGrouped: true) }
     package var withTwoDecimals: String { fixed(2, isGrouped: true) }
 
-    /// The share as a percentage with two decimals: `82.60 %`.
+    /// The number as a percentage with two decimals: `82.60 %` for 0.826.
     package var percentText: String { "\((self * 100).fixed(2)) %" }
 
     /// The number without a fraction if it is whole: `100`, `2.5`.

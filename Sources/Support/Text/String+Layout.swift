@@ -26,7 +26,9 @@ extension String {
     }
 
     /// Returns the whole words, with the space after them, that fit into `columns`. If not even
-    /// the first word fits, returns its start.
+    /// the first word fits, or a run is longer than `maxWordWidth`, that word or run is cut.
+    ///
+    /// Control characters are first replaced by visible escapes, such as `\u{1b}`.
     package func wordPrefix(fittingColumns columns: Int) -> String {
         let scalars = terminalEscaped.unicodeScalars
         var width = 0

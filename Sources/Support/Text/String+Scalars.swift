@@ -23,7 +23,7 @@ extension String {
         return text
     }
 
-    /// The text with a space in place of each line break.
+    /// The text with a space in place of each LF or CR LF.
     package var onOneLine: String {
         replacingBytes(of: "\r\n", with: " ").replacingBytes(of: "\n", with: " ")
     }

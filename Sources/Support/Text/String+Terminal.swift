@@ -15,7 +15,7 @@
 /// - `Array+Hash.swift`: a hash that is the same in every process.
 extension String {
     /// The text with escapes for the characters that a terminal would interpret: control characters
-    /// other than tabs and line breaks, and bidirectional overrides.
+    /// other than tabs and line feeds, and invisible formatting such as bidirectional overrides.
     ///
     /// All untrusted text, such as the names and the output of nodes, passes through here.
     package var terminalEscaped: String {
@@ -62,7 +62,8 @@ extension Unicode.Scalar {
         switch properties.generalCategory {
         case .control: return self != "\n" && self != "\t"
         case .format:
-            // Joiners shape their neighbours, and tags form regional flags.
+            // Two kinds of invisible characters are part of ordinary text: joiners shape their
+            // neighbours, and tag characters form regional flags, such as Scotland's.
             let isJoiner = (0x200C...0x200D).contains(value)
             let isTag = value >= 0xE0000
             return !isJoiner && !isTag

@@ -5,6 +5,8 @@ import JSON
 ///
 ///     {:type :invoke, :process 0, :f :read, :value nil}
 ///     [0 :ok :read 7]
+///
+/// Both give the *process* (the client's number), the type, the function (`:f`) and the value.
 extension EDNReader {
     /// The error message for text that is not an entry.
     static let expectedEntryMessage = "expected an operation, such as {:type :invoke, :process 0 …}"
@@ -37,6 +39,7 @@ extension EDNReader {
         entryStart = position
         if byte == UInt8(ascii: "{") { return try readMapEntry() }
 
+        // Any other entry must be a list with the right fields: `[0 :ok :read 7]`.
         guard Self.opensList(byte), case .array(let fields) = try readRequiredValue(),
             let entry = HistoryEntryPairer.Entry(fields, index: index)
         else { throw failure(Self.expectedEntryMessage, at: entryStart) }
@@ -51,12 +54,13 @@ extension EDNReader {
             switch field {
             case "process":
                 entry.process = try nextInteger()
-                // The nemesis has a name instead of a number.
+                // The process that injects faults has a name instead of a number: `:nemesis`.
                 entry.isClient = entry.process != nil
             case "type": if case .string(let type) = try readRequiredValue() { entry.type = type }
             case "f": if case .string(let name) = try readRequiredValue() { entry.function = name }
             case "value": entry.value = try readRequiredValue()
             case "time": entry.nanoseconds = try nextInteger().map { Int64($0) }
+            // The index is ignored like an unknown field, but `nextInteger` skips it faster.
             case "index": _ = try nextInteger()
             case "error": entry.error = try readRequiredValue()
             case "final?": entry.isFinal = try readRequiredValue() == true
@@ -66,7 +70,8 @@ extension EDNReader {
         try closeBracket(start)
         if entry.type.isEmpty { throw failure("an operation has no :type", at: start) }
 
-        // Elle ignores the `:f` of transactions, so some histories omit it or use another name.
+        // Elle, Jepsen's checker for transactions, ignores `:f`, so some histories omit it or use
+        // another name. A value such as `[[:r 7 nil] [:w 7 4]]` shows that it is a transaction.
         if entry.function != "txn" {
             let steps = entry.value.arrayOrEmpty
             if !steps.isEmpty, steps.allSatisfy(\.isTransactionStep) { entry.function = "txn" }
@@ -78,7 +83,7 @@ extension EDNReader {
     private mutating func nextInteger() throws(HistoryError) -> Int? {
         _ = try peekSignificantByte()
 
-        // A fast path for plain digits, which needs no `JSONValue`.
+        // A fast path for plain digits, which needs no `JSONValue`. It stops before an overflow.
         let start = position
         var number = 0
         while position < bytes.count, position - start < Self.safeDigitCount {

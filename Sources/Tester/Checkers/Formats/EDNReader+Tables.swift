@@ -1,7 +1,8 @@
 import JSON
 
-/// The entries of a history in a log or a table: lines with the process, the type, the
-/// function, the value and the error.
+/// The entries of a history in a log or a table. An *entry* is the invocation or the completion of
+/// an operation: a line with the process (the client's number), the type, the function, the value
+/// and perhaps an error.
 ///
 /// Maelstrom and Jepsen write such lines to `history.txt`, and to `jepsen.log` after other words:
 ///
@@ -10,7 +11,8 @@ import JSON
 extension EDNReader {
     private static let entryTypes = [":invoke", ":ok", ":fail", ":info"].map { Array($0.utf8) }
 
-    /// Reads the next line. Returns its entry, with `index` entries before it; nil if it has none.
+    /// Reads the next line, and returns its entry; nil if the line has none. `index` is the number
+    /// of entries before it.
     mutating func nextLoggedEntry(at index: Int) throws(HistoryError) -> HistoryEntryPairer.Entry? {
         entryStart = position
         let lineEnd = bytes[position...].firstIndex(of: UInt8(ascii: "\n")) ?? bytes.count
@@ -50,14 +52,15 @@ extension EDNReader {
         let process = try readRequiredValue()
         let type = try readRequiredValue()
         let function = try readRequiredValue()
-        // An entry without a value may have plain error text in its place.
+        // An entry without a value may have error text in its place, which need not be valid EDN.
         let value = try? next()
-        var entry = HistoryEntryPairer.Entry(
-            [process, type, function, value ?? .null], index: index)
+        let fields = [process, type, function, value ?? .null]
+        guard var entry = HistoryEntryPairer.Entry(fields, index: index) else { return nil }
 
+        // The rest of the line is the error. A keyword such as `:net-timeout` loses its colon.
         let error = remainingWords()
         if !error.isEmpty {
-            entry?.error = .string(error.hasPrefix(":") ? String(error.dropFirst()) : error)
+            entry.error = .string(error.hasPrefix(":") ? String(error.dropFirst()) : error)
         }
         return entry
     }

@@ -1,7 +1,9 @@
 import JSON
 
-/// The values without elements: words, strings and characters. A *word* is a run of bytes up to the
+/// Reading EDN's words, strings and characters as JSON values. A *word* is a run of bytes up to the
 /// next delimiter, such as `42`, `:read` or `nil`.
+///
+/// Each reader starts at `bytes[position]`, and leaves `position` just after the value.
 extension EDNReader {
     /// The number of digits that always fit in an `Int`.
     static var safeDigitCount: Int { 18 }
@@ -20,8 +22,8 @@ extension EDNReader {
         }
         let word = bytes[start..<position]
 
-        // A fast path for positive integers, which make up most reads of sets. A first byte above
-        // `0` rules out both a minus and a leading zero, so the word is a valid JSON number.
+        // A fast path for positive integers, which fill the long lists of a history. A first byte
+        // above `0` rules out both a minus and a leading zero, so the word is a valid JSON number.
         if looksLikeInteger, let first = word.first, first > UInt8(ascii: "0") {
             return .number(JSONNumber(validated: String(decoding: word, as: UTF8.self)))
         }
@@ -43,7 +45,7 @@ extension EDNReader {
         default: break
         }
 
-        // Decimal numbers end in M, and large ones in N.
+        // EDN marks an exact decimal with M (`2.50M`), and a big integer with N (`7N`).
         let hasNumberSuffix = text.hasSuffix("N") || text.hasSuffix("M")
         let digits = hasNumberSuffix ? text.dropLast() : text[...]
         if let number = try? JSONValue(parsing: Array(digits.utf8)[...]), case .number = number {
@@ -80,6 +82,7 @@ extension EDNReader {
         var hasEscapes = false
         while position < bytes.count, bytes[position] != UInt8(ascii: "\"") {
             if bytes[position] == UInt8(ascii: "\\") {
+                // Skip the escaped byte too, which may be a quotation mark.
                 hasEscapes = true
                 position += 1
             }
@@ -94,8 +97,9 @@ extension EDNReader {
         return hasEscapes ? Self.unescaped(content) : String(decoding: content, as: UTF8.self)
     }
 
+    /// Returns the inside of a string with its escapes decoded by the JSON parser. If that fails,
+    /// as for `a\qb`, the text is returned as it was written.
     private static func unescaped(_ content: ArraySlice<UInt8>) -> String {
-        // The escapes are JSON's, so the JSON parser decodes them. If it fails, they are kept.
         let quoted = [UInt8(ascii: "\"")] + content + [UInt8(ascii: "\"")]
         return (try? JSONValue(parsing: quoted[...]))?.string
             ?? String(decoding: content, as: UTF8.self)

@@ -4,9 +4,9 @@ import JSON
 ///
 ///     {:f :txn, :value [[:r 7 nil]]}   becomes   {"f":"txn","value":[["r",7,null]]}
 ///
-/// Keywords, symbols and characters become strings, and sets and lists become arrays. The tags of
-/// records are ignored. The keys of maps become text: `{3 4}` and `{"3" 4}` are the same. JSON is
-/// read as well.
+/// Keywords, symbols and characters become strings, and sets and lists become arrays. A *tag*, such
+/// as the `#inst` in `#inst "2026-01-01"`, is ignored. The keys of maps become text: `{3 4}` and
+/// `{"3" 4}` are the same. JSON is read as well.
 struct EDNReader {
     /// The reader recurses, so deeper nesting could overflow the stack.
     private static let depthLimit = 512
@@ -16,7 +16,8 @@ struct EDNReader {
     var position = 0
     /// The nesting depth at `position`.
     private var depth = 0
-    /// The start of the latest history entry, for errors. The extensions that read entries set it.
+    /// The index at which the latest entry of a history begins, so that an error can point there.
+    /// It is set in `EDNReader+Entries.swift` and `EDNReader+Tables.swift`.
     var entryStart = 0
 
     init(_ bytes: [UInt8]) {
@@ -40,7 +41,9 @@ struct EDNReader {
             // Skip the second `#` of `##Inf`.
             position += 1
             return readWord()
-        default: return readWord()
+        default:
+            // A number, a keyword, a symbol or a constant: `-3`, `:read`, `eq`, `nil`.
+            return readWord()
         }
     }
 
@@ -64,12 +67,13 @@ struct EDNReader {
             return Self.isClosingBracket(first) ? nil : first
         }
 
+        // After a tag or metadata, a value must follow.
         while let byte = try peekSignificantByte(), !Self.isClosingBracket(byte) {
             if byte == UInt8(ascii: "^") {
                 position += 1
                 try skipValue()
             } else if byte == UInt8(ascii: "#"), try isAtTag() {
-                // Skip the tag.
+                // A tag is one word, which ends at the next delimiter.
                 _ = readWord()
             } else {
                 return byte
@@ -181,7 +185,7 @@ struct EDNReader {
     private mutating func readList() throws(HistoryError) -> [JSONValue] {
         let start = try openBracket()
         var elements: [JSONValue] = []
-        // Most lists are steps of transactions, which have three elements.
+        // Most lists are steps of transactions, such as `[:r 7 nil]`, with three elements.
         elements.reserveCapacity(3)
         while let element = try next() { elements.append(element) }
         try closeBracket(start)

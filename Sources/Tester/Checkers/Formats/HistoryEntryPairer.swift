@@ -8,20 +8,21 @@ import JSON
 ///     {:type :invoke, :process 0, :f :read, :value nil}
 ///     {:type :ok,     :process 0, :f :read, :value 7}
 struct HistoryEntryPairer {
-    /// An entry, as Jepsen records it.
+    /// An invocation or a completion, as Jepsen records it.
     struct Entry {
         /// The number of the client; nil if the history has a single one without a number, which
         /// then counts as process 0.
         var process: Int?
         /// False for an entry of the nemesis, the process that injects faults.
         var isClient = true
-        /// `invoke`, `ok`, `fail` or `info`.
+        /// `invoke`, or the outcome of a completion: `ok`, `fail`, or `info` if it is unknown.
         var type = ""
+        /// The kind of operation, such as `read`.
         var function = ""
         var value = JSONValue.null
         /// The time since the start of the run; nil if the entry has none.
         var nanoseconds: Int64?
-        /// True for an entry of the final phase.
+        /// True for an entry of the last phase of a test, such as a final read.
         var isFinal = false
         /// The error that the client got instead of a valid reply; null if there was none.
         var error = JSONValue.null
@@ -30,7 +31,9 @@ struct HistoryEntryPairer {
 
         /// Creates an entry from a list such as `[0, "ok", "write", [7, 3], 20, "final"]`: the
         /// process, the type, the function and the value. A time in milliseconds and `"final"` are
-        /// optional. Without a time, entries are 10 ms apart. Returns nil for anything else.
+        /// optional. Returns nil for a list of another shape.
+        ///
+        /// `index` is the number of entries before it. Without a time, it gets `index` × 10 ms.
         init?(_ fields: [JSONValue], index: Int) {
             // The nemesis has a name instead of a number.
             if case .string? = fields.first {
@@ -48,7 +51,7 @@ struct HistoryEntryPairer {
 
             let optionalFields = fields.dropFirst(4)
             let milliseconds = optionalFields.first?.integer ?? index * 10
-            // The product must not overflow.
+            // The conversion to nanoseconds must not overflow.
             let clampedMilliseconds = min(max(Int64(milliseconds), 0), Int64.max / 1_000_000)
             nanoseconds = clampedMilliseconds * 1_000_000
             isFinal = optionalFields.contains("final")
@@ -75,7 +78,7 @@ struct HistoryEntryPairer {
     private(set) var count = 0
     /// The invocations without a completion so far, by process.
     private var openInvocations: [Int: Invocation] = [:]
-    /// The completed operations that have not been taken, in completion order.
+    /// The completed operations that `takeEnded` has not returned yet, in completion order.
     private var ended: [HistoryOperation] = []
     /// True once an invocation has been added.
     private var hasInvocations = false
@@ -88,7 +91,7 @@ struct HistoryEntryPairer {
     /// The time since the start, of the last entry that has a time; -1 before the first.
     private var elapsedNanoseconds: Int64 = -1
 
-    /// The history index of the oldest open invocation.
+    /// The number of entries before the oldest open invocation; `count` if none is open.
     var oldestOpenIndex: Int { openInvocations.values.map(\.moment.index).min() ?? count }
 
     /// The operations not yet taken: completed operations in completion order, then open
@@ -126,6 +129,8 @@ struct HistoryEntryPairer {
         }
     }
 
+    /// Sets `elapsedNanoseconds`. Unix times count from the first time in the history, and other
+    /// times from zero.
     private mutating func setClock(to recordedNanoseconds: Int64) {
         // Differences of times must not overflow.
         let time = min(max(recordedNanoseconds, 0), .max / 2)
@@ -173,9 +178,11 @@ struct HistoryEntryPairer {
         return nil
     }
 
-    /// Makes up the invocation of a completion, in a history that has only completions. Returns nil
-    /// in any other history, and for functions other than those of transactions and Kafka-style
-    /// logs, which can be judged without knowing when they began.
+    /// Makes up the invocation of a completion that has none. Returns nil unless both hold:
+    ///
+    /// - The history has had only completions so far.
+    /// - The operation is a transaction or belongs to a Kafka-style log. These can be judged
+    ///   without knowing when they began.
     private mutating func implicitInvocation(for completion: Entry) -> Invocation? {
         let transactionAndLogFunctions = ["txn", "send", "poll", "assign", "subscribe"]
         guard !hasInvocations, transactionAndLogFunctions.contains(completion.function) else {
@@ -183,9 +190,10 @@ struct HistoryEntryPairer {
         }
         hasLoneCompletions = true
 
-        // The start is unknown, so no other operation may seem to have ended before it. An index
-        // far below zero ensures that, and `count` makes it different for each operation.
-        let indexBeforeAllEntries = count - Int.max / 2
+        // The operation may have begun at any time, so its invocation goes before all real entries.
+        // Adding `count` gives each made-up invocation its own index.
+        let farBelowZero = -(Int.max / 2)
+        let indexBeforeAllEntries = farBelowZero + count
         let moment = HistoryOperation.Moment(
             index: indexBeforeAllEntries, nanoseconds: elapsedNanoseconds)
         return Invocation(entry: completion, moment: moment)

@@ -1,4 +1,7 @@
 /// An error in the text of a history, such as `line 1, column 28: expected ']', found '}'`.
+///
+/// A long file is read in *pieces*. An error is first located within its piece, and
+/// `locatedInFile` then converts that location to one in the whole file.
 package struct HistoryError: Error, Hashable, CustomStringConvertible {
     /// A line and a column, both counted from 1. Columns count characters, not bytes.
     struct Location: Hashable {
@@ -29,7 +32,8 @@ package struct HistoryError: Error, Hashable, CustomStringConvertible {
     }
 
     /// Returns the error relative to the whole file, given that it was found in a piece that starts
-    /// at `origin`. Line 2 of a piece that starts in line 10 is line 11.
+    /// at `origin`. Line 2 of a piece that starts in line 10 is line 11. An error that has been
+    /// converted already is returned unchanged.
     func locatedInFile(textOrigin origin: Location) -> HistoryError {
         if isInWholeFile { return self }
         var error = self
@@ -51,11 +55,11 @@ extension HistoryError.Location {
         column = 1 + before[lineStart...].count { $0 & 0b1100_0000 != 0b1000_0000 }
     }
 
-    /// Returns the location in the whole file, given that its text starts at `origin`.
+    /// Converts a location in a piece that starts at `origin` to a location in the whole file.
     func inFile(textOrigin origin: Self) -> Self {
         var location = self
         location.line += origin.line - 1
-        // Only the first line of the text can begin in the middle of a line of the file.
+        // Only the first line of the piece can begin in the middle of a line of the file.
         if line == 1 { location.column += origin.column - 1 }
         return location
     }

@@ -4,8 +4,7 @@ import JSON
 ///
 ///     {:index 3, :time 8500000, :type :ok, :process 0, :f :write, :value [7 3]}
 extension HistoryOperation {
-    /// Appends the line for the latest entry of the operation: its outcome or, if it is open, its
-    /// request.
+    /// Appends the line for the operation's completion or, if it has not ended, for its invocation.
     ///
     /// A read may keep its values as `compactReadValues`, in a form that only its checker knows.
     /// `writeReadValues` must then append them, with spaces between them.
@@ -28,7 +27,8 @@ extension HistoryOperation {
             writeReadValues(compactReadValues, &bytes)
             bytes.append(UInt8(ascii: "]"))
         } else if case .array(let steps) = result, ["txn", "send", "poll"].contains(function) {
-            // Each step begins with a keyword: `[[:r 7 nil] [:w 7 4]]`.
+            // The value of a transaction, or of a send or poll on a Kafka-style log, is a list of
+            // steps. Each step begins with a keyword: `[[:r 7 nil] [:w 7 4]]`.
             bytes.appendList(steps) { bytes, _, step in
                 bytes.append(edn: step, startsWithName: true)
             }
@@ -36,6 +36,7 @@ extension HistoryOperation {
             bytes.append(edn: result)
         }
 
+        // The optional fields: the mark of a test's last phase, and the error that the client got.
         if isFinal { bytes += ", :final? true".utf8 }
         if error != .null {
             bytes += ", :error ".utf8
@@ -56,6 +57,7 @@ extension [UInt8] {
             // A number keeps its JSON text, which needs no conversion.
             self += number.text.utf8
         case .null, .bool, .string:
+            // `nil`, `true`, or a string in quotation marks.
             self += value.scalarEDN.utf8
         case .array(let elements):
             appendList(elements) { bytes, index, element in
@@ -67,7 +69,8 @@ extension [UInt8] {
         }
     }
 
-    /// Appends a map such as `{:code 20, :text "no such key"}`.
+    /// Appends a map such as `{:code 20, :text "no such key"}`. Of a repeated key, only the last
+    /// occurrence is written.
     private mutating func appendMap(_ object: JSONObject) {
         append(UInt8(ascii: "{"))
         for (index, member) in object.distinctMembers.enumerated() {
@@ -79,7 +82,8 @@ extension [UInt8] {
         append(UInt8(ascii: "}"))
     }
 
-    /// Appends a list such as `[7 3]`, with `write` for each index and element.
+    /// Appends a list such as `[7 3]`. `write` gets the bytes, an index and the element at that
+    /// index, and must append the element.
     fileprivate mutating func appendList(
         _ elements: [JSONValue], _ write: (inout [UInt8], Int, JSONValue) -> Void
     ) {

@@ -3,8 +3,13 @@ import JSON
 /// A streaming reader of Jepsen's and Maelstrom's history files, such as `history.edn`. It keeps
 /// only the unparsed text and the open operations.
 ///
-/// The file has one operation per line, or one list of all operations, as EDN or JSON. It may also
-/// be a table or a log; see `nextLoggedEntry`. Entries of the nemesis are skipped.
+/// The file consists of *entries*. Each is the invocation or the completion of an operation, which
+/// is *open* in between. Entries of the nemesis, the process that injects faults, are skipped.
+/// There are three formats, of which the first two may be EDN or JSON:
+///
+///     {:type :invoke :f :read}      one entry after another
+///     [{:type :invoke :f :read}]    entries in an enclosing list
+///     0 :invoke :read nil           a table or a log, with an entry on each line
 ///
 /// Call `read` with each piece of the file, and then `finish`. A piece may end anywhere, even
 /// inside a number. The reader therefore parses one *step* at a time, an entry or a bracket, and
@@ -47,6 +52,7 @@ package struct HistoryReader {
     private static let lookahead = 3
 
     private var stage = Stage.start
+    /// Joins each invocation with its completion, and counts the entries.
     private var pairer = HistoryEntryPairer()
     /// The text that has not been read yet.
     private var text: [UInt8] = []
@@ -61,8 +67,8 @@ package struct HistoryReader {
 
     package init() {}
 
-    /// The history index of the oldest open invocation. All operations invoked earlier have been
-    /// returned.
+    /// The number of entries before the oldest open invocation. All operations invoked earlier have
+    /// been returned.
     package var oldestOpenIndex: Int { pairer.oldestOpenIndex }
 
     /// Adds the next piece of the text. Returns completed operations, in completion order.
@@ -80,7 +86,8 @@ package struct HistoryReader {
 
     /// Ends the text. Returns the remaining operations, completed before open.
     package mutating func finish() throws(HistoryError) -> [HistoryOperation] {
-        // `text` still has the file's last line, because a step that reaches the end is repeated.
+        // `text` still has the file's last line, because `read` never discards the text of a step
+        // that reached the end.
         let mark = Self.unfinishedMark.utf8
         let longestLineEnding = "\r\n".utf8.count
         isUnfinished = text.suffix(mark.count + longestLineEnding).firstRange(of: mark) != nil
@@ -92,11 +99,13 @@ package struct HistoryReader {
     /// Reads and removes as much of the text as cannot depend on what follows.
     private mutating func readText(isAtEndOfFile: Bool) throws(HistoryError) {
         var reader = EDNReader(text)
+        // The length of the text that the accepted steps have read.
         var consumedCount = 0
         while true {
             if case .done = stage { return }
 
-            // Near the end of the text, the next piece may change a result or resolve an error.
+            // Near the end of the text, the next piece may change a result or resolve an error. So
+            // in both cases the loop stops there, and a later call repeats the step.
             let step: Step
             do {
                 step = try nextStep(&reader)
@@ -107,6 +116,7 @@ package struct HistoryReader {
             guard isAtEndOfFile || hasLookahead(after: reader.position) else { break }
 
             // Detecting the format skipped text by the rules of EDN, which a table does not follow.
+            // So a table is read again from the start.
             if case .start = stage, case .table = step.nextStage { reader.position = consumedCount }
 
             stage = step.nextStage
@@ -118,6 +128,7 @@ package struct HistoryReader {
         discardText(before: consumedCount)
     }
 
+    /// Returns true if so much text follows `position` that the next piece cannot matter there.
     private func hasLookahead(after position: Int) -> Bool {
         position + Self.lookahead < text.count
     }
@@ -138,8 +149,8 @@ package struct HistoryReader {
                 return Step(nextStage: .table, entry: try reader.nextLoggedEntry(at: pairer.count))
             }
             guard pairer.count > 0 else {
-                // No line was an entry, so the error belongs at the start of the file. An error is
-                // located only once, so `readText` will leave it there.
+                // No line was an entry, so the error belongs at the start of the file. Only the
+                // first `locatedInFile` affects an error, so that of `readText` will not move it.
                 let error = HistoryError(EDNReader.expectedEntryMessage, at: 0, in: [])
                 throw error.locatedInFile(textOrigin: .startOfFile)
             }
@@ -152,7 +163,7 @@ package struct HistoryReader {
 
             // No entry follows, so the reader is at the end of the text or at a closing bracket.
             guard let list else {
-                // Without a list, only the end is right. The next step reports a bracket.
+                // No list is open, so a closing bracket is a mistake, which `.end` will report.
                 return Step(nextStage: .end(mistake: "unmatched closing bracket"))
             }
             guard try reader.skipClosingBracket(matching: list.openingBracket) else {
@@ -170,10 +181,6 @@ package struct HistoryReader {
     }
 
     /// Returns the stage for the file's format, and skips the bracket around all entries.
-    ///
-    ///     0 :invoke :read nil           a table
-    ///     {:type :invoke :f :read}      entries
-    ///     [{:type :invoke :f :read}]    entries in an enclosing list
     private func detectFormat(_ reader: inout EDNReader) throws(HistoryError) -> Stage {
         // A table starts with something other than EDN, such as a number or a date.
         let firstBytesOfEDN = "{[(#^\"".utf8
@@ -181,6 +188,7 @@ package struct HistoryReader {
             return .table
         }
 
+        // This skips the `[` of `[{:type …}]`, but not that of the entry `[0 :ok :read 7]`.
         guard let bracketIndex = try reader.openHistory() else { return .entries(in: nil) }
         let list = EnclosingList(
             openingBracket: text[bracketIndex],

@@ -1,11 +1,12 @@
 package import JSON
 import Text
 
-/// Values in EDN, the notation of Jepsen's files.
+/// Writing JSON values in EDN, the notation of Jepsen's files: `nil`, `"a"`, `:net-timeout`.
 extension JSONValue {
-    /// The text of a value without elements, such as `nil` or `"a"`. Arrays and objects are JSON.
+    /// The EDN text of a value without elements, such as `nil` or `"a"`. An array or an object is
+    /// written as JSON instead.
     ///
-    /// Strings escape all characters that a terminal would interpret.
+    /// Characters that a terminal would interpret are written as escapes, such as `\u001b`.
     package var scalarEDN: String {
         switch self {
         case .null: "nil"
@@ -29,6 +30,7 @@ extension JSONValue {
     }
 
     private static func isLetter(_ byte: UInt8) -> Bool {
+        // In ASCII, an upper-case letter differs from its lower case only in this bit.
         let lowercaseBit: UInt8 = 0x20
         return (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | lowercaseBit)
     }
@@ -37,20 +39,24 @@ extension JSONValue {
         (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
     }
 
-    /// Returns the text for the inside of a string literal. A scalar whose escape is nil is kept.
+    /// Returns the text for the inside of a string literal.
     private static func escaped(_ text: String) -> String {
-        text.escaping { scalar in
-            switch scalar {
-            case "\"": "\\\""
-            case "\\": "\\\\"
-            case "\n": "\\n"
-            case "\r": "\\r"
-            case "\t": "\\t"
-            case " "..."~": nil
-            default:
+        text.escaping(escape(for:))
+    }
+
+    /// Returns the escape for `scalar` in a string literal; nil if it is written as it is.
+    private static func escape(for scalar: Unicode.Scalar) -> String? {
+        switch scalar {
+        case "\"": return "\\\""
+        case "\\": return "\\\\"
+        case "\n": return "\\n"
+        case "\r": return "\\r"
+        case "\t": return "\\t"
+        case " "..."~": return nil
+        default:
+            let isUnprintable =
                 scalar.isTerminalControl || scalar.properties.generalCategory == .format
-                    ? scalar.unicodeEscape : nil
-            }
+            return isUnprintable ? scalar.unicodeEscape : nil
         }
     }
 }
@@ -61,7 +67,8 @@ extension JSONObject {
     package var distinctMembers: [Member] {
         guard members.count > 1 else { return members }
 
-        // Unlike `String`, `JSONValue` treats only the same Unicode scalars as equal.
+        // Keys are compared as `JSONValue`s, scalar by scalar. As `String`s, `é` would equal an `e`
+        // with a combining accent.
         var seenKeys: Set<JSONValue> = []
         var lastOccurrences: [Member] = []
         for member in members.reversed() {

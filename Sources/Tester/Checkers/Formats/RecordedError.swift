@@ -11,9 +11,9 @@ package import JSON
 package struct RecordedError: Sendable {
     /// The kind of request that failed, such as `read`.
     package let function: String
-    /// The number of occurrences, whose texts may differ in their numbers.
+    /// The number of occurrences. `node 3 is gone` and `node 12 is gone` count as the same error.
     package internal(set) var count = 1
-    /// The first text in full.
+    /// The full text of the first occurrence.
     package let text: String
 
     /// The number of characters after which `summary` cuts a text.
@@ -66,9 +66,10 @@ package struct RecordedError: Sendable {
     private var replyBody: JSONObject? { object(after: ":body ") }
 
     /// Returns the mistake that Maelstrom found in a reply, or the whole text of any other error.
+    /// Here the mistake is `{:message disallowed-key}`:
     ///
     ///     … This is malformed because: {:message disallowed-key} See doc/protocol.md …
-    fileprivate static func essentialPart(of text: String) -> Substring {
+    static func essentialPart(of text: String) -> Substring {
         guard let introduction = text.firstRange(of: "This is malformed because:") else {
             return text[...]
         }
@@ -82,57 +83,5 @@ package struct RecordedError: Sendable {
         guard let start = text.firstRange(of: words)?.upperBound else { return nil }
         var reader = EDNReader(Array(text[start...].utf8))
         return (try? reader.next())?.object
-    }
-}
-
-/// The errors that clients received. Errors that differ only in numbers are counted together.
-package struct RecordedErrors: Sendable {
-    /// The errors, in the order of their first occurrence.
-    private var errors: [RecordedError] = []
-    /// The index in `errors` for each grouping key.
-    private var indices: [String: Int] = [:]
-
-    package init() {}
-
-    /// The errors, the most frequent first. Of equally frequent errors, the earlier comes first.
-    package var ranked: [RecordedError] {
-        let ranking = errors.indices.sorted { left, right in
-            if errors[left].count == errors[right].count { return left < right }
-            return errors[left].count > errors[right].count
-        }
-        return ranking.map { errors[$0] }
-    }
-
-    /// Adds the error of an operation, if it has one.
-    package mutating func add(_ operation: HistoryOperation) {
-        guard let text = Self.text(of: operation.error) else { return }
-
-        let key = Self.groupingKey(function: operation.function, text: text)
-        if let index = indices[key] {
-            errors[index].count += 1
-        } else {
-            indices[key] = errors.count
-            errors.append(RecordedError(function: operation.function, text: text))
-        }
-    }
-
-    private static func text(of error: JSONValue) -> String? {
-        switch error {
-        case .null:
-            return nil
-        case .array(let parts):
-            // Some errors are a name with its explanation: `[:abort "later"]`.
-            return parts.map(\.plainText).joined(separator: ": ")
-        default:
-            return error.plainText
-        }
-    }
-
-    /// Returns a key that `node 3 is gone` and `node 12 is gone` share, for the same function.
-    private static func groupingKey(function: String, text: String) -> String {
-        let digits = UInt8(ascii: "0")...UInt8(ascii: "9")
-        let withoutDigits = RecordedError.essentialPart(of: text).utf8.lazy
-            .filter { !digits.contains($0) }
-        return "\(function) \(String(decoding: Array(withoutDigits), as: UTF8.self))"
     }
 }

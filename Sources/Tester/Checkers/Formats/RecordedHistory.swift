@@ -1,10 +1,13 @@
 package import JSON
 
 /// A history that was recorded elsewhere: the operations that clients ran, with their outcomes.
+///
+/// Its file lists *entries*, each the invocation or the completion of an operation by a *process*,
+/// which is a numbered client. An operation without a completion is *open*.
 package struct RecordedHistory: Sendable {
     /// The name that the file gives to the history; null if it gives none.
     package let id: JSONValue
-    /// The workload that the file names; nil if it names none.
+    /// The kind of test that the file names, such as `lin-kv`; nil if it names none.
     package let workload: String?
     /// The completed operations in completion order, then the open operations.
     package let operations: [HistoryOperation]
@@ -22,7 +25,8 @@ package struct RecordedHistory: Sendable {
     /// `{"id":"a","workload":"lin-kv","history":[[0,"invoke","read",[1,null]],…]}`.
     ///
     /// The members of an entry are the process, the type, the function and the value. A time in
-    /// milliseconds may follow, or `"final"`; without times, entries are 10 ms apart.
+    /// milliseconds may follow, and `"final"` for the last phase of a test. Without times, entries
+    /// are 10 ms apart. `lineNumber` is only for error messages.
     package init(json line: ArraySlice<UInt8>, lineNumber: Int = 1) throws(HistoryError) {
         let value: JSONValue
         do {
@@ -40,6 +44,8 @@ package struct RecordedHistory: Sendable {
             throw failure("expected an object with a list named 'history'")
         }
 
+        // The pairer joins each invocation with its completion. `add` returns an error message if
+        // the entry contradicts earlier entries.
         var pairer = HistoryEntryPairer()
         for (index, element) in list.enumerated() {
             let mistake: String?

@@ -2,6 +2,8 @@
 ///
 /// The edges 0→1, 0→2 and 2→0 have the `starts` `[0, 2, 2, 3]`, so the edges of node 0 are
 /// `edges[0..<2]`, and node 1 has none.
+///
+/// Each edge has a kind, such as `writeRead`, so that a search can follow only some of the edges.
 struct Adjacency {
     typealias Kinds = DependencyGraph.Kinds
     typealias Edge = DependencyGraph.Edge
@@ -13,6 +15,7 @@ struct Adjacency {
 
     /// Creates the graph of `edges`. O(nodes + edges).
     init(nodeCount: Int, edges: [Edge]) {
+        // A counting sort by source.
         let groups = GroupedLists(edges, count: nodeCount) { $0.source }
         self.nodeCount = nodeCount
         starts = groups.starts
@@ -38,10 +41,10 @@ struct Adjacency {
             component(of: edge.source) == component(of: edge.target)
         }
 
-        /// Returns true if the node lies on a cycle.
+        /// Returns true if the node lies on a cycle with other nodes.
         func isOnCycle(_ node: Int32) -> Bool { sizes[component(of: node)] > 1 }
 
-        /// True if there is any cycle.
+        /// True if there is any cycle of two or more nodes.
         var hasCycles: Bool { sizes.contains { $0 > 1 } }
     }
 
@@ -57,8 +60,9 @@ extension Adjacency {
     /// Tarjan's algorithm for strongly connected components, with an explicit stack instead of
     /// recursion.
     ///
-    /// A depth-first search numbers the nodes as it discovers them. A finished node that leads back
-    /// to no earlier node without a component is the root of a component.
+    /// A depth-first search numbers the nodes as it discovers them. A discovered node is
+    /// *unassigned* until it gets its component. When all edges of a node have been examined and it
+    /// reaches no earlier unassigned node, it is the *root* of a component: its first node.
     private struct TarjanSearch {
         private static var undiscovered: Int32 { 0 }
         private static var noComponent: Int32 { -1 }
@@ -70,8 +74,8 @@ extension Adjacency {
         private var discoveredCount: Int32 = 0
         /// For each node, its number in the order of discovery, from 1.
         private var discoveryNumber: [Int32]
-        /// For each node, the lowest discovery number among the nodes without a component that it
-        /// is known to reach.
+        /// For each node, the lowest discovery number among the unassigned nodes that it is known
+        /// to reach.
         private var lowLink: [Int32]
         /// For each discovered node, the index of its first edge that has not been examined.
         private var nextEdge: [Int32]

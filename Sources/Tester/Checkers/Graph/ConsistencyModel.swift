@@ -70,7 +70,9 @@ package struct ConsistencyModel: Hashable, Sendable {
 // MARK: The known models
 
 extension ConsistencyModel {
-    // The anomalies besides dependency cycles. Each set is named after a model that forbids it.
+    // The types of the anomalies besides dependency cycles. Each set is named after a model that
+    // forbids it. G1a is a read of an aborted write, G1b a read of a write that its transaction
+    // later overwrote, and `internal` a read that contradicts its own transaction.
     private static let readUncommitted: Set = ["cyclic-versions", "duplicate-elements"]
     private static let readCommitted = readUncommitted.union([
         "G1a", "G1b", "dirty-update", "future-read", "incompatible-order",
@@ -94,7 +96,7 @@ extension ConsistencyModel {
             "writes-follow-reads",
         ].map { ConsistencyModel(forbiddingNothing: $0) }
 
-    /// Adya's names and the other aliases that Maelstrom accepts.
+    /// The aliases that Maelstrom accepts, built on the isolation levels (`PL-…`) of Adya's thesis.
     private static let aliases = [
         "PL-1": "read-uncommitted", "PL-2": "read-committed", "PL-CS": "cursor-stability",
         "PL-2L": "monotonic-view", "PL-MSR": "monotonic-snapshot-read", "PL-2+": "consistent-view",
@@ -106,7 +108,8 @@ extension ConsistencyModel {
         "strong-PL-1": "strong-read-uncommitted", "strong-PL-2": "strong-read-committed",
     ]
 
-    /// The models that forbid at least one anomaly.
+    /// The models that forbid at least one anomaly. Each forbids the cycles from G0 `upTo` a form,
+    /// `and` one of the sets of other anomalies above.
     private static let modelsWithAnomalies: [ConsistencyModel] = [
         .init("read-uncommitted", upTo: .g0, and: readUncommitted),
         .init(
@@ -161,6 +164,7 @@ extension ConsistencyModel {
         // `row[n]` is the distance from the part of `source` so far to the first n target bytes.
         var row = Array(0...target.count)
         for (sourceIndex, sourceByte) in source.enumerated() {
+            // The previous row's value in the column to the left.
             var diagonal = row[0]
             row[0] = sourceIndex + 1
             for (index, targetByte) in target.enumerated() {

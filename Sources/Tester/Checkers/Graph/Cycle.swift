@@ -1,7 +1,7 @@
 /// A dependency cycle: each transaction precedes the next, and the last precedes the first.
 ///
-/// A transaction precedes another by a *data dependency*, or by an *ordering edge* (see
-/// `OrderingLevel`). The data dependencies are:
+/// A transaction precedes another by an *ordering edge*, because the same client sent it earlier or
+/// because it ended before the other began, or by a *data dependency*:
 ///
 ///     writeWrite   the second overwrote what the first wrote
 ///     writeRead    the second read what the first wrote
@@ -10,6 +10,12 @@
 /// No serial order of the transactions can satisfy such a cycle. Its `form` and `ordering` name the
 /// anomaly. For example, if A completed before B began, but B missed A's write, the cycle has a
 /// real-time edge and one anti-dependency: `G-single-item-realtime`.
+///
+/// To save edges, the dependency graph leads some dependencies through *auxiliary nodes*, which are
+/// not transactions. The edges that leave those have the kind `continuation`. This path is a single
+/// `readWrite` dependency:
+///
+///     A ──readWrite──▶ (auxiliary) ──continuation──▶ B
 struct Cycle {
     /// The classes of cycles, by their edges, as in Adya's and Elle's anomalies. The most
     /// severe comes first.
@@ -25,9 +31,11 @@ struct Cycle {
         /// At least two adjacent anti-dependencies, as in write skew.
         case g2
 
-        /// Returns true if every model that forbids `other` also forbids this form, and either both
-        /// forms or neither have anti-dependencies. So G0 implies G1c, and G-single implies G2, but
-        /// G1c does not imply G-single.
+        /// Returns true if a cycle of this form also counts as a case of `other`.
+        ///
+        /// The forms make two families: G0 and G1c without anti-dependencies, and the rest with
+        /// them. A form implies itself and the less severe forms of its family. So G-single implies
+        /// G2, but G1c does not imply G-single.
         func implies(_ other: Form) -> Bool {
             self <= other && hasAntiDependencies == other.hasAntiDependencies
         }
@@ -36,28 +44,29 @@ struct Cycle {
 
         /// The kinds of edges to follow, besides ordering edges, from the first edge of such a
         /// cycle back to its start. The one anti-dependency of G-single is that first edge.
-        ///
-        /// A `continuation` is the rest of a dependency that passes through an auxiliary node.
         var kinds: DependencyGraph.Kinds {
             switch self {
             case .g0: [.writeWrite, .continuation]
             case .g1c, .gSingle: [.writeWrite, .writeRead, .continuation]
-            case .gNonadjacent, .g2: .data
+            case .gNonadjacent, .g2: .data  // The same kinds, and `readWrite`.
             }
         }
 
         /// Returns the name for a cycle that Maelstrom detects but cannot show in this form, such
         /// as `PL-1-cycle-exists`. That happens if two transactions are joined by edges of several
         /// kinds, and the edge that Maelstrom prefers makes the cycle look less severe.
+        ///
+        /// The name begins with a consistency model that forbids the cycle. `PL-1` is Adya's name
+        /// for read uncommitted, `PL-2` for read committed, and `PL-3` for serializable.
         func cycleExistsName(_ ordering: OrderingLevel) -> String {
-            let level =
+            let model =
                 switch self {
                 case .g0: "PL-1"
                 case .g1c: "PL-2"
                 case .gSingle, .gNonadjacent: ordering == .none ? "PL-SI" : "snapshot-isolation"
                 case .g2: ordering == .none ? "PL-3" : "serializable"
                 }
-            return ordering.modelPrefix + level + "-cycle-exists"
+            return ordering.modelPrefix + model + "-cycle-exists"
         }
 
         /// The name in Maelstrom, without the suffix for ordering edges.
@@ -111,7 +120,7 @@ struct Cycle {
     struct Step {
         let transaction: Int32
         let kind: DependencyGraph.Kinds
-        /// The key and value that were written or read, as a number; -1 for an ordering edge.
+        /// The number that stands for the key and value written or read; -1 for an ordering edge.
         var version: Int32
     }
 
@@ -122,11 +131,7 @@ struct Cycle {
     }
 
     /// Creates the cycle of `edges`, each of which starts where the previous edge ends.
-    ///
-    /// To save edges, the graph leads some dependencies through auxiliary nodes. Such a path
-    /// becomes a single step, here from A with the kind `readWrite`:
-    ///
-    ///     A ──readWrite──▶ (auxiliary) ──continuation──▶ B
+    /// A path through auxiliary nodes becomes a single step.
     init(_ edges: [DependencyGraph.Edge]) {
         var steps: [Step] = []
         for edge in edges {

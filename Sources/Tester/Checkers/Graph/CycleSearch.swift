@@ -4,8 +4,13 @@
 /// number of edges. The examples are the shortest that a bounded search finds. The verdict stands
 /// even if that search finds no example.
 ///
-/// The nodes are transactions. The forms differ mainly in their *anti-dependencies*: `readWrite`
-/// edges, from a reader to the transaction that overwrote what it read. The most severe is first:
+/// The nodes are transactions, and the *data dependencies* between them are:
+///
+///     writeWrite (ww)   the target overwrote what the source wrote
+///     writeRead (wr)    the target read what the source wrote
+///     readWrite (rw)    the target overwrote what the source read: an *anti-dependency*
+///
+/// The *forms* of cycles, from the most to the least severe, are:
 ///
 ///     G0              only `writeWrite` edges
 ///     G1c             `writeRead` edges as well
@@ -13,8 +18,9 @@
 ///     G-nonadjacent   several anti-dependencies, no two in a row
 ///     G2              two anti-dependencies in a row
 ///
-/// One `CycleSearch` handles one *ordering level*, which adds edges to these data dependencies:
-/// none, those of process order, or those of real-time order too.
+/// One `CycleSearch` handles one *ordering level*, which adds *ordering edges* to the data
+/// dependencies: none, those of the order in which each client sent its transactions (`process`),
+/// or also those from a transaction to the transactions that began after it ended (`realtime`).
 struct CycleSearch {
     typealias Kinds = DependencyGraph.Kinds
     typealias Edge = DependencyGraph.Edge
@@ -47,7 +53,9 @@ struct CycleSearch {
     private let ordering: Cycle.OrderingLevel
     /// The components of all edges at this ordering level. Findings are counted in these.
     private let components: Components
+    /// True if each key holds a single value that writes replace, rather than a growing list.
     private let hasRegisters: Bool
+    /// The search for examples. It lowers its own `budget` with each edge that it visits.
     private var walker: CycleWalker
     /// The findings of the lower ordering levels, followed by those of this level.
     private var findings: [Finding]
@@ -66,6 +74,7 @@ struct CycleSearch {
 
         var findings: [Finding] = []
         for level in Cycle.OrderingLevel.allCases where level <= highestLevel {
+            // Without process edges, this level would repeat the level below it.
             if level == .process, !hasProcessEdges { continue }
             let components = cyclicGraph.components(Kinds.data.union(level.kinds))
             guard components.hasCycles else { continue }
@@ -74,7 +83,7 @@ struct CycleSearch {
                 graph: cyclicGraph, ordering: level, components: components,
                 hasRegisters: graph.hasRegisters, walker: CycleWalker(cyclicGraph),
                 findings: findings)
-            search.findAll(loops: graph.selfLoops)
+            search.findAll(selfLoops: graph.selfLoops)
             findings = search.findings
         }
         return findings
@@ -85,20 +94,20 @@ struct CycleSearch {
     /// Searches for cycles of all forms. For each component, records only the most severe form with
     /// anti-dependencies and the most severe form without.
     ///
-    /// `loops` are the edges from a transaction to itself, where it read its own later write.
-    private mutating func findAll(loops: [Edge]) {
+    /// `selfLoops` are the edges from a transaction to itself, where it read its own later write.
+    private mutating func findAll(selfLoops: [Edge]) {
         let componentsWithG0 = findG0()
 
         // A register's overwriter is known only because it read the value. So with registers, each
         // G0 cycle is a G1c cycle too, and both are reported.
         let g1cComponents = graph.components(kinds(for: .g1c))
         findG1c(g1cComponents, skipping: hasRegisters ? [] : componentsWithG0)
-        recordReadsOfOwnLaterWrites(loops)
+        recordReadsOfOwnLaterWrites(selfLoops)
 
         findAntiDependencyCycles(g1cComponents)
     }
 
-    /// Searches for write cycles, and returns the components in which an example was found.
+    /// Searches for G0, and returns the components in which an example was found.
     private mutating func findG0() -> Set<Int> {
         let g0Components = graph.components(kinds(for: .g0))
         guard g0Components.hasCycles else { return [] }
@@ -107,7 +116,8 @@ struct CycleSearch {
         return find(.g0, from: starts, isCertain: true)
     }
 
-    /// Searches for circular information flow, except in the `explained` components.
+    /// Searches for G1c, except in the `explained` components. `g1cComponents` are the components
+    /// of the graph without its anti-dependencies.
     private mutating func findG1c(_ g1cComponents: Components, skipping explained: Set<Int>) {
         guard g1cComponents.hasCycles else { return }
 
@@ -117,9 +127,10 @@ struct CycleSearch {
         _ = find(.g1c, from: starts, isCertain: true)
     }
 
-    private mutating func recordReadsOfOwnLaterWrites(_ loops: [Edge]) {
+    /// Records the self-loops as G1c, unless a G1c cycle has been found already.
+    private mutating func recordReadsOfOwnLaterWrites(_ selfLoops: [Edge]) {
         // Maelstrom reports a read of a transaction's own later write only on a larger cycle.
-        let loopsOnCycles = loops.filter { components.isOnCycle($0.source) }
+        let loopsOnCycles = selfLoops.filter { components.isOnCycle($0.source) }
         if let loop = loopsOnCycles.first, !hasFinding(of: .g1c) {
             record(.g1c, count: loopsOnCycles.count, example: Cycle([loop]))
         }
@@ -150,7 +161,8 @@ struct CycleSearch {
             .gNonadjacent, from: gNonadjacentStarts, isCertain: mustBeGNonadjacent)
         explained.formUnion(componentsWithGNonadjacent)
 
-        // Without candidates, each cycle through an anti-dependency has two in a row.
+        // Without candidates, each cycle through an anti-dependency has two in a row. As above, the
+        // form is taken as certain only if there can be no detours.
         let mustBeG2 = candidates.isEmpty && !mayHaveDetours
         let g2Starts = edges(.readWrite) { edge in
             components.containsBothEnds(edge) && !explained.contains(component(of: edge))
@@ -165,8 +177,8 @@ struct CycleSearch {
         let found = find(.gSingle, from: starts, isCertain: false)
         if !found.isEmpty { return GSingleOutcome(exists: true, componentsWithExample: found) }
 
-        // With budget left, the search was complete. But it ignores the cycles of lower ordering
-        // levels, which are among the findings already.
+        // With budget left, the search was complete, so this level has no G-single cycle. A lower
+        // ordering level may have one, which is then among the findings already.
         if walker.budget > 0 {
             return GSingleOutcome(exists: hasFinding(of: .gSingle), componentsWithExample: [])
         }
@@ -185,7 +197,8 @@ struct CycleSearch {
     /// the components in which an example was found.
     ///
     /// Pass true for `isCertain` if every edge of `starts` is known to lie on such a cycle. The
-    /// form is then recorded even without an example, unless an earlier finding implies it.
+    /// form is then recorded even without an example, unless an earlier finding implies it, as
+    /// G0 implies G1c, and G-single implies G2.
     private mutating func find(
         _ form: Cycle.Form, from starts: [Edge], isCertain: Bool
     ) -> Set<Int> {
@@ -216,6 +229,7 @@ struct CycleSearch {
         return Set(shortestByComponent.keys)
     }
 
+    /// Returns the kinds of edges that may lead back to the start of a cycle of `form`.
     private func kinds(for form: Cycle.Form) -> Kinds { form.kinds.union(ordering.kinds) }
 
     private func component(of edge: Edge) -> Int { components.component(of: edge.source) }
@@ -242,16 +256,18 @@ struct CycleSearch {
     /// cycle that looks different gets a name such as `PL-1-cycle-exists`.
     private func name(of cycle: Cycle, _ form: Cycle.Form) -> String {
         let apparent = withPreferredEdges(cycle)
-        let isAsSevere =
+        // A G-single cycle that looks like G-nonadjacent is simply named G-nonadjacent.
+        let isNamedByApparentForm =
             apparent.form == form || (form == .gSingle && apparent.form == .gNonadjacent)
-        guard isAsSevere, apparent.ordering == ordering else {
+        guard isNamedByApparentForm, apparent.ordering == ordering else {
             return form.cycleExistsName(ordering)
         }
         return apparent.form.name + ordering.anomalySuffix
     }
 
-    /// Returns the cycle as Maelstrom sees it. Between two transactions, Maelstrom prefers a data
-    /// dependency to an ordering edge. Anti-dependencies stay as they are.
+    /// Returns the cycle as Maelstrom sees it. Between two transactions, Maelstrom takes the
+    /// first of `preferredKinds` that joins them, and an ordering edge only if none does. The
+    /// cycle's own anti-dependencies stay as they are.
     private func withPreferredEdges(_ cycle: Cycle) -> Cycle {
         let preferredKinds: [Kinds] =
             hasRegisters

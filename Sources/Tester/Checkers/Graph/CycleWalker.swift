@@ -3,18 +3,18 @@
 ///
 /// The search starts at the edge's target, and ends when it returns to the edge's source. The cycle
 /// must have a given *form*, one of Adya's and Elle's anomalies. Forms differ in their
-/// *anti-dependencies* (`readWrite` edges):
+/// *anti-dependencies*: `readWrite` edges, from a reader to the overwriter of what it read.
 ///
 ///     G0, G1c         none
 ///     G-single        only the given edge
 ///     G-nonadjacent   several, no two of them adjacent
-///     G2              the given edge and the next, and perhaps more
+///     G2              the given edge, the edge right after it, and perhaps more
 ///
 /// So the search visits *states*: a node together with a summary of the anti-dependencies on the
 /// path to it.
 ///
-/// A dependency may pass through auxiliary nodes, which are no transactions. Its further edges have
-/// the kind `continuation`, and do not add to the length of the cycle.
+/// A dependency may pass through auxiliary nodes, which are not transactions. The edges that leave
+/// such a node have the kind `continuation`, and do not add to the length of the cycle.
 struct CycleWalker {
     typealias Kinds = DependencyGraph.Kinds
     typealias Edge = DependencyGraph.Edge
@@ -29,7 +29,7 @@ struct CycleWalker {
 
     /// The way in which a search reached a state.
     private struct Visit {
-        /// The number of that search; 0 if no search has reached the state.
+        /// The number of the search; 0 if no search has reached the state.
         var search: Int32 = 0
         /// The index of the edge into the state; -1 for the start of the search.
         var edgeIndex: Int32 = -1
@@ -60,11 +60,12 @@ struct CycleWalker {
         let start = State(node: first.target, flags: form.initialFlags)
         visits[start.index] = Visit(search: search)
 
+        // A layer has the states that are `length` dependencies from the source of `first`.
         var layer = [start]
         var length = 1
         while !layer.isEmpty, length < limit {
             var nextLayer: [State] = []
-            // The layer may grow during this loop, so `for` would miss states.
+            // Continuations add states to the current layer, which a `for` loop would miss.
             var index = 0
             while index < layer.count {
                 let state = layer[index]
@@ -77,9 +78,10 @@ struct CycleWalker {
                     else { continue }
 
                     if target.node == first.source {
+                        // The path is back at the source. With other flags, it has the wrong form.
                         if target.flags == form.finalFlags { return cycle(from: first, to: target) }
                     } else if edge.kind == .continuation {
-                        // It is part of the preceding edge, so its target is in the same layer.
+                        // A continuation adds no length, so its target is in the same layer.
                         layer.append(target)
                     } else {
                         nextLayer.append(target)
@@ -127,6 +129,7 @@ private struct PathFlags: OptionSet {
 
     /// The last edge is an anti-dependency. Only G-nonadjacent tracks this.
     static var endsWithAntiDependency: PathFlags { PathFlags(rawValue: 1) }
+    /// The path has an anti-dependency besides the edge that the cycle starts with.
     static var hasSecondAntiDependency: PathFlags { PathFlags(rawValue: 2) }
 
     static var combinationCount: Int { 4 }
@@ -156,8 +159,7 @@ extension Cycle.Form {
         case .gNonadjacent:
             if kind == .continuation { return flags }
 
-            // An edge that is no anti-dependency clears `endsWithAntiDependency`.
-            guard kind == .readWrite else { return flags.intersection(.hasSecondAntiDependency) }
+            guard kind == .readWrite else { return flags.subtracting(.endsWithAntiDependency) }
 
             let wouldBeAdjacent = flags.contains(.endsWithAntiDependency)
             if wouldBeAdjacent { return nil }

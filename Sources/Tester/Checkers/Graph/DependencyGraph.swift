@@ -1,5 +1,8 @@
 /// The dependency graph of transactions: an edge leads to a transaction that must come later.
 ///
+/// A *data dependency* follows from what two transactions read and wrote, and an *ordering edge*
+/// from when they ran.
+///
 /// The first nodes are the transactions. Auxiliary nodes connect groups of transactions, so that
 /// two groups do not need an edge for every pair. A path through auxiliary nodes counts as one
 /// edge, of the kind that it starts with:
@@ -36,8 +39,8 @@ struct DependencyGraph {
         let source: Int32
         let target: Int32
         let kind: Kinds
-        /// The *version*, one value of one key, that was written or read; `noVersion` for an
-        /// ordering edge, and for an edge to an auxiliary node.
+        /// The number of the *version*, one value of one key, that was written or read; `noVersion`
+        /// for an ordering edge, and for an edge to an auxiliary node.
         let version: Int32
     }
 
@@ -48,11 +51,11 @@ struct DependencyGraph {
     private(set) var edges: [Edge] = []
     /// The self-loops of transactions that read their own later writes.
     private(set) var selfLoops: [Edge] = []
-    /// True if any transaction has a data dependency. Self-dependencies count for registers.
-    private(set) var hasDataDependencies = false
-    /// True for registers, where a transaction is known to have overwritten only what it read.
-    /// Transactions may then depend on themselves.
+    /// True if the keys are *registers*: each holds a single value that writes replace, rather than
+    /// a growing list. Only then may a transaction depend on itself.
     let hasRegisters: Bool
+    /// True if any transaction has a data dependency, with registers even on itself.
+    private(set) var hasDataDependencies = false
     /// The kinds of ordering edges (`process` and `realtime`) in the graph.
     private var orderingKinds: Kinds = []
 
@@ -62,13 +65,16 @@ struct DependencyGraph {
         edges.reserveCapacity(transactionCount * 4)
     }
 
-    /// Adds an edge. One from a transaction to itself never enters `edges`, and is ignored without
-    /// registers. With registers, a `writeRead` is kept in `loops`: the transaction has read a
-    /// value that it wrote only later.
+    /// Adds an edge.
+    ///
+    /// An edge from a transaction to itself never enters `edges`. Without registers, it is ignored.
+    /// With registers, it counts for `hasDataDependencies`, and a `writeRead` is kept in
+    /// `selfLoops`: the transaction has read a value that it wrote only later.
     mutating func add(
         _ kind: Kinds, from source: Int32, to target: Int32, version: Int32 = Edge.noVersion
     ) {
-        guard source != target || hasRegisters else { return }
+        let isSelfLoop = source == target
+        if isSelfLoop && !hasRegisters { return }
 
         if Kinds.data.contains(kind) {
             hasDataDependencies = true
@@ -77,7 +83,7 @@ struct DependencyGraph {
         }
 
         let edge = Edge(source: source, target: target, kind: kind, version: version)
-        if source != target {
+        if !isSelfLoop {
             edges.append(edge)
         } else if kind == .writeRead {
             selfLoops.append(edge)
@@ -140,12 +146,13 @@ struct DependencyGraph {
             spans[target.transaction, default: (index, index)].last = index
         }
 
-        // Element i of these reaches the first i + 1 targets, or the last i + 1 targets.
+        // Prefix node i reaches the first i + 1 targets, and suffix node i the last i + 1.
         let prefixNodes = addChain(to: targets)
         let suffixNodes = addChain(to: targets.reversed())
 
         for source in sources {
             guard let span = spans[source] else {
+                // The source is not a target, so it gets the node that reaches all targets.
                 add(kind, from: source, to: prefixNodes[targets.count - 1])
                 continue
             }
@@ -177,6 +184,7 @@ struct DependencyGraph {
 
     /// An invocation or a completion, for the real-time order.
     struct Event {
+        /// The position in the history.
         let index: Int
         let transaction: Int32
         let isCompletion: Bool
@@ -187,13 +195,20 @@ struct DependencyGraph {
     ///
     /// `events` are the relevant invocations and completions, in history order. Auxiliary nodes
     /// form a timeline: a completion leads into the timeline, and the timeline leads to each later
-    /// invocation.
+    /// invocation. If A and B end, C begins, D ends, and E begins:
+    ///
+    ///     A, B    D
+    ///      ▼      ▼
+    ///      t0 ──▶ t1     the timeline
+    ///      ▼      ▼
+    ///      C      E
     mutating func addRealtime(_ events: [Event]) {
         // The newest node of the timeline, and whether it already leads to an invocation.
         var timelineEnd: Int32?
         var endLeadsToInvocation = false
         for event in events {
             guard event.isCompletion else {
+                // An invocation follows all completions so far, if there are any.
                 if let timelineEnd {
                     addContinuation(from: timelineEnd, to: event.transaction)
                     endLeadsToInvocation = true
