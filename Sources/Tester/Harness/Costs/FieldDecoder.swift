@@ -2,10 +2,13 @@ import Checkers
 import Engine
 import Maelstrom
 
-/// Rewrites the events of a run as they would be if it had known the fields of the values.
+/// Corrects the events of a logged run, once it is known where its messages carry their values.
 ///
-/// For example, a log lists no values for `{"type":"gossip","seen":3}`, so its receiver seems to
-/// learn 3 only when a client reads it. With the field `gossip.seen`, it learns 3 when that message
+/// The *values* are the numbers 0, 1, 2, … that clients broadcast. A *field* is a message's type
+/// and the path to its values: in `{"type":"gossip","seen":3}`, the field `gossip.seen` holds 3.
+///
+/// If the run did not know that field, its log lists no values for the message, and the receiver
+/// seems to learn 3 only when a client reads it. After decoding, it learns 3 when the message
 /// arrives.
 struct FieldDecoder: Sendable {
     /// A message with its decoded values. The network may have duplicated it.
@@ -15,8 +18,9 @@ struct FieldDecoder: Sendable {
     }
 
     private let fields: Set<String>
+    /// Lists all numbers in a message's body, each group with its field.
     private let finder: NumberFinder
-    /// The values that each node holds. Services hold none.
+    /// The values that each node holds. Services such as `lin-kv` have IDs beyond the end.
     private var holdings: [ValueSet]
     /// The number of values that clients have broadcast. Higher numbers are not values.
     private var valueCount = 0
@@ -29,17 +33,17 @@ struct FieldDecoder: Sendable {
         holdings = Array(repeating: ValueSet(), count: names.count)
     }
 
-    /// Returns the notifications that take the place of `news`.
-    mutating func decode(_ news: ProcessRun.Notification) -> [ProcessRun.Notification] {
-        guard case .event(let entry, let text, let message) = news else { return [news] }
+    /// Returns the notifications that take the place of `logged`. Only events change.
+    mutating func decode(_ logged: ProcessRun.Notification) -> [ProcessRun.Notification] {
+        guard case .event(let entry, let text, let clientMessage) = logged else { return [logged] }
 
         return decode(entry.event, text: text ?? []).map { event in
-            .event(TimedEvent(instant: entry.instant, event: event), text: text, message)
+            .event(TimedEvent(instant: entry.instant, event: event), text: text, clientMessage)
         }
     }
 
     /// Returns the event with the decoded values, and a `learned` event for each value that is new
-    /// to a node.
+    /// to a node. `text` is the JSON body of the event's message.
     private mutating func decode(_ event: RunEvent, text: [UInt8]) -> [RunEvent] {
         switch event {
         case .sent(let logged):
@@ -80,12 +84,13 @@ struct FieldDecoder: Sendable {
         }
     }
 
-    /// Returns the values in a body: the field `gossip.seen` has 3 in `{"type":"gossip","seen":3}`.
+    /// Returns the values in the `fields` of a body such as `{"type":"gossip","seen":3}`.
     private func values(in text: [UInt8]) -> [ValueID] {
         let body = (try? JSONValue(parsing: text[...]))?.object ?? [:]
 
         var values: [ValueID] = []
         for place in finder.places(in: body) where fields.contains(place.field) {
+            // A number is nil if it is not whole.
             for case .some(let number) in place.numbers where (0..<valueCount).contains(number) {
                 values.append(ValueID(number))
             }
@@ -102,11 +107,13 @@ struct FieldDecoder: Sendable {
         return entry.message
     }
 
-    /// Gives `values` to `node`, and returns an event for each value that is new to it.
+    /// Gives `values` to `node`, and returns an event for each value that is new to it. `source`
+    /// is nil if no message has brought the values.
     private mutating func learn(
         _ values: [ValueID], at node: NodeID, from source: NodeID?
     ) -> [RunEvent] {
-        guard node.index < holdings.count else { return [] }
+        let isService = node.index >= holdings.count
+        if isService { return [] }
 
         var events: [RunEvent] = []
         for value in values {

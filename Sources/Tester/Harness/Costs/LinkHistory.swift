@@ -2,22 +2,25 @@ import Engine
 
 /// The values that one node has exchanged with one peer, as that node sees them.
 ///
-/// `TrafficAudit` asks it why a message may be redundant. If the node learned 7 from the peer and
-/// now sends 7 to it, that message is *sent back*, and another message with 7 is a *retry*. If it
-/// learned 7 elsewhere, and the peer already has it, the first message took a *second path*.
-///
 /// A node sends values in three ways: in a reply, in a *whole set*, which repeats about all that it
-/// holds, or else in a *push*.
+/// holds, or else in a *push*. An *empty batch* looks like a push, but lists no values.
+///
+/// The history explains why a message was redundant. If the node sends 7, which the peer already
+/// has, the message gets one of these *roles*:
+///
+/// - `retry` if the node has sent 7 to the peer before.
+/// - `sentBack` if the node learned 7 from the peer.
+/// - `secondPath` if the node learned 7 elsewhere, so that 7 reaches the peer by two paths.
 struct LinkHistory: Sendable {
     /// A message from the peer that the node may answer.
     struct Request: Sendable {
         /// The `msg_id`; nil if there is none.
         let id: Int?
-        /// The index of its kind in the audit.
+        /// The type of the message, such as `gossip`, as an index in `TrafficAudit.kinds`.
         let kindIndex: Int
         let arrivedAt: Instant
-        /// The way in which it carries values, such as a push or an empty batch; nil for an error
-        /// and for a control message, such as a heartbeat.
+        /// Says if it is a push, a whole set or an empty batch; nil for any other message, such as
+        /// a heartbeat or an error.
         let habit: SendingHabit?
     }
 
@@ -33,7 +36,7 @@ struct LinkHistory: Sendable {
 
     /// The values that the node has sent to the peer, other than in whole sets and replies.
     private(set) var pushedValues = ValueSet()
-    /// The number of times that those values were pushed.
+    /// The number of values in all pushes, including repeats.
     private(set) var pushedCopyCount = 0
     /// The number of messages that have added to `pushedValues`.
     private(set) var firstPushCount = 0
@@ -56,14 +59,17 @@ struct LinkHistory: Sendable {
         if peerRequests.count > Self.maxRequests { peerRequests.removeFirst() }
     }
 
-    /// Returns the request that a message names in `in_reply_to`. If it names none, returns the
-    /// latest request with values or an empty batch that arrived within `reactionTime`.
+    /// Returns the request that the node's message answers, given the `heading` of that message.
+    ///
+    /// Without an `in_reply_to`, the guess is the latest push, whole set or empty batch that
+    /// arrived within `reactionTime`.
     func request(answeredBy heading: MessageHeading, at now: Instant) -> Request? {
         if let id = heading.inReplyTo { return peerRequests.last { $0.id == id } }
 
         for request in peerRequests.reversed() {
             guard now - request.arrivedAt <= Self.reactionTime else { break }
-            if request.habit != nil { return request }
+            let isAboutValues = request.habit != nil
+            if isAboutValues { return request }
         }
         return nil
     }
@@ -83,7 +89,8 @@ struct LinkHistory: Sendable {
         return role(of: newOnLink)
     }
 
-    /// Does the same as `recordPush` for the values in a reply.
+    /// Records that the node replies with `values`. Returns the role that the reply gets unless it
+    /// brings the peer a new value.
     mutating func recordReply(_ values: [ValueID]) -> MessageRole {
         let newOnLink = values.filter { value in
             let isFirstReply = repliedValues.insert(value)

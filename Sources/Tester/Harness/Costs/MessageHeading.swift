@@ -5,8 +5,9 @@ import Maelstrom
 ///
 /// `{"type":"gossip","msg_id":4,"messages":[1,2]}` has the kind `gossip` and the `id` 4.
 ///
-/// The messages of *our own node*, `maelstrom-broadcast`, have one type, and differ in the verb
-/// under `says`. `{"type":"gossip","repair":true,"says":"graft","about":[7]}` has the kind `graft`.
+/// Most nodes are users' programs, but this project has one too: `maelstrom-broadcast`. It sends
+/// messages for different purposes under the same type, and tells them apart by a verb under
+/// `says`. `{"type":"gossip","repair":true,"says":"graft","about":[7]}` has the kind `graft`.
 struct MessageHeading: Sendable {
     /// The messages that a program presumably sends for one purpose.
     struct Kind: Hashable, Sendable {
@@ -25,9 +26,10 @@ struct MessageHeading: Sendable {
     let inReplyTo: Int?
     /// The keys of all members.
     let memberKeys: [String]
-    /// True if the message has a place for a list of values, even if that list is empty.
+    /// True if a key for values has a list or null, as in `"messages":[1,2]` or `"messages":null`.
     let hasValueList: Bool
-    /// True if our own node has marked the message as not being part of dissemination.
+    /// True for `"repair":true`, with which `maelstrom-broadcast` marks every message that is not
+    /// part of the first spreading of a value.
     let isRepair: Bool
 
     /// Reads the JSON text of a body, and skips what is nested in it:
@@ -43,14 +45,16 @@ struct MessageHeading: Sendable {
         memberKeys = body.members.map(\.key)
         isRepair = body["repair"] == .bool(true)
 
-        // In the outline, every list is empty.
         hasValueList = body.members.contains { member in
-            valueKeys.contains(member.key) && (member.value == .array([]) || member.value == .null)
+            guard valueKeys.contains(member.key) else { return false }
+            // The outline has emptied every list, so `[]` matches any list.
+            return member.value == .array([]) || member.value == .null
         }
 
         let hasAcknowledgementKey = body.members.contains { member in
-            Self.isAcknowledgementKey(member.key) && member.value != .bool(false)
-                && member.value != .null
+            guard Self.isAcknowledgementKey(member.key) else { return false }
+            let isSwitchedOff = member.value == .bool(false) || member.value == .null
+            return !isSwitchedOff
         }
         let name = body["says"]?.string ?? body.type.displayedTypeName
         kind = Kind(
@@ -62,7 +66,7 @@ struct MessageHeading: Sendable {
     }
 }
 
-/// The `type` of a message.
+/// Properties of a string that is the `type` of a message.
 extension String {
     /// The type as a report shows it.
     var displayedTypeName: String { isEmpty ? "untyped" : self }

@@ -1,14 +1,15 @@
-/// The use that a program has made of one kind of message.
+/// The use that a program has made of one *kind* of message, such as all with the type `gossip`.
 ///
 /// Programs name their messages as they like, so the purpose of a kind is inferred from its use.
 /// For example, `got_it` is an acknowledgement if it nearly always follows a message with values.
 ///
-/// A message *spreads* a value if the sender did not get that value from the receiver. A *control
-/// message*, such as an acknowledgement or a heartbeat, spreads no values, and is neither an empty
-/// batch nor an error.
+/// A message *spreads* a value if the sender did not get that value from the receiver. An *empty
+/// batch* looks like a message with values, but lists none: `{"type":"gossip","messages":[]}`. A
+/// *control message*, such as an acknowledgement or a heartbeat, spreads no values, and is neither
+/// an empty batch nor an error. One kind may be used for all three.
 struct MessageKindUsage: Sendable {
     let name: String
-    /// True if the messages have `in_reply_to`, or the name of a reply.
+    /// True if the messages have `in_reply_to`, or a name such as `gossip_ok` or `ack`.
     let isReply: Bool
 
     /// The JSON keys, such as `type` and `messages`, of the messages that have spread a value.
@@ -16,14 +17,16 @@ struct MessageKindUsage: Sendable {
 
     /// The number of control messages of this kind that were sent.
     var controlCount = 0
-    /// The number of them that have arrived.
+    /// The number of control messages of this kind that have arrived.
     var deliveredControlCount = 0
-    /// The number of control messages that came back in reply to them, as `pong` does to `ping`.
+    /// The number of replies to this kind's control messages, if the replies are control messages
+    /// too. For the kind `ping`, it counts the `pong`s.
     var controlReplyCount = 0
 
-    /// The number of *answers*: control messages that were a reaction to values or an empty batch.
+    /// The number of *answers*: control messages of this kind that were sent in reaction to a
+    /// message with values, or to an empty batch.
     var answerCount = 0
-    /// The number of answers, by what they answered: a push, a whole set, and so on.
+    /// The number of answers, by what the other node was doing, such as sending empty batches.
     var answerCountsByHabit: [SendingHabit: Int] = [:]
 
     init(_ kind: MessageHeading.Kind) {
@@ -33,23 +36,27 @@ struct MessageKindUsage: Sendable {
 
     var isError: Bool { name == "error" }
 
-    /// True if some message has spread a value. Listing the values that it confirms is not enough.
+    /// True if some message of this kind has spread a value.
     var spreadsValues: Bool { !keysOfSpreadingMessages.isEmpty }
 
-    /// True if the control messages of this kind are acknowledgements. A heartbeat may follow a
-    /// value by chance, but not nine times out of ten.
+    /// True if the control messages of this kind are acknowledgements.
     var isAcknowledgement: Bool {
         if isReply && !spreadsValues { return true }
+
+        // At least 90 % must be answers. A heartbeat may follow a value by chance, but less often.
         return answerCount * 10 >= controlCount * 9
     }
 
-    /// Returns true if a message without values looks like those with values, as
-    /// `{"type":"gossip","messages":[]}` does.
+    /// Returns true if a message without values is an empty batch, judged by its top-level members.
     func isEmptyBatch(_ heading: MessageHeading) -> Bool {
-        guard !isReply, !heading.isRepair, !heading.kind.hasAcknowledgementKey else { return false }
+        // A reply has another purpose, as has a message with `"repair":true` or `"ack":true`.
+        if isReply || heading.isRepair || heading.kind.hasAcknowledgementKey { return false }
+
+        // The list is present, but empty: `{"type":"gossip","messages":[]}`.
         if heading.hasValueList { return true }
 
-        // Some JSON libraries leave an empty list out.
+        // Some JSON libraries leave an empty list out: `{"type":"gossip"}`. Such a message has no
+        // key that the messages with values lack.
         return spreadsValues && keysOfSpreadingMessages.isSuperset(of: heading.memberKeys)
     }
 }

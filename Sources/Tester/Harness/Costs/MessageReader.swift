@@ -5,9 +5,11 @@ import Workloads
 /// Finds the values and the outcome of each message between real nodes, such as "useful" or
 /// "redundant".
 ///
-/// The report, `explain` and the dashboard all read a run through this type, so that they agree. A
-/// run in progress knows only the values under the plan's `valueKeys`. A finished run may also know
-/// the fields that `ValueFlow` has inferred, such as `gossip.seen`; a `FieldDecoder` then rewrites
+/// The report, `explain` and the dashboard all read a run through this type, so that they agree.
+///
+/// The *values* are the numbers that clients broadcast. A run in progress finds them only under
+/// known JSON keys, such as `messages`. After the run, a search may find them in other *fields*:
+/// `gossip.seen` is the key `seen` in messages of the type `gossip`. A `FieldDecoder` then rewrites
 /// the events with the values in those fields.
 ///
 /// A real node cannot be inspected, but it *shows* that it has a value by sending it, or by listing
@@ -15,21 +17,22 @@ import Workloads
 /// give it to that node, for example because messages carry it under an unknown key.
 package struct MessageReader: Sendable {
     /// A notification. If it is about the delivery of a message, it comes with the outcome.
-    package typealias Reading = (news: ProcessRun.Notification, outcome: MessageOutcome?)
+    package typealias Reading = (notification: ProcessRun.Notification, outcome: MessageOutcome?)
 
+    /// Follows all messages and values, and decides each outcome.
     private(set) var audit: TrafficAudit
     /// The values that are hidden at some node.
     package private(set) var hiddenValues = ValueSet()
 
     private let nodeNames: [String]
-    /// Empty if the workload spreads no values.
+    /// The known keys for values; empty if the workload has no values to spread.
     private let valueKeys: Set<String>
-    /// Nil unless the values are in inferred fields.
+    /// Nil unless a search has found the values in other fields.
     private var decoder: FieldDecoder?
-    /// The values that each node was given, even before a crash.
+    /// The values that clients or messages have given to each node. A crash does not clear them.
     private var givenValues: [ValueSet]
 
-    /// Creates the reader of a run whose values are in `fields` or, without any, in its events.
+    /// Creates a reader. Without `fields`, it takes the values of each message from its event.
     init(_ plan: TestPlan, fields: [String] = []) {
         audit = TrafficAudit(plan)
         nodeNames = plan.nodeNames
@@ -39,8 +42,8 @@ package struct MessageReader: Sendable {
         givenValues = Array(repeating: ValueSet(), count: plan.addresses.count)
     }
 
-    /// True if the messages hide their values. One hidden value is not enough: some JSON libraries
-    /// omit the number 0, which hides just that value.
+    /// True if the values in messages cannot be read, so that no outcome is known. One hidden value
+    /// does not prove this: a JSON library that omits `"message":0` hides only the value 0.
     var areValuesOpaque: Bool { hiddenValues.count > 1 }
 
     /// True if the messages have values, and these explain what the nodes have shown.
@@ -48,7 +51,7 @@ package struct MessageReader: Sendable {
         !areValuesOpaque && audit.kinds.contains(where: \.spreadsValues)
     }
 
-    /// Returns true if the messages that seem to carry `value` may not be all that do.
+    /// Returns true if some message may have carried `value` unnoticed.
     package func mayHideValue(_ value: ValueID) -> Bool {
         areValuesOpaque || hiddenValues.contains(value)
     }
@@ -56,18 +59,19 @@ package struct MessageReader: Sendable {
     /// Reads the next notification, and returns it with its outcome. The `decoder`, if there is
     /// one, may drop it, or add a notification for each value that a node learns.
     @discardableResult
-    package mutating func read(_ news: ProcessRun.Notification) -> [Reading] {
-        guard !valueKeys.isEmpty else { return [(news, nil)] }
+    package mutating func read(_ notification: ProcessRun.Notification) -> [Reading] {
+        guard !valueKeys.isEmpty else { return [(notification, outcome: nil)] }
 
-        let decoded = decoder?.decode(news) ?? [news]
-        return decoded.map { notification in (news: notification, outcome: record(notification)) }
+        let decoded = decoder?.decode(notification) ?? [notification]
+        return decoded.map { (notification: $0, outcome: record($0)) }
     }
 
-    /// Returns the outcome of a message if `news` reports its delivery.
-    private mutating func record(_ news: ProcessRun.Notification) -> MessageOutcome? {
-        switch news {
+    /// Records a notification. If it reports the delivery of a message, returns the outcome.
+    private mutating func record(_ notification: ProcessRun.Notification) -> MessageOutcome? {
+        switch notification {
         case .forwarded(let request):
-            // A node has passed a client's request on, which gives its value to the receiver.
+            // A node has passed on a client's request, such as `{"type":"broadcast","message":3}`.
+            // That gives the value 3 to the receiver.
             if let value = request.body.addedValue,
                 let nodeIndex = nodeNames.firstIndex(of: request.receiver)
             {
@@ -100,6 +104,7 @@ package struct MessageReader: Sendable {
 
         // The values that nodes get and lose.
         case .invoked(let operation):
+            // A client sends a request to a node.
             if case .broadcast(let value) = operation.action {
                 _ = givenValues[operation.node.index].insert(value)
             }
@@ -108,7 +113,8 @@ package struct MessageReader: Sendable {
             _ = givenValues[node.index].insert(value)
         case .learned(let node, let value, from: nil):
             // The value has no sender: it is from a client, or the node has just shown it.
-            if !givenValues[node.index].contains(value) { _ = hiddenValues.insert(value) }
+            let isHidden = !givenValues[node.index].contains(value)
+            if isHidden { _ = hiddenValues.insert(value) }
             audit.recordLocalValue(value, to: node, at: entry.instant)
         case .nodes(let nodes, .killed):
             for node in nodes { audit.recordCrash(node) }

@@ -1,9 +1,10 @@
 import Engine
 
-/// A finer division of `MessageOutcome`, which says why a real node's message was not useful.
+/// The contribution of a message between real nodes to the spreading of values.
 ///
-/// A report counts the roles per value, as in `24 useful, 24 sent back, 32 by a second path, 80
-/// acknowledgements`. The raw values are stored in logs.
+/// It refines `MessageOutcome`: where the outcome is just "redundant", the role says why. A report
+/// gives the number of messages per broadcast value, as in `24 useful, 24 sent back, 32 by a
+/// second path, 80 acknowledgements`. The raw values are stored in logs.
 enum MessageRole: String, CaseIterable, Sendable {
     /// The message brought its receiver a new value.
     case useful
@@ -15,7 +16,7 @@ enum MessageRole: String, CaseIterable, Sendable {
     case wholeSet = "whole-set"
     /// The values were new on the link, but had already arrived by another path.
     case secondPath = "second-path"
-    /// A batch without values.
+    /// A batch without values, such as `{"type":"gossip","messages":[]}`.
     case empty
     /// The message only confirms another message, even if it lists values.
     case acknowledgement
@@ -36,7 +37,7 @@ enum MessageRole: String, CaseIterable, Sendable {
         }
     }
 
-    /// The words that follow a number of such messages.
+    /// The words that follow the count in a report, as in `24 sent back`.
     var label: String {
         switch self {
         case .useful, .undelivered: rawValue
@@ -57,6 +58,7 @@ enum MessageRole: String, CaseIterable, Sendable {
 enum SendingHabit: Sendable {
     /// Sending single values or batches of them.
     case pushing
+    /// Repeating most of the values that the node holds.
     case sendingWholeSets
     case sendingEmptyBatches
     case replyingWithValues

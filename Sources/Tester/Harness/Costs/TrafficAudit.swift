@@ -7,14 +7,14 @@ import Engine
 /// is sent, and counts as undelivered. On arrival it takes the expected role, unless it brings a
 /// new value and so is useful.
 ///
-/// A simulated message declares its purpose. Here, the purpose follows from what the two nodes have
-/// exchanged before. The audit keeps only the messages in flight, so it suits runs of any length.
-/// It runs during the test, because the costliest nodes send more messages than the diagnosis can
-/// keep.
-///
-/// A *kind* is a type of message, such as `gossip` or `gossip_ok`. A *whole set* repeats most of
-/// its sender's values, as anti-entropy does. A *control message*, such as a heartbeat or an
+/// A *kind* is a type of message, such as `gossip` or `gossip_ok`. Values travel in a reply, in a
+/// *whole set*, which repeats most of its sender's values, or else in a *push*. An *empty batch*
+/// looks like a push, but lists no values. A *control message*, such as a heartbeat or an
 /// acknowledgement, spreads no values.
+///
+/// A real message does not declare its purpose, so the purpose is inferred from what the two nodes
+/// have exchanged before. The audit runs during the test, because the costliest nodes send too many
+/// messages to keep for later. It keeps only those in flight, so it suits runs of any length.
 struct TrafficAudit: Sendable {
     /// A sender and a receiver, each a node or a service.
     struct Link: Hashable, Sendable {
@@ -27,21 +27,22 @@ struct TrafficAudit: Sendable {
     /// A message as it is sent.
     struct Transfer: Sendable {
         let link: Link
+        /// The top-level members of the body, such as `type` and `msg_id`.
         let heading: MessageHeading
         let values: [ValueID]
         let sentAt: Instant
     }
 
-    /// The first arrivals of values at nodes.
+    /// Totals over all cases in which a message brought a value to a node that lacked it.
     struct Deliveries: Sendable {
         var count = 0
         /// The number that came in a reply or in a whole set, and not in a push.
         var unpushedCount = 0
         var totalHops = 0
         var maxHops = 0
-        /// The time that the values had spent at their last senders.
+        /// The time from the arrival of a value at the sender until it was sent on, summed.
         var totalWait = TimeSpan.zero
-        /// The longest time from a value's origin to a node.
+        /// The longest time from a value's *origin*, the first node to hold it, to another node.
         var maxLatency = TimeSpan.zero
     }
 
@@ -70,7 +71,7 @@ struct TrafficAudit: Sendable {
     /// The values of one node or service, since its latest crash.
     private struct Holder: Sendable {
         var values = ValueSet()
-        /// Indexed by value.
+        /// Indexed by value. It grows on demand, and a value without an entry reads as all zeros.
         private var arrivals: [Arrival] = []
         /// The first value that the node has sent, and the time.
         var firstSent: (value: ValueID, at: Instant)?
@@ -96,16 +97,16 @@ struct TrafficAudit: Sendable {
     private(set) var deliveries = Deliveries()
     /// The time at which a whole set was last sent; zero if never.
     private(set) var latestWholeSetTime = Instant.zero
-    /// The number of messages, other than replies, since the clients stopped.
+    /// The number of messages, other than replies, sent after `endOfOperations`.
     private(set) var requestCountInRecovery = 0
 
+    /// The time at which the clients stop, and the nodes' time for recovery begins.
     private let endOfOperations: Instant
     private var kindIndices: [MessageHeading.Kind: Int] = [:]
     private var holders: [Holder]
     /// The messages in flight, by their numbers.
     private var inFlight: [Int: InFlight] = [:]
-    /// The messages by role. Acknowledgements count as `control` here; `countsByRole` separates
-    /// them.
+    /// The messages by role, with the acknowledgements still counted as `control`.
     private var roleCounts: [MessageRole: Int] = [:]
     /// The messages by habit. Acknowledgements have no habit.
     private var habitCounts: [SendingHabit: Int] = [:]
@@ -131,13 +132,14 @@ struct TrafficAudit: Sendable {
     /// Returns the number of messages that are due to `habit`, without their acknowledgements.
     func directMessageCount(of habit: SendingHabit) -> Int { habitCounts[habit] ?? 0 }
 
-    /// Returns the messages that `habit` causes each time: 2 if all are acknowledged, 1 if none is.
+    /// Returns the mean cost of one message of `habit` with its acknowledgements: 2 messages if
+    /// each is acknowledged once, and 1 if none is.
     func messagesPerExchange(of habit: SendingHabit) -> Double {
-        var answerCount = 0
+        var acknowledgementCount = 0
         for kind in kinds where kind.isAcknowledgement {
-            answerCount += kind.answerCountsByHabit[habit] ?? 0
+            acknowledgementCount += kind.answerCountsByHabit[habit] ?? 0
         }
-        return 1 + Double(answerCount) / Double(max(1, directMessageCount(of: habit)))
+        return 1 + Double(acknowledgementCount) / Double(max(1, directMessageCount(of: habit)))
     }
 
     /// The number of messages other than pushes, empty batches, whole sets and their
@@ -191,9 +193,9 @@ struct TrafficAudit: Sendable {
         var history = links.removeValue(forKey: transfer.link) ?? LinkHistory()
         defer { links[transfer.link] = history }
 
-        // A value that did not come from the receiver is spread, and not just acknowledged. Noting
-        // the JSON keys of its message makes `spreadsValues` true for the kind from now on, and
-        // lets `classify` recognize an empty batch by its keys.
+        // Listing values that came from the receiver may just acknowledge them. Any other value is
+        // being spread. Once a kind has keys here, its `spreadsValues` is true, and `classify` can
+        // recognize an empty batch by these JSON keys.
         let listsOnlyReceivedValues = transfer.values.allSatisfy(history.receivedValues.contains)
         if !listsOnlyReceivedValues {
             kinds[kindIndex].keysOfSpreadingMessages.formUnion(transfer.heading.memberKeys)
@@ -233,13 +235,12 @@ struct TrafficAudit: Sendable {
         guard let request else { return }
 
         if let habit = request.habit {
-            // It answers values or an empty batch, as an acknowledgement does. A kind whose control
-            // messages nearly all do so `isAcknowledgement`.
+            // The request had values or was an empty batch. If nearly all control messages of a
+            // kind answer such requests, they count as acknowledgements.
             kinds[kindIndex].answerCount += 1
             kinds[kindIndex].answerCountsByHabit[habit, default: 0] += 1
         } else {
-            // It answers another control message, as `pong` does `ping`, and counts towards the
-            // cost of that message's kind.
+            // The request was a control message too: a `pong` adds to the cost of the kind `ping`.
             kinds[request.kindIndex].controlReplyCount += 1
         }
     }
@@ -267,7 +268,8 @@ struct TrafficAudit: Sendable {
         let answersPush =
             kind.isReply
             && history.request(answeredBy: transfer.heading, at: transfer.sentAt)?.habit == .pushing
-        guard kind.spreadsValues, !answersPush else { return (.control, nil) }
+        let onlyAcknowledges = answersPush || !kind.spreadsValues
+        if onlyAcknowledges { return (.control, nil) }
 
         let sender = transfer.link.source.index
         if holders[sender].firstSent == nil {
@@ -287,18 +289,18 @@ struct TrafficAudit: Sendable {
         return (history.recordPush(transfer.values), .pushing)
     }
 
-    /// Returns true if a message repeats the first value that its sender has sent, and has at least
-    /// three quarters as many values as the sender holds.
+    /// Returns true if a message has several values, repeats the first value that its sender has
+    /// sent, and has at least three quarters as many values as the sender holds.
     private func isWholeSet(_ transfer: Transfer) -> Bool {
         guard transfer.values.count > 1 else { return false }
         let sender = holders[transfer.link.source.index]
 
-        // A node's first batch has all its values too, but only a whole set repeats them.
+        // A node's first round of pushes has all its values too. Only a later repeat counts.
         guard let first = sender.firstSent, transfer.sentAt - first.at > Self.burstDuration,
             transfer.values.contains(first.value)
         else { return false }
 
-        // The node may not have read its latest messages yet.
+        // Some values may be missing, because the node may not have read its latest messages yet.
         return transfer.values.count * 4 >= sender.values.count * 3
     }
 
@@ -325,6 +327,8 @@ struct TrafficAudit: Sendable {
         // A message counts once, however many copies arrive, and is useful if any copy was.
         let isUseful = newValueCount > 0 || message.role == .useful
         let role = isUseful ? .useful : message.expectedRole
+
+        // Move the message from the count of its previous role, at first `undelivered`.
         addToCount(-1, of: message.role, kindIndex: message.kindIndex)
         addToCount(1, of: role, kindIndex: message.kindIndex)
 

@@ -5,23 +5,27 @@ import Text
 
 /// The result of a `TrafficAudit`, as reports show it and the log stores it: how many messages were
 /// useful, retries, acknowledgements and so on, and the advice on how to send fewer.
+///
+/// These categories are a message's *role*. Its *outcome* is coarser: several roles, such as
+/// "retry" and "sent back", share the outcome "redundant". A *value* is a number that a client has
+/// broadcast; it must be found in the JSON of the messages before they can be given roles.
 package struct TrafficFindings: Hashable, Sendable {
     /// The number of messages with each role; empty if the values could not be found.
     var countsByRole: [MessageRole: Int] = [:]
     /// True if a node got a *hidden* value: one that no message to that node seemed to contain.
     var hasHiddenValues = false
-    /// The fields in which a later search found values, such as `gossip.seen`; empty for none.
+    /// The places in which a search after the run found values; empty for none. `gossip.seen` is
+    /// the key `seen` in messages of the type `gossip`.
     var valueFields: [String] = []
-    /// The lines of the recommendation; empty unless the run has missed a limit.
+    /// The lines of the advice; empty unless the run has missed a limit.
     var advice: [String] = []
-    /// The msgs/op that the recommendation would leave; nil without one.
+    /// The messages per client operation if the advice were followed; nil without advice.
     ///
     /// Logs of version 0.12.0 have advice without this number. Such advice is not shown, because it
     /// can make a node lose values.
     var predictedCost: Double?
 
-    /// The messages by outcome, which is coarser than a role: a retry is merely redundant. Nil if
-    /// the values could not be found.
+    /// The number of messages with each outcome; nil if the values could not be found.
     package var outcomes: OutcomeCounts? {
         guard !countsByRole.isEmpty else { return nil }
 
@@ -30,7 +34,8 @@ package struct TrafficFindings: Hashable, Sendable {
         return outcomes
     }
 
-    /// The counts that `outcomes` merges: each redundant role, acknowledgements and errors.
+    /// The details that `outcomes` leaves out: the roles of the redundant messages, and the
+    /// acknowledgements and errors among those with the outcome "control".
     package var outcomeBreakdown: [(label: String, count: Int)] {
         MessageRole.allCases.compactMap { role in
             let isDetail = role.outcome == .redundant || role == .acknowledgement || role == .error
@@ -39,7 +44,8 @@ package struct TrafficFindings: Hashable, Sendable {
         }
     }
 
-    /// Returns the roles that matter as a list, such as `24 useful, 24 acknowledgements`.
+    /// Returns the messages per value by role, such as `24 useful, 24 acknowledgements`. Roles
+    /// that round to 0 are left out.
     func breakdownText(per valueCount: Int) -> String {
         var parts: [String] = []
         for role in MessageRole.allCases {
@@ -67,7 +73,8 @@ extension TrafficFindings {
         ]
     }
 
-    /// Reads the findings; nil if the log has none. Any member may be missing.
+    /// Reads the findings; nil if the log has none. Any member may be missing, and a count that is
+    /// not positive or absurdly large is skipped.
     ///
     ///     {"counts":{"useful":20},"hidden-values":true,"advice":[]}
     init?(_ json: JSONValue?) {

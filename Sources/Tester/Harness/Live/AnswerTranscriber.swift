@@ -8,18 +8,20 @@ import Workloads
 /// An answer has only the new content of a reply: if a node's reads return `[0, 1]` and then
 /// `[0, 1, 2]`, the second answer is `[2]`. Its form depends on the workload:
 ///
-/// - If it *spreads values* (broadcast, g-set), the answer is a list of values.
-/// - If it *has keys* (logs, registers), the answer is a `KeyedAnswer`.
+/// - If it *spreads values* (broadcast, g-set), the answer is a list of values. Clients number the
+///   values from 0, and adding one to a g-set counts as a broadcast too.
+/// - If it *has keys*, the answer is a `KeyedAnswer`: messages in Kafka-style logs, or the reads
+///   and writes of registers or lists.
 /// - Otherwise, the answer is the reply's number, if it has one, as with a counter.
 struct AnswerTranscriber: Sendable {
     private let workload: any MaelstromWorkload
-    /// The number of values that clients have broadcast.
+    /// The number of values that clients have broadcast. Other numbers in a reply are ignored.
     private var valueCount = 0
     /// The values that replies of each node have shown.
     private var shownValues: [ValueSet]
     /// The pending requests by operation number; only for workloads with keys.
     private var pendingRequests: [Int: JSONObject] = [:]
-    /// The highest offsets that clients have polled from each node, by key.
+    /// The highest offset that clients have polled, by node index and then by the log's key.
     private var highestPolledOffsets: [[Int: Int]]
 
     init(workload: any MaelstromWorkload, nodeCount: Int) {
@@ -28,7 +30,7 @@ struct AnswerTranscriber: Sendable {
         highestPolledOffsets = Array(repeating: [:], count: nodeCount)
     }
 
-    /// Notes a client's request.
+    /// Notes that a client begins an operation. `message` has the JSON of its request.
     mutating func begin(_ operation: ClientOperation, _ message: ClientMessage?) {
         if case .broadcast = operation.action { valueCount += 1 }
         if workload.hasKeys, case .request(let body, _)? = message {
@@ -42,10 +44,11 @@ struct AnswerTranscriber: Sendable {
     /// Makes all values in the next reply of `node` count as new.
     mutating func forgetValues(shownBy node: NodeID) { shownValues[node.index] = ValueSet() }
 
-    /// Returns the event for a completed operation, with the new content of its reply.
+    /// Returns the event for a completed operation, with the new content of the reply in `message`.
     mutating func completion(
         _ entry: TimedEvent, of operation: ClientOperation, _ message: ClientMessage?
     ) -> RecordedEvent {
+        // With keys, the meaning of a reply depends on its request.
         if let request = pendingRequests.removeValue(forKey: operation.number) {
             let answer = message?.reply.flatMap { reply in
                 keyedAnswer(in: reply, to: request, from: operation.node)
@@ -55,9 +58,10 @@ struct AnswerTranscriber: Sendable {
 
         var answer: Recording.Answer?
         if case .values(let values, _, _)? = message {
-            // The list in the reply to a read has already been parsed into a set.
+            // The reply to a read, whose list of values has already been parsed into a set.
             answer = .values(newlyShown(values, byNodeAt: operation.node.index))
         } else if let reply = message?.reply {
+            // Any other reply is still plain JSON.
             answer = self.answer(in: reply, to: operation)
         }
         return RecordedEvent(entry.event, at: entry.instant, answer: answer)
@@ -68,13 +72,15 @@ struct AnswerTranscriber: Sendable {
     private mutating func answer(
         in reply: JSONObject, to operation: ClientOperation
     ) -> Recording.Answer? {
+        // A reply about keys gets here only if its request is unknown, and then has no answer.
         if workload.hasKeys { return nil }
         if !workload.spreadsValues { return reply["value"]?.integer.map { .number($0) } }
 
         let listed = workload.values(shownBy: reply, to: operation.action)
         let nodeIndex = operation.node.index
-        let newValues = listed.valueIDs(below: valueCount).filter {
-            shownValues[nodeIndex].insert($0)
+        let newValues = listed.valueIDs(below: valueCount).filter { value in
+            let isNew = shownValues[nodeIndex].insert(value)
+            return isNew
         }
         return .values(newValues)
     }
@@ -95,15 +101,19 @@ struct AnswerTranscriber: Sendable {
     private mutating func keyedAnswer(
         in reply: JSONObject, to request: JSONObject, from node: NodeID
     ) -> KeyedAnswer? {
+        // The workload extracts the operation's result from the reply, and then interprets it.
         let result = workload.historyValue(of: reply, to: request)
         let answer = workload.keyedAnswer(result, to: request.type)
+
+        // Only answers about logs are reduced. A *sighting* is a message at an offset of a log,
+        // which the reply to a send or to a poll has shown.
         guard case .messages(let sightings)? = answer else { return answer }
 
         let newSightings = sightings.filter { sighting in
-            // A sighting is a message at an offset of a log, from either a send or a poll.
             let isFromSend = sighting.isNew
             if isFromSend { return true }
 
+            // Offsets start at 0, so -1 stands for a log that has not been polled.
             let highestOffset = highestPolledOffsets[node.index][sighting.key] ?? -1
             highestPolledOffsets[node.index][sighting.key] = max(highestOffset, sighting.offset)
             return sighting.offset > highestOffset

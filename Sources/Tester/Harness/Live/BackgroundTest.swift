@@ -10,34 +10,38 @@ import Synchronization
 /// `takeUpdates`. These calls only touch the shared state. In each turn of its event loop, the
 /// run's thread takes the commands and the speed from that state, and publishes a new `Status`.
 ///
+/// The nodes run in *virtual time*: while all of them sleep, their clock can be paused, slowed down
+/// or sped up. A *mistake* is a node's misbehaviour, such as an exit. An *anomaly* is a violation
+/// of the workload's guarantees, such as a lost write.
+///
 /// The nodes are killed when this object is deinitialized.
 package final class BackgroundTest: Sendable {
     /// A snapshot of the run.
     package struct Status: Sendable {
         /// The events since the previous snapshot.
         package var events: [RecordedEvent] = []
-        /// All mistakes so far, except withdrawn mistakes.
+        /// All mistakes so far, except those that have since proved false.
         package var mistakes: [Mistake] = []
         /// The time up to which all events are known; zero until all nodes are ready.
         package var now = Instant.zero
-        /// The faults in force.
+        /// The injected faults in force, such as a partition.
         package var faults: [Fault] = []
         /// True if `ClusterCommand.heal` would end one of the faults.
         package var isHealable = false
         /// The run's folder; nil until it is created.
         package var runFolder: String?
-        /// The counterexample of the first anomaly; nil until an anomaly is detected.
+        /// The operations that prove the first anomaly; nil until an anomaly is detected.
         package var counterexample: Counterexample?
         /// The verdict, once the run is over.
         package var judgement: Judgement?
-        /// True if the latest step reached its event, and false if it reached its time limit; nil
-        /// during a step, or if there was none.
+        /// Nil unless the run is paused after a `Step`. True if the event that the step waited for
+        /// has occurred, and false if the time limit came first.
         package var hasReachedStepEvent: Bool?
         /// True if the run has paused at a mistake since the previous snapshot.
         package var hasPausedAtMistake = false
-        /// The reason why the nodes need real time; nil as long as their speed can be chosen.
+        /// The reason why the nodes cannot run in virtual time; nil as long as they can.
         package var realTimeReason: String?
-        /// The rerun that replaces this run once it is over; nil if the result stands.
+        /// A repetition of the run, if the tester may be to blame for its result; otherwise nil.
         package var rerun: Rerun?
         /// The reason why the run could not begin, or why its log is cut off; nil if there is none.
         package var failure: String?
@@ -46,7 +50,7 @@ package final class BackgroundTest: Sendable {
         package init() {}
     }
 
-    /// A part of the run after which the run pauses.
+    /// A part of the run that lasts until a chosen event or a time limit. Then the run pauses.
     ///
     /// The nodes' thread decides when a step ends, because the screen would notice the event too
     /// late.
@@ -115,14 +119,15 @@ package final class BackgroundTest: Sendable {
         var isWanted = true
         /// The commands that the run has not applied yet.
         var commands: [LiveCommand] = []
+        /// Initially real time.
         var pace = Pace.speed(1_000)
-        /// The user's latest setting, which is kept so that repeating it does not arm again.
+        /// The caller's latest setting. Only a change from false to true arms the breakpoint.
         var wantsPauseAtMistake = false
         /// True if the next mistake pauses the run.
         var isBreakpointArmed = false
         var status = Status()
 
-        /// The speed in thousandths of the wall clock's; nil for as fast as possible.
+        /// The speed in thousandths of real time; nil for as fast as possible.
         var speed: Int? { status.hasPausedAtMistake ? 0 : pace.speed }
 
         /// Pauses the run if the breakpoint is armed.
@@ -141,7 +146,8 @@ package final class BackgroundTest: Sendable {
         /// False if the caller has ended the run.
         var isWanted: Bool { mailbox.withLock { $0.isWanted } }
 
-        /// Updates the status and the pace after a turn of `run` that has returned `news`.
+        /// Updates the status and the pace after a turn of `run` that has returned `news`. The
+        /// `transcriber` converts the news into events for the dashboard.
         func publish(
             _ news: [ProcessRun.Notification], of run: TestRun,
             using transcriber: inout EventTranscriber
@@ -152,16 +158,19 @@ package final class BackgroundTest: Sendable {
             let realTimeReason = processRun.machine.virtualTimeObstacle
             let faults = processRun.simulation?.faults ?? []
             let isHealable = processRun.simulation?.isHealable ?? false
-            // The diagnosis after the last event is no part of the run.
+            // The clock goes on while a finished run is diagnosed, so use its recorded end.
             let knownUntil = run.state == .over ? run.record.end : now
 
             mailbox.withLock { mailbox in
                 for notification in news {
                     switch notification {
                     case .counterexample(let counterexample):
+                        // An anomaly triggers the breakpoint too.
                         mailbox.status.counterexample = counterexample
                         mailbox.noteMistake()
-                    case .mistake where run.state == .running: mailbox.noteMistake()
+                    case .mistake where run.state == .running:
+                        // A mistake during startup or after the end causes no pause.
+                        mailbox.noteMistake()
                     default: break
                     }
                 }
@@ -181,6 +190,7 @@ package final class BackgroundTest: Sendable {
     }
 
     private let shared = SharedState()
+    /// Lets `stop` wait for the run's thread.
     private let work = DispatchGroup()
 
     // MARK: The caller's side
@@ -191,7 +201,8 @@ package final class BackgroundTest: Sendable {
         let queue = DispatchQueue(label: "nodes", qos: .userInteractive)
         queue.asyncWithSignalStack(group: work) { [shared] in
             do {
-                try plan.build?.run(for: plan.program) { shared.isWanted }
+                // First run the user's build command, if there is one.
+                try plan.build?.run(for: plan.program, while: { shared.isWanted })
                 Self.awaitProgram(at: plan.program, shared)
                 Self.perform(try TestRun(plan, storingIn: root), shared)
             } catch let failure as Build.Failure {
@@ -278,8 +289,10 @@ package final class BackgroundTest: Sendable {
     /// Runs turns until the run is over or no longer wanted, and then publishes its verdict.
     private static func perform(_ run: TestRun, _ shared: SharedState) {
         var transcriber = EventTranscriber(run.record.plan)
+        // Look for anomalies during the run, and report the cause of the first if it can be found.
         run.reportFirstAnomaly(checkInterval: .milliseconds(5), reportsCause: true)
 
+        // In thousandths of real time; nil for as fast as possible.
         var speed: Int?
         while run.state.isActive {
             let (commands, wantedSpeed, isWanted) = shared.mailbox.withLock { mailbox in
@@ -308,7 +321,8 @@ package final class BackgroundTest: Sendable {
         }
     }
 
-    /// Returns the maximum time between two checks for commands, at a speed in thousandths.
+    /// Returns the maximum time between two checks for commands, at a speed in thousandths: 10 ms
+    /// up to five times real time, and 50 ms above that or at full speed (nil).
     private static func maxTurnDuration(at speed: Int?) -> TimeSpan {
         let fiveTimesRealTime = 5_000
         if let speed, speed <= fiveTimesRealTime { return .milliseconds(10) }

@@ -6,15 +6,18 @@ import Workloads
 /// Converts the notifications from a run of real nodes into the events of a recording, which the
 /// dashboard shows.
 ///
-/// It adds each message's body and outcome, and turns a node's exit into a `killed` event. An
-/// `AnswerTranscriber` reduces each reply to a client to its new content.
+/// It adds each message's body and outcome, such as "redundant". It reduces each reply to a client
+/// to an *answer*, which has only the new content of the reply.
+///
+/// A *fault* kills, pauses, restarts or resumes nodes on purpose. A node's program may also *exit*
+/// on its own. The run reports an exit as a `Mistake`, and the recording shows it as a kill.
 package struct EventTranscriber: Sendable {
     private let workload: any MaelstromWorkload
     private let nodeNames: [String]
     private var answers: AnswerTranscriber
     /// The nodes that exited on their own, and that no fault has killed or restarted since.
     private var exitedNodes = NodeSet()
-    /// Finds the values in each message between nodes, and its outcome, such as "redundant".
+    /// Finds the values in each message between nodes, and decides its outcome.
     private var reader: MessageReader
 
     /// Creates the transcript of a new run, or of the finished run in the log at `path`.
@@ -27,7 +30,10 @@ package struct EventTranscriber: Sendable {
 
     /// Returns the events to record; none if the notification does not affect the recording.
     package mutating func transcribe(_ notification: ProcessRun.Notification) -> [RecordedEvent] {
-        reader.read(notification).compactMap { recordedEvent(for: $0.news, outcome: $0.outcome) }
+        // The reader may drop the notification, or add one for each value that a node learns.
+        reader.read(notification).compactMap { reading in
+            recordedEvent(for: reading.notification, outcome: reading.outcome)
+        }
     }
 
     // MARK: Events
@@ -37,13 +43,16 @@ package struct EventTranscriber: Sendable {
     ) -> RecordedEvent? {
         switch notification {
         case .event(let entry, let text, let message):
+            // `text` is the JSON body of a message between nodes. `message` is a client's request,
+            // or the reply to it.
             guard var event = basicEvent(for: entry, message) else { return nil }
             event.shortDescription = summary(of: entry.event, text: text, message)
             event.body = MessageBody(entry.event, text: text, message)
             event.outcome = outcome
 
-            // A value is hidden if a node shows it, although no client or message seemed to bring
-            // it. With several such values, the outcomes of messages cannot be known.
+            // A value is *hidden* if a node proves to have it, although no client or message seemed
+            // to bring it. With several hidden values, the messages are *opaque*: their values
+            // cannot be read.
             event.hasHiddenValues = !reader.hiddenValues.isEmpty
             event.areOutcomesKnown = !reader.areValuesOpaque
             return event
@@ -55,7 +64,7 @@ package struct EventTranscriber: Sendable {
     }
 
     /// Returns a summary of an event's message, such as `write "n" 3` or `error 20`; nil for
-    /// workloads whose messages are shown as values.
+    /// workloads such as broadcast, whose messages are shown as the values that they carry.
     private func summary(of event: RunEvent, text: [UInt8]?, _ message: ClientMessage?) -> String? {
         if workload.spreadsValues { return nil }
 
@@ -63,12 +72,14 @@ package struct EventTranscriber: Sendable {
         case (.invoked, .request(let body, _)?):
             return body.bodySummary
         case (.completed, .reply(let body, _)?) where !workload.hasKeys:
+            // With keys, as in logs and registers, the event's answer has the reply's content.
             return body.replySummary
         case (.sent, _):
             guard let text, let body = (try? JSONValue(parsing: text[...]))?.object else {
                 return nil
             }
-            return body["in_reply_to"] == nil ? body.bodySummary : body.replySummary
+            let isReply = body["in_reply_to"] != nil
+            return isReply ? body.replySummary : body.bodySummary
         default:
             return nil
         }
@@ -102,7 +113,7 @@ package struct EventTranscriber: Sendable {
     private mutating func faultEvent(
         _ change: NodeChange, of nodes: NodeSet, at instant: Instant
     ) -> RecordedEvent? {
-        // A node that has exited is already down, and cannot be paused.
+        // A node that has exited is already down, so it cannot be killed, paused or resumed.
         let notExited = nodes.intersection(exitedNodes.complement(nodeCount: nodeNames.count))
 
         switch change {
@@ -111,21 +122,23 @@ package struct EventTranscriber: Sendable {
             for node in nodes { exitedNodes.remove(node) }
             return RecordedEvent(.nodes(nodes, change), at: instant)
         case .killed:
-            // From now on, the nodes count as killed, and all values in their replies are new.
+            // From now on, even an exited node counts as killed. A killed node loses its values, so
+            // all values in its next reply are new.
             for node in nodes {
                 exitedNodes.remove(node)
                 answers.forgetValues(shownBy: node)
             }
-        default: break
+        case .paused, .resumed: break
         }
 
         if notExited.isEmpty { return nil }
         return RecordedEvent(.nodes(notExited, change), at: instant)
     }
 
-    /// Returns the event for a node's exit; nil for other mistakes.
+    /// Returns the event for a node's exit; nil for other mistakes, and for a known exit.
     private mutating func exitEvent(for mistake: Mistake) -> RecordedEvent? {
-        guard mistake.kind == .ended, let nodeIndex = nodeNames.firstIndex(of: mistake.node) else {
+        let isExit = mistake.kind == .ended
+        guard isExit, let nodeIndex = nodeNames.firstIndex(of: mistake.node) else {
             return nil
         }
         let node = NodeID(nodeIndex)
