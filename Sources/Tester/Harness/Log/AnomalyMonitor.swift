@@ -5,7 +5,8 @@ import Platform
 import Synchronization
 import Workloads
 
-/// Detects the first anomaly in a history, such as a stale read, while the run is in progress.
+/// Detects the first anomaly, such as a stale read, while a test of real nodes is in progress. It
+/// looks at the *history*: the requests of the clients and their outcomes.
 ///
 /// The run's thread hands over the clients' events with `observe`, and polls `firstAnomaly` or
 /// `isProvenInvalid`. The monitor checks in its own thread, because checking could delay the nodes'
@@ -13,12 +14,13 @@ import Workloads
 final class AnomalyMonitor: Sendable {
     private struct ClientEvent: Sendable {
         let entry: TimedEvent
+        /// The JSON of the request or the reply; nil if the event has none.
         let message: ClientMessage?
     }
 
     /// The state that the two threads share.
     private struct State: Sendable {
-        /// The events that the judge has not seen yet.
+        /// The events that no check has taken yet.
         var pendingEvents: [ClientEvent] = []
         /// The number of all events so far, pending or not.
         var eventCount = 0
@@ -34,23 +36,26 @@ final class AnomalyMonitor: Sendable {
     private static let maxEvents = 200_000
 
     private let state: Mutex<State>
+    /// Builds the history from the events, and runs the workload's checker on it.
     private let judge: Mutex<Judge>
     private let queue = DispatchQueue(label: "anomalies", qos: .utility)
     /// Returns real time in nanoseconds. The nodes' time may be virtual.
     private let clock: @Sendable () -> UInt64
     private let minPauseNanoseconds: UInt64
-    /// True if each wrong reply proves that the run is not valid.
+    /// True if one wrong reply proves that the run is not valid, as in `echo` and `unique-ids`.
     private let judgesEachReply: Bool
 
-    /// Creates the monitor for a new run; nil if the workload is judged only by its final reads.
-    /// Checks are at least `checkInterval` apart.
+    /// Creates the monitor for a new run, with checks at least `checkInterval` apart. Returns nil
+    /// for a set or a counter, which is judged only by the *final reads* at the end of the run.
     init?(
         _ plan: TestPlan, checkInterval: TimeSpan = .milliseconds(5),
         clock: @escaping @Sendable () -> UInt64 = { DispatchTime.now().uptimeNanoseconds }
     ) {
+        // Registers and logs have keys. Sets, counters and logs have final reads.
         let isJudgedOnlyByFinalReads = !plan.workload.hasKeys && plan.workload.hasFinalReads
         if isJudgedOnlyByFinalReads { return nil }
 
+        // Without keys, only the workloads whose requests are independent of each other remain.
         judgesEachReply = !plan.workload.hasKeys
         self.clock = clock
         minPauseNanoseconds = UInt64(checkInterval.microseconds) * 1_000
@@ -58,7 +63,8 @@ final class AnomalyMonitor: Sendable {
         judge = Mutex(plan.judge)
     }
 
-    /// The first anomaly that no later operation can disprove; nil if there is none yet.
+    /// The first anomaly that makes the history invalid (`isForbidden`), and that no later
+    /// operation can disprove (`isCertain`); nil if there is none yet.
     var firstAnomaly: Anomaly? { state.withLock { $0.firstAnomaly } }
 
     /// True if the run can no longer be valid.
@@ -67,7 +73,8 @@ final class AnomalyMonitor: Sendable {
     /// Waits for a check in progress.
     func wait() { queue.sync {} }
 
-    /// Collects the client events in `news`, and starts a check if it is due.
+    /// Collects the clients' events among the run's latest notifications, and starts a check if one
+    /// is due.
     func observe(_ news: [ProcessRun.Notification], at now: Instant) {
         let realTime = clock()
         let startsCheck = state.withLock { state in
@@ -78,8 +85,8 @@ final class AnomalyMonitor: Sendable {
                 state.eventCount += 1
             }
 
-            guard realTime >= state.nextCheck, !state.isChecking, !state.pendingEvents.isEmpty
-            else { return false }
+            let isCheckDue = realTime >= state.nextCheck && !state.pendingEvents.isEmpty
+            guard isCheckDue, !state.isChecking else { return false }
             state.isChecking = true
             return true
         }
@@ -114,7 +121,8 @@ final class AnomalyMonitor: Sendable {
                 _ = judge.record(event.entry.event, at: event.entry.instant, event.message)
             }
 
-            // Pending requests may have taken effect. The run continues, so only a copy is ended.
+            // The event `finished` makes the judge count the pending requests, which may have taken
+            // effect. The run continues, so only a copy of the judge gets this event.
             var endedCopy = judge
             _ = endedCopy.record(.entered(.finished), at: now, nil)
             return endedCopy.verdict(isPartial: true).findings

@@ -10,7 +10,8 @@ import Workloads
 struct FinalReads: Sendable {
     private var valuesByNode: [NodeID: ValueSet] = [:]
 
-    /// Adds an event of the recovery period, which begins once all earlier requests have ended.
+    /// Keeps the values in the reply if `event` completes a read. Pass only events of the recovery
+    /// period, which begins once all earlier requests have ended.
     mutating func record(
         _ event: RunEvent, _ message: ClientMessage?, of workload: any MaelstromWorkload
     ) {
@@ -18,12 +19,14 @@ struct FinalReads: Sendable {
             let reply = message?.reply
         else { return }
 
+        // Clients add the values 0, 1, 2 and so on. Whatever cannot be such a value is dropped.
         let numbers = workload.values(shownBy: reply, to: .read).compactMap(\.integer)
         valuesByNode[operation.node] = ValueSet(numbers.compactMap(ValueID.init(ofClient:)))
     }
 
-    /// Returns the first of `count` values that one read shows and another lacks; nil if they
-    /// agree.
+    /// Returns the lowest value that one read shows and another lacks; nil if there is none.
+    /// Clients have added `count` values, so a node has made up any value from `count` on, and it
+    /// is ignored.
     func firstMissingValue(below count: Int) -> ValueID? {
         var shownByAnyNode = ValueSet()
         for values in valuesByNode.values { shownByAnyNode.formUnion(values) }

@@ -5,8 +5,13 @@ package import Engine
 ///     VALID        no acknowledged value was lost, but too slow and too costly for 3d
 ///     cause        The nodes are too slow: the slowest value took 8 hops of 100 ms.
 ///
-/// A run is *valid* if Maelstrom would accept it. To *pass* a challenge such as 3d, it must also
-/// keep the challenge's limits, and show no *defect*: a proof that the nodes are broken.
+/// A run is *valid* if Maelstrom would accept it. The *checker* decides that from the clients'
+/// operations. A *mistake* is something wrong that the tester saw a node do.
+///
+/// A *challenge*, such as 3d, is an exercise with a prescribed test, and may have *limits* on
+/// latency and messages. To *pass* it, a run must be valid, keep the limits, and show no *defect*:
+/// a proof that the nodes are broken. A run with a *gap*, such as another node count than the
+/// challenge's or a machine that was too busy, is *not judged* in the challenge.
 package struct Judgement: Hashable, Sendable {
     /// The verdict in capitals, such as `VALID`.
     package internal(set) var verdictWord: String
@@ -19,26 +24,27 @@ package struct Judgement: Hashable, Sendable {
     package internal(set) var checkerFinding: String?
     /// The proof that the nodes are broken, even if the run is valid; nil if there is none.
     package internal(set) var defect: String?
-    /// The name of the run's own challenge; nil for none.
+    /// The name of the run's *own challenge*, for which the user has started it; nil for none.
     package internal(set) var challengeName: String?
-    /// The verdicts in that challenge, and in the others whose limits are meant for the run.
+    /// The results in the run's own challenge, and in each other challenge with limits whose
+    /// cluster and load the run has.
     package internal(set) var challengeResults: [ChallengeResult] = []
     /// A mistake that Maelstrom accepts in a valid run, as a clause; nil if there is none.
     package internal(set) var toleratedMistake: String?
     /// The warning that a busy machine may have added to a failure; nil if there is none.
     package internal(set) var busyMachineWarning: String?
-    /// The counterexample of the first anomaly; nil if there is none, or if a mistake explains
-    /// more.
+    /// The operations that prove the worst anomaly, such as a stale read; nil if there is none, or
+    /// if a mistake explains the wrong result.
     package internal(set) var counterexample: Counterexample?
     /// The mistake that explains the verdict; nil if there is none.
     package internal(set) var cause: Mistake?
     /// The mistakes to report, one of each kind, the worst first.
     package internal(set) var mistakes: [Mistake] = []
-    /// Maelstrom's stable latencies.
+    /// The times after which the broadcast values appeared in all reads.
     package internal(set) var stableLatencies = LatencyHistogram(ofMilliseconds: [])
 
-    /// The results of which the run must pass one: that in its own challenge or, if it has none,
-    /// all `challengeResults`.
+    /// The results that decide whether the run passes: the result in its own challenge or, without
+    /// an own challenge, all `challengeResults`. One passed result is enough.
     package var decisiveResults: [ChallengeResult] {
         challengeResults.filter { challengeName == nil || $0.name == challengeName }
     }
@@ -48,38 +54,32 @@ package struct Judgement: Hashable, Sendable {
         challengeResults.first { $0.name == challengeName }
     }
 
-    /// The missed limits that keep the run from passing; empty if it may still pass a challenge.
+    /// The missed limits that keep the run from passing; empty if the run misses no limit in one of
+    /// the `decisiveResults`.
     package var exceededLimits: [ChallengeLimits.Excess] {
         let excessesByChallenge = decisiveResults.map(\.overallVerdict.excesses)
         let mayPassSomeChallenge = excessesByChallenge.contains(where: \.isEmpty)
         return mayPassSomeChallenge ? [] : excessesByChallenge.flatMap(\.self)
     }
 
-    /// The reasons why the run is not judged; empty if it has passed or failed. Such a *gap* is,
-    /// for example, another node count than the challenge's, or a machine that was too busy.
+    /// The gaps that keep the run from being judged; empty if it has passed or failed.
     package var reasonsNotJudged: [ChallengeVerdict.Gap] {
         let verdicts = decisiveResults.map(\.overallVerdict)
         if verdicts.contains(.passed) { return [] }
 
         let gapsByChallenge = verdicts.map(\.gaps).filter { !$0.isEmpty }
-        if challengeName != nil { return gapsByChallenge.first ?? [] }
+        let hasOwnChallenge = challengeName != nil
+        if hasOwnChallenge { return gapsByChallenge.first ?? [] }
 
         // A run without a challenge is free to have other settings, so only a busy machine counts.
-        return Self.busyMachineGaps(ifInAllOf: gapsByChallenge)
-    }
-
-    /// Returns the first challenge's gaps that an idle machine would close; empty unless every
-    /// challenge in the list has such a gap.
-    private static func busyMachineGaps(ifInAllOf gapsByChallenge: [[ChallengeVerdict.Gap]])
-        -> [ChallengeVerdict.Gap]
-    {
+        // It counts only if it affects every challenge that has gaps.
         let busyGapsByChallenge = gapsByChallenge.map { gaps in gaps.filter(\.isBusyMachine) }
         if busyGapsByChallenge.contains(where: \.isEmpty) { return [] }
         return busyGapsByChallenge.first ?? []
     }
 
-    /// Returns the judgement on a run that could not start. It has no verdict, but counts as
-    /// invalid.
+    /// Returns the judgement on a run that could not start. Unlike other judgements without a
+    /// verdict, it has `isValid` false.
     package static func failure(_ reason: String) -> Judgement {
         Judgement(verdictWord: "NO VERDICT", reason: reason, isValid: false)
     }

@@ -12,10 +12,11 @@ struct MessageDiagram {
     /// The number of messages in the picture, which keeps its file below 1 MB.
     static let maxMessages = 500
 
-    /// True if the workload's messages carry values. Otherwise each body gets a summary instead.
+    /// True if the nodes spread a set of values, as in `broadcast`. In other workloads, each
+    /// message is labelled with a summary of its body, such as `write "n" 3`.
     private let hasValues: Bool
-    /// The sender, receiver and fate of the first messages. A record's `eventNumber` is its index
-    /// in `bodies`.
+    /// The sender, receiver and fate of the first messages. Each record's `eventNumber` is the
+    /// index of its body in `bodies`.
     private var log = MessageLog()
     private var bodies: [MessageBody?] = []
     /// The number of messages in the whole run, including those that are not drawn.
@@ -23,7 +24,8 @@ struct MessageDiagram {
 
     init(_ plan: TestPlan) { hasValues = plan.workload.spreadsValues }
 
-    /// Adds an event. `text` is the body of a message between nodes.
+    /// Adds an event. `text` is the body of a message between nodes, and `message` is a client's
+    /// request or the reply to it.
     mutating func record(_ entry: TimedEvent, text: [UInt8]?, _ message: ClientMessage?) {
         switch entry.event {
         case .sent, .invoked, .completed, .failed, .timedOut:
@@ -35,8 +37,10 @@ struct MessageDiagram {
             // Other events, such as a delivery, may still concern a message in the picture.
             break
         }
-        // The log uses the number only for the events that are messages.
-        log.fold(entry.event, number: messageCount - 1, at: entry.instant)
+
+        // The log ignores the number unless the event is a new message.
+        let indexOfLatestMessage = messageCount - 1
+        log.fold(entry.event, number: indexOfLatestMessage, at: entry.instant)
     }
 
     /// Returns the picture, with a title such as `broadcast, 5 nodes`.
@@ -70,7 +74,8 @@ extension MessageBody {
         case .request(let body, _), .reply(let body, _):
             self.init(body.bytes)
         case .values(let values, let key, var reply):
-            // A body is cut off after `maxLength` bytes, and a value with its comma takes at least
+            // The reply to a read, whose list of values is kept apart and belongs under `key`. A
+            // body is cut off after `maxLength` bytes, and a value with its comma takes at least
             // two, so further values would never be shown.
             let keptValues = values.prefix(Self.maxLength / 2)
             reply[key] = .array(keptValues.map { JSONValue($0.index) })

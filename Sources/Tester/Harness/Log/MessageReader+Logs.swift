@@ -3,24 +3,27 @@ import Formats
 import Maelstrom
 import Workloads
 
-/// Reads the messages of a run from its log.
+/// Lets a `MessageReader`, which finds the broadcast values in the messages between nodes, work on
+/// the log of a finished run.
 ///
 /// Nodes may carry values in fields that the tester infers only at the end of a run. The last line
-/// of the log lists these *value fields*:
+/// of the log lists these *value fields*, here the field `seen` of `gossip` messages:
 ///
 ///     {…,"event":"end",…,"traffic":{…,"value-fields":["gossip.seen"]}}
 extension MessageReader {
     /// Creates the reader for the log at `path`, with the value fields from its last line. A pipe
-    /// cannot be read ahead, so it has none.
+    /// cannot be read twice, so a log from a pipe gets no value fields.
     package init(_ plan: TestPlan, loggedAt path: String) {
         let hasValues = plan.workload.spreadsValues
-        let mayHaveFields = hasValues && path != "-" && !TextFile.mayBlock(path: path)
+        let isStandardInput = path == "-"
+        let mayHaveFields = hasValues && !isStandardInput && !TextFile.mayBlock(path: path)
 
-        // The caller reads the whole log, and reports what is wrong with it.
+        // Errors are ignored here, because the caller reads the whole log and reports them.
         let findings = mayHaveFields ? try? Self.trafficFindings(loggedAt: path) : nil
         self.init(plan, fields: findings?.valueFields ?? [])
     }
 
+    /// Returns the member `traffic` of the log's last line; nil if there is none.
     private static func trafficFindings(loggedAt path: String) throws -> TrafficFindings? {
         var lines = try LineReader(path: path)
         var lastLine: LineReader.Line?
@@ -28,7 +31,7 @@ extension MessageReader {
         return TrafficFindings(try lastLine?.json?.value(at: "traffic"))
     }
 
-    /// Reads all notifications in the log at `path`.
+    /// Passes everything that the log at `path` reports, such as a sent message, to this reader.
     mutating func readLog(at path: String) throws {
         var lines = try LineReader(path: path)
         guard let header = try lines.next()?.json else { return }

@@ -58,13 +58,14 @@ extension ProcessRun.Notification {
             let advice = line.value(at: "advice")?.string
         else { return nil }
 
+        // The log joins the lines of evidence into one string, which is not split again.
         let evidence = line.value(at: "evidence")?.string.map { [$0] } ?? []
         return Mistake(kind, of: node, at: time, finding, evidence: evidence, advice: advice)
     }
 }
 
 extension Mistake {
-    /// Returns the log line that reports the mistake or, with `withdrawn`, withdraws it.
+    /// Returns the log line for the mistake. `event` is `"mistake"` or `"withdrawn"`.
     func json(as event: String = "mistake") -> JSONValue {
         [
             "at-us": JSONValue(at.microseconds),

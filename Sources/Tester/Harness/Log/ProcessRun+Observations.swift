@@ -4,8 +4,13 @@ import Workloads
 /// Gathers the observations for the report at the end of a run, while the nodes are still alive.
 ///
 /// An *observation* is a fact that names no cause, such as `the final reads lack values: 3 of 10 at
-/// n0, 2 at n1, 2 at n2`. A *stall* is a node that has stopped answering some type of request. A
-/// *stopped sender* has stopped sending some type of message, although clients kept it busy.
+/// n0, 2 at n1, 2 at n2`. The `Diagnosis` finds such facts in the run's messages, and this file
+/// selects those that are worth reporting.
+///
+/// A *stall* is a node that has stopped answering some type of request. A *stopped sender* has
+/// stopped sending some type of message, although clients kept it busy. Both count as *stuck*. A
+/// *message storm* is far more messages than any protocol needs. During the *setup*, the tester
+/// waits for the nodes' replies to `init` and `topology`.
 extension ProcessRun {
     /// Returns the observations that explain the result in `record`, in report order. A passing run
     /// has none, except about endless retransmissions.
@@ -16,10 +21,11 @@ extension ProcessRun {
         var found: [Observation] = []
         if needsExplanation(record, symptoms: symptoms) {
             found += symptoms
-            found += observeFailure(diagnosis, stalls: stalls, isPartial: record.isPartial)
+            found += observeFailure(diagnosis, stalls: stalls, wasEndedEarly: record.isPartial)
         }
         found += observeTraffic(diagnosis, in: record)
 
+        // The kinds are declared in report order.
         return Observation.Kind.allCases.flatMap { kind in found.filter { $0.kind == kind } }
     }
 
@@ -37,18 +43,21 @@ extension ProcessRun {
         return symptoms
     }
 
-    /// Returns true if the run has failed, the nodes have a defect, or a client got no reply.
+    /// Returns true if the run has failed, something proves the nodes broken (a *defect*), or a
+    /// client got no reply.
     private func needsExplanation(_ record: TestRecord, symptoms: [Observation]) -> Bool {
         if record.hasEndedInFailure { return true }
         if record.defect != nil || symptoms.contains(where: \.isDefect) { return true }
+
+        // A `blocked` node answers no client while it waits for another node.
         return record.mistakesToReport.contains { $0.kind == .noReply || $0.kind == .blocked }
     }
 
-    /// Returns the standard error and the stacks of the nodes that are stuck, and what the messages
-    /// show about the failure. If a *message storm* (far more messages than any protocol needs) has
-    /// ended the run, it returns only standard error, and `observeTraffic` reports on the messages.
+    /// Returns the standard error of the nodes that are stuck or have exited, the stack traces of
+    /// the stuck nodes, and what the messages show about the failure. After a message storm, it
+    /// returns only standard error, and `observeTraffic` reports on the messages.
     private func observeFailure(
-        _ diagnosis: Diagnosis, stalls: [Diagnosis.Stall], isPartial: Bool
+        _ diagnosis: Diagnosis, stalls: [Diagnosis.Stall], wasEndedEarly: Bool
     ) -> [Observation] {
         let stoppedSenders = diagnosis.stoppedSenders(among: nodesThatStillSend(despite: stalls))
         let stuckIndices = indicesOfStuckNodes(stalls: stalls, stoppedSenders: stoppedSenders)
@@ -58,7 +67,7 @@ extension ProcessRun {
         if monitor.hasMessageStorm { return found }
 
         // After Ctrl-C there is no time for stacks.
-        if !isPartial { found += takeStackObservations(ofNodesAt: Set(stuckIndices).sorted()) }
+        if !wasEndedEarly { found += takeStackObservations(ofNodesAt: Set(stuckIndices).sorted()) }
         guard isPastSetup else { return found }
 
         let aboutMessages = [
@@ -89,8 +98,9 @@ extension ProcessRun {
         return names.compactMap(plan.nodeNames.firstIndex)
     }
 
-    /// Returns the observations on endless retransmissions and, after a message storm or a missed
-    /// limit, on the number of messages.
+    /// Returns the observations on endless retransmissions and on the number of messages. The
+    /// number matters only after a message storm, or if a valid run misses a limit of its
+    /// challenge, such as 30 messages per operation.
     private func observeTraffic(_ diagnosis: Diagnosis, in record: TestRecord) -> [Observation] {
         var found: [Observation] = []
         if record.isJudged || monitor.hasMessageStorm,
@@ -99,7 +109,8 @@ extension ProcessRun {
             found.append(retransmission)
         }
 
-        let isValidButOverLimit = record.exitStatus == 0 && !record.judgement.exceededLimits.isEmpty
+        let isValid = record.exitStatus == 0
+        let isValidButOverLimit = isValid && !record.judgement.exceededLimits.isEmpty
         let areCostsRelevant = monitor.hasMessageStorm || isValidButOverLimit
         if areCostsRelevant, let costs = diagnosis.observationOfCosts() { found.append(costs) }
         return found

@@ -22,26 +22,32 @@ struct ResultsEDN {
         var length: Int { prefix.utf8.count + value.length }
     }
 
-    /// The way to write a value, which the key above it selects. It also holds for the elements of
-    /// a list.
+    /// The way to write a value, which the key above it selects. The elements of a list have the
+    /// notation of the list.
     private struct Notation {
         /// True for `[1 2]` in place of `(1 2)`.
         var hasSquareBrackets = false
-        /// True if the keys of a map are the JSON text of values, such as the quantile 0.5.
+        /// True if the keys of a map stand for values, not names: `{"0.5":80}` becomes `{0.5 80}`.
         var hasValuesAsKeys = false
         /// True if `"unknown"` becomes `:unknown`, the only verdict that is an EDN keyword.
         var isVerdict = false
-        /// True if the value came from a node, so that the keys within it select no notation.
+        /// True if the value contains data from a node, such as a reply. A node may use any key, so
+        /// the keys within the value select no notation.
         var isFromNode = false
 
-        /// Returns the notation of the member `key` of a map that has this notation.
+        /// Returns the notation of the member `key` of a map that has this notation. The keys are
+        /// those of Maelstrom's results.
         func below(_ key: String) -> Notation {
             if isFromNode { return Notation(isFromNode: true) }
 
             return switch key {
+            // The ranges in which a counter may end, and the keys whose registers have failed.
             case "acceptable", "failures": Notation(hasSquareBrackets: true)
+            // The lowest and the highest ID that the nodes have generated.
             case "range": Notation(hasSquareBrackets: true, isFromNode: true)
+            // Wrong replies, and the last reads of a counter.
             case "errors", "final-reads": Notation(isFromNode: true)
+            // Maps by quantile, by duplicated value, and (`results`) by a register's key.
             case "stable-latencies", "lost-latencies", "duplicated", "results":
                 Notation(hasValuesAsKeys: true)
             case "valid?": Notation(isVerdict: true)
@@ -134,12 +140,13 @@ struct ResultsEDN {
         return text
     }
 
-    /// Appends the text, which begins in `column`; nil for a single line.
+    /// Appends the text, which begins in `column`. If `column` is nil, the text stays on one line.
     private func write(at column: Int?, into text: inout String) {
         switch form {
         case .scalar(let scalar):
             text += scalar
         case .collection(let open, let close, let elements):
+            // Without an indent, the elements and all that they contain stay on one line.
             let indent = indentOfElements(whenAt: column)
             let space = indent.map { "\n" + String(repeating: " ", count: $0) } ?? " "
             let isMap = open == "{"

@@ -6,7 +6,7 @@ import Platform
 import SystemPackage
 import Text
 
-/// The folder of one run, with its log, history, results and the nodes' standard error.
+/// The folder of one test run, with its log, history, results and the nodes' standard error.
 ///
 /// As in Maelstrom, its path is `store/WORKLOAD/TIME`, and `store/latest` and `store/current` link
 /// to it:
@@ -22,11 +22,11 @@ package final class RunStore {
     /// A file that grows with the run.
     private struct AppendOnlyFile {
         let descriptor: FileDescriptor
-        /// The marker that follows the last line while the file is unfinished.
+        /// The text that follows the last line while the file is unfinished; empty for none.
         ///
-        /// A history needs it, because a verdict without the final reads could be wrong in either
-        /// direction. Every write ends with the marker, which the next write replaces and a
-        /// finished run removes. The marker thus survives `kill -9` and copying.
+        /// A history needs a marker, because a verdict on a history that lacks its last reads could
+        /// be wrong in either direction. Every write ends with the marker, which the next write
+        /// replaces and a finished run removes. The marker thus survives `kill -9` and copying.
         let marker: [UInt8]
         /// The buffered bytes that have not been written yet.
         var buffer: [UInt8] = []
@@ -70,8 +70,8 @@ package final class RunStore {
         let path: String
         let target: String
 
-        /// Creates or redirects the link. `--store` may name any folder, so anything at `path`
-        /// other than a link to a run is the user's, and stays.
+        /// Creates or redirects the link. The option `--store` may name any folder, so `path` may
+        /// already hold something of the user's. Only a link to a run is replaced.
         func update() {
             Folder.updateSymbolicLink(path, to: target) { oldTarget in
                 SourceTree.isRunFolderName(oldTarget.pathParts.name)
@@ -181,7 +181,7 @@ package final class RunStore {
 
     // MARK: Writing
 
-    /// Appends whole lines to the log.
+    /// Appends to the log the bytes that `write` adds, which must be whole lines.
     func append(_ write: (inout [UInt8]) -> Void) {
         guard failure == nil else { return }
         write(&log.buffer)
@@ -196,10 +196,11 @@ package final class RunStore {
         }
     }
 
-    /// Appends a line to the history for each operation: its outcome or, if it is open, its
-    /// request. The form is Maelstrom's, so Elle, Porcupine and Maelstrom can check our verdicts.
+    /// Appends a line to the history for each operation: its outcome or, if it has none yet, its
+    /// request. The format is Maelstrom's, so other checkers (Elle, Porcupine and Maelstrom itself)
+    /// can verify our verdicts.
     func append(_ operations: [HistoryOperation]) {
-        // While the file is out of `history`, its buffer grows without being copied.
+        // `take` moves the file out of `history`, so that its buffer grows without being copied.
         guard failure == nil, var file = history.take() else { return }
         for operation in operations {
             operation.writeEDNEntry(into: &file.buffer, writeReadValues: Self.writeReadValues)
@@ -210,7 +211,8 @@ package final class RunStore {
         if needsFlush { flush() }
     }
 
-    /// Appends the `ValueSet` of a read, with spaces between the values: `0 1 4`.
+    /// Appends the values that a read has returned, with spaces between them: `0 1 4`. The history
+    /// keeps them without a type, but they are a `ValueSet`.
     private static func writeReadValues(_ values: any Sendable, into bytes: inout [UInt8]) {
         let start = bytes.count
         for value in values as? ValueSet ?? ValueSet() {
@@ -233,7 +235,7 @@ package final class RunStore {
         }
     }
 
-    /// Flushes the history, and removes the marker that prevents it from being judged.
+    /// Flushes the history, and removes its marker. A history with the marker cannot be judged.
     func finishHistory() {
         flush()
         attempt { try history?.removeMarker() }
@@ -250,8 +252,9 @@ package final class RunStore {
         }
     }
 
-    /// Sets `failure` if the disk is full. The last page of the log may still have room when nodes
-    /// can no longer write to standard error.
+    /// Sets `failure` if the disk is full, which it tests by writing a small file. Writing the log
+    /// is no such test: its last disk block may still have room when nodes can no longer write to
+    /// standard error.
     func checkDiskSpace() {
         let filler = Array(repeating: UInt8(ascii: " "), count: 16 * 1_024)
         attempt { try writeTemporary(filler) { _ in } }
@@ -277,41 +280,5 @@ package final class RunStore {
         } catch {
             failure = SystemFailure("\(error)")
         }
-    }
-
-    // MARK: Finding stored logs
-
-    /// Returns the path of the log if `path` is the folder of a run, and otherwise `path` itself.
-    package static func logPath(in path: String) -> String {
-        let log = "\(path)/log.ndjson"
-        return LineFile.exists(at: log) ? log : path
-    }
-
-    /// Returns true if the log at `path` belongs to an interrupted or ongoing run. Reads only the
-    /// log's first bytes and its end. The log of a finished run has these lines:
-    ///
-    ///     {"trace":1,…}
-    ///     {…,"event":"entered","phase":"finished"}
-    ///     {…,"event":"end",…,"failure":null,…}
-    package static func isUnfinished(logAt path: String) -> Bool {
-        let headerStart = #"{"trace":"#.utf8
-        let firstBytes = FilePart(of: path, atMost: Int64(headerStart.count)).bytes
-        guard firstBytes.elementsEqual(headerStart) else { return false }
-
-        let tailLength: Int64 = 1 << 20
-        let tail = FilePart(
-            of: path, atMost: tailLength, start: { fileLength in max(0, fileLength - tailLength) })
-        let linesFromEnd = tail.bytes.split(separator: UInt8(ascii: "\n")).reversed().lazy.map {
-            (try? JSONValue(parsing: $0)) ?? .null
-        }
-        guard let lastLine = linesFromEnd.first, lastLine.value(at: "event") == "end" else {
-            return true
-        }
-
-        // A run whose nodes never got ready has a failure.
-        if lastLine.value(at: "failure")?.string != nil { return false }
-
-        let lastPhaseChange = linesFromEnd.first { $0.value(at: "event") == "entered" }
-        return lastPhaseChange?.value(at: "phase") != "finished"
     }
 }

@@ -5,7 +5,8 @@ import Formats
 import Maelstrom
 import Workloads
 
-/// The plan as the *header*, the first line of a run's log (see `docs/reference/traces.md`):
+/// Writes and reads the settings of a test run as the *header*, the first line of the run's log
+/// (see `docs/reference/traces.md`). Most members are named after options of `gossip-lab test`:
 ///
 ///     {"trace":1,"version":"0.10.0","engine":4,"nodes":["n0","n1","n2"],"command":["./node"],
 ///      "workload":"broadcast","challenge":"3b","availability":null,"clients":3,"scenario":{…}}
@@ -16,6 +17,7 @@ extension TestPlan {
     var json: JSONValue {
         let formatVersion: JSONValue = 1
         var members: [(String, JSONValue)] = [("trace", formatVersion)]
+        // The members `version` and `engine`.
         members += Provenance.current.jsonMembers
         members += [
             ("nodes", .array(nodeNames.map { .string($0) })),
@@ -35,7 +37,9 @@ extension TestPlan {
         if let topologyFormat { members.append(("topology-format", .string(topologyFormat))) }
         if isStressed { members.append(("stress", true)) }
         if isForgiving { members.append(("forgiving", true)) }
+        // With `--seq-kv correct`, the key-value service never goes back in time for a client.
         if hasMonotonicSeqKV { members.append(("seq-kv", "correct")) }
+        // The keys under which messages between nodes carry values, unless they are the default.
         if valueKeys != workload.valueKeys {
             let keys = valueKeys.sorted().map { JSONValue.string($0) }
             members.append(("value-keys", .array(keys)))
@@ -65,6 +69,7 @@ extension TestPlan {
             throw ValidationError("it names \(names.count) nodes, not \(scenario.nodeCount)")
         }
 
+        // An old log may have no command. The program is then empty.
         let command = header.stringElements(at: "command")
         self.init(
             program: command.first ?? "", names: names, workload: workload, scenario: scenario)
@@ -78,6 +83,7 @@ extension TestPlan {
         let models = modelNames.compactMap { ConsistencyModel(named: $0) }
         if !models.isEmpty { options.consistencyModels = models }
 
+        // Options such as `"key-count":3`. A number that is not positive leaves the default.
         for (option, keyPath) in WorkloadOptions.numericOptions {
             if let number = header.value(at: option.rawValue)?.integer, number > 0 {
                 options[keyPath: keyPath] = number

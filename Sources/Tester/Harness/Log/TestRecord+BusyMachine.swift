@@ -3,19 +3,22 @@ import Formats
 
 /// Tells whether the machine was so busy that it, and not the nodes, may be to blame for a result.
 ///
-/// There are two signs: `lateness`, the time that the machine has lost in the run, and `cpuWait`,
-/// the time for which a node has waited for a CPU.
+/// There are two signs. `lateness` is the time by which the machine has held up the tester itself,
+/// and `cpuWait` is the longest total time for which a node has waited for a CPU.
 extension TestRecord {
-    /// A warning that a busy machine may have caused the run's failure. It is given if the lost
-    /// time is at least 10 % of the run, and at least 1 s. A proven anomaly rules it out, because
-    /// no delay can cause one.
+    /// A warning that a busy machine may have caused the run's failure. It is given if the run has
+    /// a verdict (`isJudged`), and the lost time is at least 10 % of the run and at least 1 s. A
+    /// proven anomaly, such as a stale read, rules the warning out, because no delay can cause an
+    /// anomaly.
     var busyMachineWarning: String? {
         guard isJudged, let lateness else { return nil }
 
-        let duration = plan.scenario.workload.timeLimit ?? end.sinceStart
+        let timeUntilLastEvent = end.sinceStart
+        let duration = plan.scenario.workload.timeLimit ?? timeUntilLastEvent
         let hasLostMuchTime = lateness.total >= max(.seconds(1), duration / 10)
         guard hasLostMuchTime, !hasProvenAnomaly else { return nil }
 
+        // The first sentence says how much time was lost.
         return "\(lateness.text). That can delay messages and fire the time-outs of correct nodes, "
             + "so repeat the test on an idle machine"
     }

@@ -6,14 +6,18 @@ import Workloads
 
 /// Judges a run in the challenges, and explains the limits that it has missed.
 ///
-/// A *challenge* prescribes a workload, a cluster and a load. Challenges 3d and 3e also have
-/// *limits* on the latency and on the messages per operation. A missed limit gets a cause such as
-/// `The nodes are too slow: the slowest value took 8 hops of 100 ms.`
+/// A *challenge* is an exercise that prescribes a workload, a cluster and a load. A run's *own*
+/// challenge is the one for which the user has started it. Challenges 3d and 3e also have *limits*
+/// on the latency and on the messages per operation. A missed limit gets a cause such as `The nodes
+/// are too slow: the slowest value took 8 hops of 100 ms.`
 extension TestRecord {
     // MARK: Verdicts
 
     /// Returns the verdict in the run's own challenge. An undisturbed run with the cluster and the
     /// load of 3d and 3e also gets a verdict in each challenge that has limits for its workload.
+    ///
+    /// `isValid` is Maelstrom's verdict, or nil if there is none. `findings` come from the checker
+    /// of the clients' operations.
     func challengeResults(isValid: Bool?, _ findings: Findings) -> [ChallengeResult] {
         let isUndisturbed = !plan.scenario.hasFaults && !plan.isStressed
         let doLimitsApply = ChallengeLimits.areMeant(for: plan.scenario) && isUndisturbed
@@ -22,6 +26,7 @@ extension TestRecord {
             return doLimitsApply && challenge.limits != nil
                 && challenge.workload.name == plan.workload.name
         }
+        // A run that did not reach its end, or in which a node exited, is not measured.
         let metrics = isJudged ? limitedMetrics(with: findings) : [:]
 
         return challenges.map { challenge in
@@ -29,8 +34,8 @@ extension TestRecord {
                 plan.scenario, measurements.disturbances, isValid: isValid,
                 measuring: { metrics[$0] })
 
-            // The delays of a busy machine may explain a missed limit, but not if the links alone
-            // take longer than the limit.
+            // The time lost to a busy machine (`lateness`) may explain a missed limit, but not if
+            // the links alone take longer than the limit.
             evidence.lateness = lateness
             if doLimitsApply { evidence.longestPathTime = longestPathTime }
 
@@ -46,7 +51,8 @@ extension TestRecord {
         }
     }
 
-    /// Returns the messages per operation, and the quantiles of the stable latency.
+    /// Returns the measurements that limits apply to: the messages per operation, and the quantiles
+    /// of the *stable latency*, the time until a value appears in all reads.
     private func limitedMetrics(with findings: Findings) -> [Metric: Double] {
         var metrics: [Metric: Double] = [:]
         metrics[.messagesPerOperation] = measurements.traffic.messagesPerOperation
@@ -56,10 +62,12 @@ extension TestRecord {
         return metrics
     }
 
-    /// The time on the links in use between the two most distant nodes; nil if values may also
-    /// travel through services, or in forwarded requests of clients.
+    /// The time that a message needs between the two most distant nodes, on the links that the
+    /// nodes have used. Nil if values may also travel through a service such as `lin-kv`, or in
+    /// clients' requests that nodes have forwarded.
     private var longestPathTime: TimeSpan? {
-        // Services are numbered after the nodes.
+        // `receiversByNode[i]` holds all to whom node i has sent. Services are numbered after the
+        // nodes.
         let nodeCount = receiversByNode.count
         let usesServices = receiversByNode.joined().contains { $0.index >= nodeCount }
         guard !usesServices, forwardCount == 0 else { return nil }
@@ -69,10 +77,36 @@ extension TestRecord {
         return plan.scenario.network.latency.mean * Int64(diameter)
     }
 
+    /// True if the run's challenge requires partitions, and the run has had none that counts. A
+    /// partition counts if:
+    ///
+    /// - It is random (from the `nemesis`), and the run has no scheduled `faults`.
+    /// - It lasts as long as the default recovery period, or for half of the time limit if that is
+    ///   shorter. The recovery period is the time within which even slow batches must be sent.
+    /// - It lasts until the clients stop. After an earlier end, the next request could prompt the
+    ///   repair that a node otherwise lacks.
+    package var lacksPartitions: Bool {
+        guard plan.requiresPartitions else { return false }
+
+        let scenario = plan.scenario
+        let arePartitionsRandom =
+            scenario.faults.isEmpty && scenario.nemesis.families.contains(.partition)
+        // Clients work until `timeLimit`. `separation` is the period of the latest partition.
+        guard arePartitionsRandom, let timeLimit = scenario.workload.timeLimit,
+            let separation = measurements.disturbances.latestSeparation
+        else { return true }
+
+        let defaultRecoveryPeriod = Scenario().recovery
+        let requiredLength = min(defaultRecoveryPeriod, timeLimit / 2)
+        let beginsEarlyEnough = separation.lowerBound.sinceStart <= timeLimit - requiredLength
+        let lastsUntilClientsStop = separation.upperBound.sinceStart >= timeLimit
+        return !(beginsEarlyEnough && lastsUntilClientsStop)
+    }
+
     // MARK: Causes of missed limits
 
-    /// Returns a cause for each kind of limit among `excesses`, that of the latency first. They
-    /// share their advice.
+    /// Returns the causes of the missed limits in `excesses`: `tooSlow` for the latencies, and then
+    /// `tooCostly` for the messages. Both have the same advice.
     func causes(of excesses: [ChallengeLimits.Excess]) -> [Mistake] {
         let advice = adviceOnLimits.joined(separator: "\n")
 
@@ -111,14 +145,17 @@ extension TestRecord {
         let messagesPerValue = measurements.traffic.serverSendCount.textPerValue(valueCount)
         let total = "sent \(messagesPerValue) messages per value"
 
+        // A role is "useful", "sent back" and so on. Roles are unknown if no values were found.
         guard let trafficFindings, !trafficFindings.countsByRole.isEmpty else { return total }
         return "\(total): \(trafficFindings.breakdownText(per: valueCount))"
     }
 
+    /// The lines of advice on how to keep the limits.
     private var adviceOnLimits: [String] {
         var lines = trafficFindings?.advice ?? []
 
-        // Advice without a prediction comes from version 0.12.0, and can make a node lose values.
+        // A log of version 0.12.0 has advice without a predicted cost. That advice is not shown,
+        // because it can make a node lose values.
         let isOutdated = !lines.isEmpty && trafficFindings?.predictedCost == nil
         if isOutdated { lines = ["This log is from an earlier version. Test again to get advice."] }
 
@@ -137,11 +174,18 @@ extension TestPlan {
     fileprivate func options(differingFrom challenge: Challenge) -> [String] {
         var names: [String] = []
         if workload.name != challenge.workload.name { names.append("workload") }
-        if challenge.requiresTotalAvailability && availability != 1 { names.append("availability") }
+
+        let mustAllRequestsSucceed = availability == 1
+        if challenge.requiresTotalAvailability && !mustAllRequestsSucceed {
+            names.append("availability")
+        }
         if !checksConsistencyModel(of: challenge) { names.append("consistency-models") }
+        // Stress delays messages on purpose, and limits are meant for an undisturbed run.
         if isStressed && challenge.limits != nil { names.append("stress") }
+        // A `seq-kv` service that never goes back in time makes the test easier.
         if hasMonotonicSeqKV { names.append("seq-kv") }
 
+        // Options such as `key-count`, unless the workload ignores them.
         for (name, _) in options.nonDefaultNumericOptions {
             let affectsWorkload = workload.supportedOptions.contains { $0.rawValue == name }
             if affectsWorkload { names.append(name) }

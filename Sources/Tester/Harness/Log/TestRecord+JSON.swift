@@ -14,10 +14,11 @@ import Workloads
 extension TestRecord {
     // MARK: Results
 
-    /// The results with Maelstrom's names.
+    /// The results. They use Maelstrom's names, such as `net` for the counts of messages.
     package var json: JSONValue {
         let net = measurements.traffic.json(
             forwardCount: forwardCount, outcomes: trafficFindings?.outcomes)
+        // The results begin with the versions of the program and of its engine.
         var members = Provenance.current.jsonMembers
         members += [
             ("scenario", plan.scenario.json),
@@ -39,13 +40,20 @@ extension TestRecord {
             members.append((ChallengeResult.jsonKey, result.json))
         }
 
+        // A run that was aborted or ended early, or in which a node exited, is not judged.
         members.append(("valid?", isJudged ? verdict.validity.json : "unknown"))
         return JSONValue(members: members)
     }
 
     // MARK: Writing the end line
 
-    /// The last line of the log.
+    /// The last line of the log. Keys that end in `-us` hold microseconds.
+    ///
+    /// - `ends`: the nodes that exited on their own, such as `n0 ended with status 3`.
+    /// - `skipped-us`: the time that was skipped because all nodes were idle (*virtual time*).
+    /// - `real-time`: the reason why virtual time was unavailable.
+    /// - `observations`: facts for the report that name no cause.
+    /// - `slowest-path`: the hops of the slowest value, and the time that it waited on its way.
     var endJSON: JSONValue {
         [
             "at-us": JSONValue(end.microseconds),
@@ -63,7 +71,8 @@ extension TestRecord {
     }
 
     /// The *lateness* is the time that the run lost to a busy machine. The `hidden` members are the
-    /// amounts by which that may have lowered the measured latencies and messages per operation.
+    /// amounts by which the lost time may have lowered the measured latencies and messages per
+    /// operation. `timed-msgs-per-op` counts the messages that timers may have prompted.
     private var latenessJSON: JSONValue {
         guard let lateness else { return .null }
         let hidden = lateness.possibleUnderstatement
@@ -118,7 +127,8 @@ extension TestRecord {
         self.lateness = lateness
     }
 
-    /// Reads `{"hops":2,"wait-us":450000}`.
+    /// Reads `{"hops":2,"wait-us":450000}`. A path with a negative or absurdly large number is
+    /// ignored.
     private mutating func readSlowestPath(_ json: JSONValue) {
         let plausible = 0..<(1 << 40)
         guard let hopCount = json.value(at: "hops")?.integer, plausible.contains(hopCount),

@@ -7,8 +7,11 @@ import Workloads
 ///
 ///     VALID        no acknowledged value was lost, but too slow and too costly for 3d
 ///
-/// The `verdict` is Maelstrom's, and rests on the checker's *findings*. A *mistake* is something
-/// wrong that the tester saw a node do, and the *cause* is the mistake that explains the verdict.
+/// The `verdict` is Maelstrom's, and rests on the *findings* of the checker of the clients'
+/// operations. A *mistake* is something wrong that the tester saw a node do, and the *cause* is the
+/// mistake that explains the verdict. A *defect* is a proof that the nodes are broken, even in a
+/// valid run. A *challenge*, such as 3d, is an exercise that may have *limits* on latency and
+/// messages.
 extension TestRecord {
     /// The verdict in words. It is recomputed on each access until the run ends.
     package var judgement: Judgement {
@@ -17,9 +20,8 @@ extension TestRecord {
         let findings = verdict.findings
 
         var judgement = headline(for: verdict, cause: cause)
-        if isJudged && verdict.validity != .unknown {
-            judgement.isValid = verdict.validity == .valid
-        }
+        let isValidityKnown = isJudged && verdict.validity != .unknown
+        if isValidityKnown { judgement.isValid = verdict.validity == .valid }
         judgement.cause = cause
         judgement.mistakes = mistakesToReport
         judgement.defect = defect
@@ -27,16 +29,20 @@ extension TestRecord {
         judgement.challengeResults = challengeResults(isValid: judgement.isValid, findings)
         judgement.stableLatencies = LatencyHistogram(ofMilliseconds: findings.stableLatencies)
 
+        // A decisive cause explains the wrong result. Without such a cause, show the operations
+        // that prove the result wrong.
         let hasDecisiveCause = cause?.kind.isDecisive ?? false
         if !hasDecisiveCause, let anomaly = findings.worstForbiddenAnomaly {
             judgement.counterexample = Counterexample(anomaly, in: plan)
         }
 
-        // A defect may be the reason for the missed limits, so it stays the only cause.
+        // Missed limits are reported only for correct nodes. A defect may be the reason why the
+        // limits were missed, so it is reported alone.
         let isValid = judgement.isValid ?? false
         let areNodesCorrect = isValid && judgement.defect == nil
         if areNodesCorrect && !judgement.exceededLimits.isEmpty { addMissedLimits(to: &judgement) }
 
+        // Correct nodes have a cause only if they have missed a limit.
         let hasFailed = !areNodesCorrect || judgement.cause != nil
         if hasFailed { judgement.busyMachineWarning = busyMachineWarning }
         return judgement
@@ -58,7 +64,7 @@ extension TestRecord {
         judgement.cause = causes.first
         judgement.mistakes += causes
 
-        // With a tolerated mistake, the reason already contains a "but".
+        // If Maelstrom has tolerated a mistake, the reason is already "as in Maelstrom, but …".
         let conjunction = judgement.toleratedMistake == nil ? ", but " : "; also "
         let complaints = causes.map { $0.kind == .tooSlow ? "too slow" : "too costly" }
         let challenges = judgement.decisiveResults.map(\.name).joined(separator: " or ")
@@ -75,8 +81,8 @@ extension TestRecord {
     /// 4. Otherwise Maelstrom's verdict, with the `cause` or else the checker's finding.
     private func headline(for verdict: Verdict, cause: Mistake?) -> Judgement {
         if let failure {
-            // An aborted run reports why it was aborted, whatever else the nodes did. For a run
-            // that never started, the mistake of a node is preferred.
+            // A run that has started reports why it was aborted, whatever else the nodes did. A run
+            // that never started reports the mistake of a node instead, if there is one.
             let hasStarted = eventCount > 0
             let reason = hasStarted ? failure : (cause?.clause ?? failure)
             return Judgement(verdictWord: "NO VERDICT", reason: reason)
@@ -102,8 +108,8 @@ extension TestRecord {
         return Judgement(verdictWord: word, reason: cause.clause, checkerFinding: verdict.reason)
     }
 
-    /// Returns a reason such as `both nodes ended by themselves: n0 ended with status 3`. Without a
-    /// `cause`, it lists the first exits.
+    /// Returns the reason for a run in which nodes have exited, such as `both nodes ended by
+    /// themselves: n0 ended with status 3`. Without a `cause`, it lists the first exits.
     private func reasonAfterExits(cause: Mistake?) -> String {
         let exitCount = nodeExits.count
         guard let cause else {
@@ -131,8 +137,10 @@ extension TestRecord {
         if let defect { return defect }
 
         let mistakes = mistakesToReport
+        // A consequence, such as a missing reply, is a mistake that may merely follow from another.
         if let mistake = mistakes.first(where: { !$0.kind.isConsequence }) { return mistake.clause }
 
+        // Only consequences are left, if there are any mistakes. Sum them up by the time-outs.
         let unansweredCount = measurements.traffic.timeOutCount
         guard !mistakes.isEmpty, unansweredCount > 0 else { return nil }
         return "\(unansweredCount) of \(verdict.total.all) requests had no answer"

@@ -8,10 +8,12 @@ import Workloads
 /// The output that scripts written for Maelstrom expect: the files `results.edn` and `jepsen.log`,
 /// and a last line such as `Everything looks good! …`.
 extension TestRecord {
-    /// The contents of `results.edn`: Maelstrom's parts in its layout.
+    /// The contents of `results.edn`: the members of our JSON results that Maelstrom also has, in
+    /// Clojure's notation.
     ///
-    /// `workload` precedes `net`, which has a `lost-count` of messages that Maelstrom lacks.
-    /// Scripts that take the first `:lost-count` thus get the checker's.
+    /// Both `workload` and `net` have a `:lost-count`: of values and of messages. Maelstrom has
+    /// only the count in `workload`, so `workload` comes first for scripts that take the first
+    /// match.
     var resultsEDNText: String {
         let results = json
         let keys = ["stats", "availability", "workload", "net", "valid?"]
@@ -36,6 +38,8 @@ extension TestRecord {
     package var maelstromClosingText: String { "\(resultsEDNText)\n\n\n\(closingSentence)" }
 
     private var closingSentence: String {
+        // A run has no verdict if it could not start or continue, a node exited, or it was ended
+        // early.
         guard isJudged else { return failure ?? nodeExits.first ?? "The test was ended early." }
         return switch verdict.validity {
         case .valid: "Everything looks good! ヽ(‘ー`)ノ"

@@ -17,14 +17,15 @@ extension TestRecord {
         /// The run as far as its log has been read.
         package private(set) var record: TestRecord
         private var trace: TraceReader
-        /// Restores the values of each read, which the log stores as a change to the previous read.
+        /// Restores the values of each read, which the log stores as a change to the same node's
+        /// previous read.
         private var readDeltas = ReadDeltaCodec()
 
         /// Returns true if `line` is the header of a test log, and not of a simulation's trace.
         package static func canRead(_ line: JSONValue) -> Bool { line.value(at: "nodes") != nil }
 
-        /// Creates a reader from the header of a log. `change` may override the rules for the
-        /// verdict.
+        /// Creates a reader from the header of a log. `change` may override the options for the
+        /// verdict, such as the consistency models.
         package init(
             _ header: JSONValue, judgedBy change: (inout WorkloadOptions) -> Void = { _ in }
         ) throws {
@@ -32,15 +33,17 @@ extension TestRecord {
             change(&plan.options)
 
             record = TestRecord(plan)
-            // This holds until `read` gets the end line.
+            // `read` clears this flag when it gets the end line.
             record.lacksEndLine = true
             trace = TraceReader(nodeNames: plan.addresses, scenario: plan.scenario)
         }
 
-        /// Reads the next line. Returns the notification in it; nil if there is none, or if its
-        /// kind is unknown.
+        /// Reads the next line into `record`. Returns the event, mistake or forwarded message in
+        /// the line; nil for the end line, and for an unknown kind of line.
         package mutating func read(_ line: JSONValue) throws -> ProcessRun.Notification? {
             switch line.value(at: "event") {
+            // A node's mistake, a mistake that has proved false, or a message that a node has sent
+            // in a client's name.
             case "mistake", "withdrawn", "forwarded":
                 guard let notification = ProcessRun.Notification(line) else { return nil }
                 record.record(notification)
@@ -52,7 +55,8 @@ extension TestRecord {
             default:
                 guard let entry = try trace.readEvent(line) else { return nil }
                 let message = clientMessage(of: entry.event, in: line)
-                // A mistake in a reply has a line of its own, so the result is not needed.
+                // `record` returns any mistake in the reply, but the log has a line of its own for
+                // that.
                 _ = record.record(entry, message)
                 return .event(entry, text: text(of: entry.event, in: line), message)
             }
@@ -77,12 +81,16 @@ extension TestRecord {
 
             switch event {
             case .invoked(let operation):
+                // An extra broadcast, which is not part of the workload, has no client.
                 guard let client = line.value(at: "client")?.integer else {
                     return .request(body, client: nil)
                 }
+                // A number that the header does not allow, such as client 7 of 3, is replaced by
+                // the number of the node that was asked.
                 let isKnownClient = (0..<record.plan.clientCount).contains(client)
                 return .request(body, client: isKnownClient ? client : operation.node.index)
             case .completed(let operation) where operation.action == .read:
+                // A reply without `added` and `removed` is stored as it was.
                 guard let list = readDeltas.decode(body, of: operation.node) else {
                     return .reply(body)
                 }

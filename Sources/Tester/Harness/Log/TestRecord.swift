@@ -6,10 +6,16 @@ package import Workloads
 
 /// The record of a run of real nodes: its plan, its events, and the verdict so far.
 ///
-/// It is a fold of the run's log, so it is the same during the run and when the log is read back.
+/// It is built from the same events and mistakes that go into the run's log, so it is the same
+/// during the run and when the log is read back.
 ///
-/// The *verdict* is Maelstrom's, and follows from the clients' operations. A *mistake*, such as a
-/// line that is not a message, may explain it; a *decisive* mistake explains a wrong result.
+/// The *verdict* (valid, invalid or unknown) is Maelstrom's. A *checker* derives it from the
+/// *history*, the clients' operations, in which it looks for *anomalies* such as a stale read. A
+/// *mistake* is something wrong that the tester saw a node do, such as printing a line that is not
+/// a message.
+///
+/// A run has three phases: clients operate, the nodes recover and answer the *final reads*, and the
+/// run is finished. It may use *virtual time*, which skips the periods in which all nodes are idle.
 ///
 /// A run is not judged in three cases:
 ///
@@ -23,12 +29,15 @@ package struct TestRecord: Sendable {
     private var judge: Judge
     /// The verdict after the last event; nil before it.
     private var finalVerdict: Verdict?
+    /// The counts of messages and operations, and the faults that have happened.
     package private(set) var measurements: Measurements
     /// The mistakes so far, each kind once for each node.
     package private(set) var mistakes: [Mistake] = []
-    /// The observations made at the end of the run, in report order.
+    /// The facts that name no cause, such as a node's last output. They are gathered at the end of
+    /// the run, in report order.
     package internal(set) var observations: [Observation] = []
-    /// The nodes that exited on their own, each with its exit status. Any entry prevents a verdict.
+    /// A text for each node that exited on its own, such as `n0 ended with status 3`. Any entry
+    /// prevents a verdict.
     package var nodeExits: [String] = []
     /// The reason why the run could not start or continue; nil if there is none.
     package var failure: String?
@@ -44,19 +53,23 @@ package struct TestRecord: Sendable {
     package private(set) var forwardCount = 0
     /// The counts of injected kills and pauses for each node.
     package private(set) var outageCounts: [NodeChange: [NodeID: Int]] = [:]
-    /// The path of the slowest delivery; nil unless the run is too slow and its messages show it.
+    /// The hops of the slowest value; nil unless the run misses a latency limit and its messages
+    /// show the hops.
     var slowestPath: DeliveryPath?
-    /// The longest total time that a node waited for a CPU; zero unless the run is too slow.
+    /// The longest total time that a node waited for a CPU; zero unless the run misses a latency
+    /// limit.
     var cpuWait = TimeSpan.zero
-    /// The delays of the machine; nil before the end, and if an old log does not have them.
+    /// The time lost to a busy machine; nil before the end, and if an old log does not have it.
     var lateness: MachineLateness?
-    /// The roles of the messages; nil before the end, in old logs, and without messages or values.
+    /// The number of messages that were useful, sent back and so on; nil before the end, in old
+    /// logs, and without messages or values.
     package internal(set) var trafficFindings: TrafficFindings?
     private var finalReads = FinalReads()
     /// Entry i holds the nodes and services to which node i has sent a message.
     private(set) var receiversByNode: [NodeSet]
 
-    /// True while a log is being read, until its last line, which alone says whether nodes exited.
+    /// True if the record comes from a log whose end line has not been read. Only that line says
+    /// whether nodes have exited.
     var lacksEndLine = false
 
     init(_ plan: TestPlan) {
@@ -68,8 +81,9 @@ package struct TestRecord: Sendable {
 
     // MARK: Recording
 
-    /// Adds an event with the message that belongs to it. Returns the operations that it begins or
-    /// ends, and a mistake if a reply shows one.
+    /// Adds an event, with the client's request or the reply that belongs to it. Returns the
+    /// operations that the event begins or ends, and a new mistake if the reply shows one. The
+    /// mistake is not recorded yet.
     mutating func record(
         _ entry: TimedEvent, _ message: ClientMessage?
     ) -> (operations: [HistoryOperation], mistake: Mistake?) {
@@ -88,15 +102,15 @@ package struct TestRecord: Sendable {
         if phase == .recovering { finalReads.record(entry.event, message, of: plan.workload) }
         measurements.fold(entry.event, at: entry.instant)
 
-        let (operations, remark) = judge.record(entry.event, at: entry.instant, message)
-        guard let remark else { return (operations, nil) }
-        return (operations, newMistake(from: remark, on: entry, message))
+        let (operations, flaw) = judge.record(entry.event, at: entry.instant, message)
+        guard let flaw else { return (operations, nil) }
+        return (operations, newMistake(from: flaw, on: entry, message))
     }
 
-    /// Returns the mistake for the judge's remark on a reply; nil if the node that replied has made
-    /// this kind of mistake before.
+    /// Returns the mistake for a flaw that the judge has found in a reply; nil if the node that
+    /// replied has made this kind of mistake before.
     private func newMistake(
-        from remark: ReplyMistake, on entry: TimedEvent, _ message: ClientMessage?
+        from flaw: ReplyMistake, on entry: TimedEvent, _ message: ClientMessage?
     ) -> Mistake? {
         guard case .completed(let operation) = entry.event else { return nil }
 
@@ -105,10 +119,11 @@ package struct TestRecord: Sendable {
         if case .reply(_, from: let otherNode?) = message { replier = otherNode }
         let name = plan.nodeNames[replier.index]
 
-        let kind: Mistake.Kind = remark.isHarmful ? .wrongReply : .oddReply
+        // An odd reply is wrong too, but no checker rejects it.
+        let kind: Mistake.Kind = flaw.isHarmful ? .wrongReply : .oddReply
         let isKnown = mistakes.contains { $0.kind == kind && $0.node == name }
         if isKnown { return nil }
-        return Mistake(kind, of: name, at: entry.instant, remark.finding, advice: remark.advice)
+        return Mistake(kind, of: name, at: entry.instant, flaw.finding, advice: flaw.advice)
     }
 
     /// Adds a mistake, removes one that has proved false, or counts a forwarded message.
@@ -129,8 +144,11 @@ package struct TestRecord: Sendable {
         finalVerdict ?? verdict(isPartial: isCutShort)
     }
 
-    /// Computes the verdict on everything so far.
+    /// Computes the verdict on everything so far. With `isPartial`, a missing value does not count
+    /// as lost, because it may still be in flight.
     func verdict(isPartial: Bool) -> Verdict {
+        // A reply that was too long to be read is an obstacle to checking: the findings are
+        // unknown.
         let longReply = mistakes.first { $0.kind == .longReply }
         let obstacle = longReply.map { "\($0.clause), which is too long to be read" }
         return judge.verdict(
@@ -155,13 +173,14 @@ package struct TestRecord: Sendable {
         judge.checker.keyHistory(ofKey: key)
     }
 
-    /// True if the history has an anomaly that a correct program never shows, however late it is.
+    /// True if the history has an anomaly that makes it invalid, and that no later operation can
+    /// disprove. A correct program never shows such an anomaly, however much it is delayed.
     var hasProvenAnomaly: Bool {
         verdict.findings.anomalies.contains { $0.isForbidden && $0.isCertain }
     }
 
-    /// True if a busy machine cannot be blamed should the run have failed: no request timed out, or
-    /// an anomaly is proven.
+    /// True if a busy machine is no excuse for a failure of this run, because no request timed out
+    /// or an anomaly is proven. False for a run that is not judged.
     var rulesOutLateness: Bool {
         isJudged && (measurements.traffic.timeOutCount == 0 || hasProvenAnomaly)
     }
@@ -169,35 +188,13 @@ package struct TestRecord: Sendable {
     /// The first value that was lost or, if none was, that a final read lacks; nil if there is
     /// none.
     package var firstMissingValue: ValueID? {
+        // The checker reports any integer, but a `ValueID` is never negative.
         if let lost = verdict.findings.firstLost, lost >= 0 { return ValueID(lost) }
         return finalReads.firstMissingValue(below: measurements.traffic.broadcastCount)
     }
 
+    /// True if a fault has cut a link between nodes.
     package var hasCutLinks: Bool { measurements.disturbances.hasCutLinks }
-
-    /// True if the run's challenge requires partitions, and the run has had none that counts. A
-    /// partition counts if:
-    ///
-    /// - It is random, not scheduled.
-    /// - It lasts as long as the default recovery period, within which even slow batches must be
-    ///   sent, or for half of the time limit if that is shorter.
-    /// - It lasts until the clients stop. After an earlier end, the next request could prompt the
-    ///   repair that a node otherwise lacks.
-    package var lacksPartitions: Bool {
-        guard plan.requiresPartitions else { return false }
-
-        let scenario = plan.scenario
-        let arePartitionsRandom =
-            scenario.faults.isEmpty && scenario.nemesis.families.contains(.partition)
-        guard arePartitionsRandom, let timeLimit = scenario.workload.timeLimit,
-            let separation = measurements.disturbances.latestSeparation
-        else { return true }
-
-        let requiredLength = min(Scenario().recovery, timeLimit / 2)
-        let beginsEarlyEnough = separation.lowerBound.sinceStart <= timeLimit - requiredLength
-        let lastsUntilClientsStop = separation.upperBound.sinceStart >= timeLimit
-        return !(beginsEarlyEnough && lastsUntilClientsStop)
-    }
 
     // MARK: How the run has ended
 
@@ -214,47 +211,10 @@ package struct TestRecord: Sendable {
     /// True if Maelstrom would give a verdict.
     package var isJudged: Bool { failure == nil && nodeExits.isEmpty && !isPartial }
 
-    /// The exit status that Maelstrom would have.
+    /// The exit status that Maelstrom would have: 0 for valid, 1 for invalid, 2 for unknown, and
+    /// 255 without a verdict.
     package var exitStatus: Int32 { isJudged ? verdict.validity.exitStatus : 255 }
 
     /// True if the run was not ended early, and yet has no valid verdict.
     var hasEndedInFailure: Bool { exitStatus != 0 && !isPartial }
-
-    // MARK: Causes
-
-    /// The mistakes to report, one of each kind, with causes first. Likely consequences of a
-    /// decisive mistake are omitted.
-    package var mistakesToReport: [Mistake] {
-        let firstOfEachKind = Mistake.Kind.allCases.compactMap { kind in
-            mistakes.first { $0.kind == kind }
-        }
-        let hasDecisiveMistake = firstOfEachKind.contains(where: \.kind.isDecisive)
-        let hasLateReply = firstOfEachKind.contains { $0.kind == .lateReply }
-
-        return firstOfEachKind.filter { mistake in
-            if hasDecisiveMistake && mistake.kind.isConsequence { return false }
-            if hasLateReply && mistake.kind == .noReply { return false }
-            return true
-        }
-    }
-
-    /// The mistake that explains why the run is not valid, by the first rule that applies:
-    ///
-    /// 1. The run is valid: nil.
-    /// 2. There is a decisive mistake: the first one.
-    /// 3. Nodes that share data gave a wrong result, which only a decisive mistake explains: nil.
-    /// 4. Otherwise the worst mistake, if there is any.
-    package var likelyCause: Mistake? {
-        if isJudged && verdict.validity == .valid { return nil }
-
-        let candidates = mistakesToReport
-        if let decisive = candidates.first(where: \.kind.isDecisive) { return decisive }
-
-        let findings = verdict.findings
-        let hasWrongResult = findings.validity == .invalid || findings.worstForbiddenAnomaly != nil
-        let nodesShareData = plan.workload.needsReplication
-        if hasWrongResult && nodesShareData { return nil }
-
-        return candidates.first
-    }
 }

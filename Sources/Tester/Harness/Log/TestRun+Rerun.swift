@@ -14,19 +14,21 @@ package struct Rerun: Sendable {
     package enum Cause: Sendable {
         /// Tracing has denied an operation to a node.
         case tracingRefusal
-        /// A node did not get ready. Tracing is to blame only if it gets ready in the second run.
+        /// A node did not reply to `init` or `topology`. Tracing is to blame only if the node
+        /// replies in the second run.
         case failedStartup
         /// The machine was busy.
         case busyMachine
     }
 
-    /// The plan of the second run, whose nodes are not traced.
+    /// The settings of the second run, whose nodes are not traced.
     package let plan: TestPlan
     package let cause: Cause
     /// True if the first run was in real time, too.
     var followsRealTime = false
 
-    /// The sentences that announce the second run. They give no verdict, since that run may pass.
+    /// The sentences that announce the second run. They give no verdict, since the second run may
+    /// pass.
     package var announcement: String {
         switch cause {
         case .tracingRefusal:
@@ -42,7 +44,8 @@ package struct Rerun: Sendable {
 }
 
 extension TestPlan {
-    /// Returns the same plan with nodes that are not traced. The report gives `reason`, if any.
+    /// Returns the same plan with nodes that are not traced. The report gives `reason`, if any, for
+    /// the use of real time. Real time cannot be *paced*: sped up or paused from the dashboard.
     func untraced(because reason: String?) -> TestPlan {
         var plan = self
         plan.usesVirtualTime = false
@@ -52,28 +55,31 @@ extension TestPlan {
     }
 }
 
-/// Decides whether a finished run is repeated.
+/// Decides whether a finished run is repeated. A run *is judged* if it has a verdict: it reached
+/// its end, and no node exited.
 extension TestRun {
     /// The longest wait of a node for a CPU that is no excuse for a failure.
     ///
-    /// It is 0.1 s, because time-outs are seldom shorter. It is longer under *stress*, when the
-    /// tester stalls nodes for 0.2 s on purpose: they must tolerate that, and a rerun in real time
-    /// would have no such stalls.
+    /// It is 0.1 s, because time-outs are seldom shorter. It is 0.5 s under *stress*, when the
+    /// tester stalls nodes for 0.2 s on purpose. The nodes must tolerate these stalls, and a rerun
+    /// in real time would have none.
     private var toleratedCPUWait: TimeSpan { .milliseconds(record.plan.isStressed ? 500 : 100) }
 
     /// The rerun that replaces this finished run; nil if the result stands.
     package var rerun: Rerun? {
         guard let rerun = rerunWithoutTracing ?? rerunForLimits else { return nil }
-        return Rerun(
-            plan: rerun.plan.usingDataSubfolder("again"), cause: rerun.cause,
-            followsRealTime: !record.plan.usesVirtualTime)
+
+        // Our node can keep its values on disk. It must not find those of the first run.
+        let plan = rerun.plan.usingDataSubfolder("again")
+        return Rerun(plan: plan, cause: rerun.cause, followsRealTime: !record.plan.usesVirtualTime)
     }
 
     /// The second attempt at a valid run whose limits, such as a challenge's latency, could not be
     /// judged because the machine was busy. A run on the dashboard gets none.
     private var rerunForLimits: Rerun? {
         let isValid = record.exitStatus == 0
-        guard isValid, record.plan.isUnattended, !record.plan.isSecondAttempt else { return nil }
+        let isOnDashboard = !record.plan.isUnattended
+        guard isValid, !isOnDashboard, !record.plan.isSecondAttempt else { return nil }
 
         let reasons = record.judgement.reasonsNotJudged
         guard !reasons.isEmpty, reasons.allSatisfy(\.isBusyMachine) else { return nil }
@@ -89,7 +95,8 @@ extension TestRun {
     /// 2. A node never got ready.
     /// 3. The load of the machine may explain the failure.
     private var rerunWithoutTracing: Rerun? {
-        guard processRun.machine.isTraced, record.hasEndedInFailure, store.failure == nil else {
+        let isStoreWritable = store.failure == nil
+        guard processRun.machine.isTraced, record.hasEndedInFailure, isStoreWritable else {
             return nil
         }
         let plan = record.plan
@@ -105,13 +112,14 @@ extension TestRun {
         // 2. A second start catches effects of tracing that nobody has foreseen. It costs 10 s if a
         // node never replies to `init`.
         if let failure = record.failure, isSetupUnanswered {
-            // A node that is starved of CPU time misses its deadline with or without tracing.
+            // A node that is starved of CPU time misses its deadline with or without tracing, so
+            // the report does not blame virtual time for it.
             let wasStarved = record.nodeExits.isEmpty && longestCPUWait > toleratedCPUWait
             let reason = wasStarved ? nil : "\(failure) in virtual time"
             return Rerun(plan: plan.untraced(because: reason), cause: .failedStartup)
         }
 
-        // 3. The load of the machine.
+        // 3. As in rule 1, the failure of a paced run may be intended.
         guard mayBeDueToLoad, !isPacedByUser else { return nil }
         return Rerun(plan: plan.untraced(because: nil), cause: .busyMachine)
     }
@@ -124,9 +132,13 @@ extension TestRun {
         !processRun.monitor.exitsByNode.isEmpty && processRun.machine.tracingRefusal != nil
     }
 
-    /// True if the run may have failed only because the machine was busy: a node waited long for a
-    /// CPU while idle time was skipped, or the nodes had a backlog. Load never explains a crash, a
-    /// malformed message or a deadlock.
+    /// True if the run may have failed only because the machine was busy. There are two ways:
+    ///
+    /// - A node waited long for a CPU in a run that skipped idle time, and a request timed out. A
+    ///   proven anomaly, such as a stale read, rules this out (`rulesOutLateness`).
+    /// - The nodes had a backlog.
+    ///
+    /// Load never explains a crash, a malformed message or a deadlock.
     private var mayBeDueToLoad: Bool {
         guard record.isJudged else { return false }
 
@@ -142,11 +154,13 @@ extension TestRun {
         return !record.mistakes.contains { unrelatedToLoad.contains($0.kind) }
     }
 
-    /// True if the nodes were busy for most of the recovery period after stress, and more time
-    /// might repair every anomaly. Stalls slow traced nodes down on a busy machine.
+    /// True if the nodes were busy for most of the *recovery period*, the quiet time before the
+    /// clients' final reads, and more time might repair every anomaly. This applies only after
+    /// stress, whose stalls slow traced nodes down on a busy machine.
     private var hasBacklog: Bool {
         let stayedInVirtualTime = record.virtualTimeObstacle == nil
         let wasStoppedAsInvalid = provenInvalidAt != nil
+        // `idleTimeSkippedUnderStress` is nil without stress, and before the recovery period.
         guard let skippedBeforeRecovery = processRun.idleTimeSkippedUnderStress,
             record.plan.workload.hasFinalReads, stayedInVirtualTime, !wasStoppedAsInvalid
         else { return false }

@@ -2,15 +2,16 @@ import Engine
 
 /// Finds out where the messages of a finished run went, and what advice follows from that.
 ///
-/// An *audit* gives each message a role, which the report shows as in `160 messages per value: 24
-/// useful, 24 sent back, …`. For that, it must know in which fields the messages carry values.
+/// Clients broadcast *values*, which the nodes pass on in messages. An *audit* gives each message a
+/// role, which the report shows as in `160 messages per value: 24 useful, 24 sent back, …`. For
+/// that, the audit must know in which JSON fields the messages carry values.
 ///
 /// Suppose that n1 returns 7 in a read, but no client gave it 7, and no message to n1 had 7 in
 /// these fields. Then 7 is *hidden*: it must have come in another field. The fields *explain the
 /// reads* if messages have values in them, and at most one value is hidden.
 extension TestRun {
-    /// Returns where the messages went; nil if there are none, or if the run has no values. If no
-    /// fields explain the reads, the findings have neither roles nor advice.
+    /// Returns where the messages went; nil if the nodes sent no messages or the clients no values.
+    /// If no fields explain the reads, the findings have neither roles nor advice.
     func trafficFindings(_ diagnosis: Diagnosis) -> TrafficFindings? {
         let traffic = record.measurements.traffic
         guard traffic.serverSendCount > 0, traffic.broadcastCount > 0 else { return nil }
@@ -20,9 +21,11 @@ extension TestRun {
         var audit = messageReader.audit
 
         // If the known fields do not explain the reads, try those that the diagnosis has inferred.
-        if !messageReader.explainsShownValues {
+        let doKnownFieldsExplainReads = messageReader.explainsShownValues
+        if !doKnownFieldsExplainReads {
             // After Ctrl-C, there is no time to search all messages for values.
-            guard !record.isPartial else { return nil }
+            let wasEndedEarly = record.isPartial
+            if wasEndedEarly { return nil }
 
             guard let inferredFields = diagnosis.valueFlow?.valueFields,
                 let secondAudit = auditLog(withValuesIn: inferredFields)
@@ -58,7 +61,8 @@ extension TestRun {
         return reader.explainsShownValues ? reader.audit : nil
     }
 
-    /// Returns the advisor for the limits of the run's challenge or, without one, of the last
+    /// Returns the advisor that suggests how to keep a challenge's limits on latency and messages.
+    /// If the run was started for no particular challenge, the limits are those of the last
     /// challenge that it has missed. Returns nil unless the nodes are correct, and miss a limit
     /// because of their design.
     private func advisor(for audit: TrafficAudit) -> CostAdvisor? {

@@ -15,7 +15,10 @@ import Workloads
 /// The caller repeats `runTurn` while `state` is active, and then calls `endAndWriteResults`. Both
 /// return the new notifications, such as events and mistakes, for the caller to show.
 ///
-/// In *virtual time*, the nodes are traced, so that the time in which all are idle can be skipped.
+/// A *mistake* is something wrong that a node did, such as never retrying. An *anomaly*, such as a
+/// stale read, is a wrong result in the *history* of the clients' operations. A *cause* is a
+/// mistake that explains a failure. In *virtual time*, the nodes are traced with ptrace, so that
+/// the time in which all are idle can be skipped.
 ///
 /// This is the entry to the module `Harness`. A `TestPlan` goes in, usually from `TestOptions`. A
 /// `TestRecord` comes out, and a `RunStore` keeps the run on disk. Read `ProcessRun.swift` next: it
@@ -34,7 +37,9 @@ package final class TestRun {
     private var flushedAt = Instant.zero
     /// Shortens each read in the log to its difference from the node's previous read.
     private var readDeltas = ReadDeltaCodec()
+    /// Collects the first messages for `messages.svg`.
     private var diagram: MessageDiagram
+    /// Follows the values through the messages, to tell useful messages from redundant ones.
     private(set) var messageReader: MessageReader
     /// The monitor that detects the first anomaly; nil if no caller needs it.
     private var anomalyMonitor: AnomalyMonitor?
@@ -44,7 +49,7 @@ package final class TestRun {
     private(set) var longestCPUWait = TimeSpan.zero
     /// True if a cause may be named before the end of the run.
     private var namesCausesEarly = false
-    /// The causes that were named before the end of the run.
+    /// The causes that were named before the end of the run, and that the end may still refute.
     private var provisionalCauses: [Mistake] = []
 
     // MARK: Starting
@@ -75,7 +80,8 @@ package final class TestRun {
         anomalyMonitor = plan.failsFast ? AnomalyMonitor(record.plan) : nil
 
         store.linkAsLatest()
-        store.append(plan.json)
+        let logHeader = plan.json
+        store.append(logHeader)
         store.flush()
     }
 
@@ -97,11 +103,11 @@ package final class TestRun {
     package var now: Instant { processRun.now }
 
     /// Makes `runTurn` report the first anomaly as soon as it is found, with checks at least
-    /// `checkInterval` apart. Must be called before the first turn. A plan that `failsFast` stops
-    /// the run instead.
+    /// `checkInterval` apart. Must be called before the first turn. If the plan `failsFast`, the
+    /// run stops at the anomaly instead of reporting it.
     ///
     /// With `reportsCause`, the report is the anomaly's cause, if one is found. The rest of the run
-    /// may refute that cause, so this suits a screen, which can withdraw it.
+    /// may refute the cause, so use this only on a screen, which can withdraw what it has shown.
     package func reportFirstAnomaly(checkInterval: TimeSpan, reportsCause: Bool = false) {
         namesCausesEarly = reportsCause
         if anomalyMonitor == nil {
@@ -120,6 +126,7 @@ package final class TestRun {
         if state == .running && failedDueToTracing { news += stopAsInvalid() }
         news += reactToAnomaly()
 
+        // A full disk is not a node's fault, so check the disk before a node is blamed.
         if news.contains(where: \.blamesNode), discardIfDiskIsFull() {
             news.removeAll(where: \.blamesNode)
         }
@@ -127,7 +134,8 @@ package final class TestRun {
         return news
     }
 
-    /// Stops the run or explains the first anomaly, if the monitor has found a reason to.
+    /// If the plan `failsFast`, stops the run once it can no longer be valid. Otherwise explains
+    /// the first anomaly, and then drops the monitor.
     private func reactToAnomaly() -> [ProcessRun.Notification] {
         guard let monitor = anomalyMonitor else { return [] }
 
@@ -142,8 +150,9 @@ package final class TestRun {
     }
 
     private func flushEverySecond() {
-        // After setup, the clock starts again at the first operation.
-        let isDue = now - flushedAt > .seconds(1) || now < flushedAt
+        // Once the nodes are set up, the clock starts again at the first operation.
+        let hasClockRestarted = now < flushedAt
+        let isDue = now - flushedAt > .seconds(1) || hasClockRestarted
         guard isDue else { return }
 
         flushedAt = now
@@ -168,8 +177,9 @@ package final class TestRun {
         return takeUpdates()
     }
 
-    /// Returns the mistakes that explain an anomaly or, if none is proven, its counterexample.
-    /// Returns nothing if a decisive mistake is already known.
+    /// Returns the mistakes that explain an anomaly or, if none is proven, its *counterexample*:
+    /// the operations that show it. Returns nothing if a known mistake is *decisive*, which means
+    /// that it already explains a wrong result.
     private func explain(_ anomaly: Anomaly) -> [ProcessRun.Notification] {
         if record.mistakes.contains(where: \.kind.isDecisive) { return [] }
 
@@ -240,6 +250,7 @@ package final class TestRun {
             return nil
         case (.completed(let operation), .reply(let reply, _)) where operation.action == .read:
             return readDeltas.encode(reply, of: operation.node).bytes
+        // A read whose list of values is kept apart from the reply, and belongs under `key`.
         case (.completed(let operation), .values(let values, let key, let reply)):
             return readDeltas.encode(reply, listing: values, as: key, of: operation.node).bytes
         case (_, .reply(let body, _)), (_, .request(let body, _)):
@@ -249,7 +260,8 @@ package final class TestRun {
         }
     }
 
-    /// Keeps a notification that is not an event, except for a mistake that the plan may not name.
+    /// Adds a notification that is not an event to the record and the log. A run that shrinks a
+    /// failure may report only some kinds of mistakes, and drops the others.
     private func recordAndLog(_ notification: ProcessRun.Notification) {
         if case .mistake(let mistake) = notification, !record.plan.mayReport(mistake.kind) {
             return
@@ -285,24 +297,27 @@ package final class TestRun {
 
     /// The reason why the run used real time in place of virtual time; nil if there is none.
     private var virtualTimeObstacle: String? {
-        // If tracing was given up before this run, the plan has the reason. But if the nodes do not
-        // complete their setup without tracing either, tracing was not the problem.
+        // A run that repeats a failed run without tracing has the reason in its plan. But if the
+        // nodes do not reply to `init` or `topology` without tracing either, tracing was not the
+        // problem.
         let isSetupComplete = processRun.clientTracker.pendingSetupCalls.isEmpty
         if isSetupComplete, let reason = record.plan.reasonForRealTime { return reason }
         return processRun.machine.virtualTimeObstacle
     }
 
-    /// Computes the verdict, its cause and the observations. Returns the mistakes that it finds or
-    /// withdraws.
+    /// Computes the verdict, its cause, and the other facts for the report. Returns the mistakes
+    /// that it finds or withdraws.
     private func diagnose() -> [ProcessRun.Notification] {
         record.finalizeVerdict()
         let verdict = record.verdict
         let diagnosis = processRun.diagnosis(of: verdict.findings, until: record.end)
+        // The lateness is the time that the run has lost to a busy machine.
         record.lateness = processRun.lateness(
             diagnosis, traffic: record.measurements.traffic, cpuWait: longestCPUWait)
 
-        // A run that was aborted or is still active gets causes only after a message storm, or if
-        // provisional causes must be confirmed or withdrawn.
+        // A run that is not `over` was aborted or interrupted. It gets causes only after a message
+        // storm (far more messages than any protocol needs), or if provisional causes must be
+        // confirmed or withdrawn.
         var news: [ProcessRun.Notification] = []
         let needsCauses =
             processRun.state == .over || processRun.monitor.hasMessageStorm
@@ -310,7 +325,9 @@ package final class TestRun {
         if needsCauses { news = settleCauses(in: diagnosis, isValid: verdict.validity == .valid) }
 
         record.observations = processRun.observe(diagnosis, in: record)
-        if record.judgement.cause?.kind == .tooSlow {
+        let missesLatencyLimit = record.judgement.cause?.kind == .tooSlow
+        if missesLatencyLimit {
+            // This covers the whole run. Our own `longestCPUWait` covers one period of activity.
             record.cpuWait = processRun.longestCPUWait
             record.slowestPath = diagnosis.valueFlow?.slowestPath
         }
