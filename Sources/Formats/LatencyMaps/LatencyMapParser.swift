@@ -289,7 +289,8 @@ struct LatencyMapParser {
 
     private mutating func appendToTable(_ line: LatencyMapLine) throws {
         // Reject an oversized table early, by its width. Several lines are checked, since the first
-        // may be a title.
+        // may be a title. Besides a cell for each group, a row may begin with cells that name its
+        // sender; two are allowed for.
         let isNearTop = tableLines.count < 10
         let nameColumnCount = 2
         if isNearTop && line.filledCells.count > Self.maximumGroupCount + nameColumnCount {

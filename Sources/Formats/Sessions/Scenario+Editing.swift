@@ -8,9 +8,8 @@ package import Engine
 /// can change in the running cluster. The number of nodes is fixed for a run, so an edit of nodes
 /// gives the scenario of a new run.
 ///
-/// A `TopologyEdit` names its nodes by *edit numbers*, which
-/// stay the same when another node is removed: without `n1`, `n2` has the `NodeID` 1, but still the
-/// edit number 2.
+/// A `TopologyEdit` names its nodes by *edit numbers*, which stay the same when another node is
+/// removed: without `n1`, `n2` has the `NodeID` 1, but still the edit number 2.
 extension Scenario {
     /// The verbs of edits.
     package static let editVerbs = ["link", "unlink", "add-node", "remove-node"]

@@ -28,13 +28,15 @@ package struct Session: Equatable {
     package var scriptAsTyped: Script?
     /// True if the run finished by itself at `end`; false if it was stopped there.
     var isFinished = false
-    /// True if the stored run treated its faults as permanent after its last command. A session of
-    /// the dashboard cannot do that, since another command may come. In JSON, this is
-    /// `final-faults`.
+    /// True if the stored run treated its faults as *permanent* after its last command: after
+    /// `--do 'kill n3@2s'`, it did not wait for n3 to restart. A run in the dashboard keeps
+    /// waiting, since another command may come. In JSON, this is `final-faults`.
     package var hasPermanentFaults = false
-    /// The behaviour of an earlier release that the run uses because that release seems to have
-    /// printed the `--do` line, such as "memberlist as in 0.6.0". If there are several, this is the
-    /// oldest; nil if there is none.
+    /// A behaviour of an earlier release that the run imitates, such as "memberlist as in 0.6.0".
+    ///
+    /// Releases print `--do` lines that repeat a run. If a line seems to come from an earlier
+    /// release, its run gets that release's behaviours. This is the oldest of them, which a warning
+    /// names; nil if there is none.
     var assumedLegacyModel: LegacyModel?
     /// The challenge (an exercise with goals) in which the run is judged; nil if there is none.
     package var challenge: BroadcastChallenge?
@@ -72,7 +74,7 @@ package struct Session: Equatable {
     /// The scenario with the commands, but without their times.
     var plannedRun: PlannedRun { PlannedRun(scenario, commands: entries.map(\.liveCommand)) }
 
-    /// The repeated run, at the end of the session.
+    /// The run of the session, repeated up to `end`, or else up to the last command.
     package var history: RunHistory {
         let end = end ?? entries.last?.moment ?? .start
         // Only a run that follows a script treats faults as permanent, so the commands then become
@@ -83,7 +85,8 @@ package struct Session: Equatable {
         return RunHistory(scenario, repeating: entries, to: end)
     }
 
-    /// The commands as text, each for the scenario in force at its moment.
+    /// The commands as text. A command's text depends on the scenario, which earlier commands may
+    /// have changed.
     var commandTexts: [String] {
         var texts: [String] = []
         var current = scenario
@@ -108,13 +111,17 @@ extension Session {
             scenario: scenario, entries: recordedEntries(in: report, until: end), end: end,
             digest: report.digest)
 
-        // Keep `scriptAsTyped` only if the entries cannot restore it, as with `kill 30%`, and the
-        // run was not interrupted.
-        let scriptOfEntries = session.recordedScript(endingAt: report.isPartial ? end.instant : nil)
+        // Turn the entries back into a script, which needs an `end@…` only if the run was partial.
+        // The typed script is kept if it differs, as `kill 30%` does from the nodes that it chose,
+        // unless the run was interrupted.
+        let scriptEnd = report.isPartial ? end.instant : nil
+        let scriptOfEntries = session.recordedScript(endingAt: scriptEnd)
         if !report.isInterrupted, scriptAsTyped != scriptOfEntries {
             session.scriptAsTyped = scriptAsTyped
         }
 
+        // A partial run is repeated as a script with an end, and such a script has no permanent
+        // faults.
         session.hasPermanentFaults = report.scenario.hasPermanentScriptedFaults && !report.isPartial
         session.challenge = challenge
         session.comparisonFacts = comparisonFacts

@@ -16,9 +16,10 @@ import Search
 struct SweepPlan {
     private static let defaultSeedCount = 10
 
-    /// The default number of seeds for a large cluster with `--value-interval`. Each such run
-    /// averages thousands of deliveries. The default depends only on the scenario, so that a sweep
-    /// can be resumed on any machine.
+    /// The default number of seeds for a large cluster whose clients broadcast regularly, with
+    /// `--value-interval`. The results of each such run are already means over thousands of
+    /// deliveries. The default depends only on the scenario, so that a sweep can be resumed on any
+    /// machine.
     private static let fewSeedCount = 3
 
     /// One scenario per combination, with the first seed. The values of the last option change
@@ -28,11 +29,12 @@ struct SweepPlan {
     let seeds: [UInt64]
     /// The legacy models with which the sweep's file was begun; empty for a new sweep.
     let legacyModels: [LegacyModel]
-    /// The version of the program that has added runs to the file without the `legacyModels`; nil
-    /// if none has.
+    /// The version of the program that has continued the file without one of the `legacyModels`,
+    /// because it had no flag for that model yet; nil if none has. A warning names this version.
     var versionWithoutLegacyModels: String?
-    /// True if the file has runs that match one of the `combinations` only after a model's flag is
-    /// set or cleared, for example because their release stored a flag that had no effect.
+    /// True if the file has runs whose legacy flags had to be corrected to compare them with the
+    /// `combinations`. For example, some releases stored `--legacy-memberlist` even for runs on
+    /// which it had no effect. `StoredRunMatcher` sets this, and `versionWithoutLegacyModels`.
     var hasRunsInLegacyForm = false
     /// The settings of all axes together, which tell whether the user gave an option at all.
     let givenSettings: GivenSettings
@@ -73,7 +75,8 @@ struct SweepPlan {
         try Self.checkRunCount(of: axes, seedCount: allSeeds.count)
 
         // 2. The combinations, each as its run with the first seed. Two combinations with the same
-        // scenario are usually a mistake, but a legacy model may remove their difference.
+        // scenario are usually an error. With legacy models, the second is only left out, since a
+        // model may have removed their difference.
         let space = try ParameterSpace(axes)
         let found = try space.combinations(mayRepeat: !models.isEmpty) { settings, skipsInactive in
             // `skipsInactive` leaves out options that have no effect in this combination, like a
@@ -97,7 +100,7 @@ struct SweepPlan {
         let ambiguous = space.settingsPerAxis.flatMap { $0.firstAmbiguityWarnings(in: scenarios) }
         warnings = ineffective + ambiguous
 
-        // 4. Only the scenarios tell whether fewer seeds are enough.
+        // 4. The final number of seeds. Its default depends on the scenarios of step 2.
         let hasSeedList = seedValues.count > 1
         let hasDefaultSeedCount = seedCount == nil && !hasSeedList
         let needsFewSeeds = hasDefaultSeedCount && scenarios.contains(where: Self.hasManyDeliveries)
@@ -186,9 +189,10 @@ struct SweepPlan {
         if let seedCount { allArguments += ["--runs", String(seedCount)] }
         if let commands { allArguments += ["--do", commands] }
 
-        // If stored runs have other flags than the combinations, a report cannot tell which runs
-        // are missing. In an outline, a count of 0 means "unknown".
-        let combinationCount = hasRunsInLegacyForm ? 0 : combinations.count
+        // A report uses the number of combinations to find missing runs. It cannot do that if the
+        // stored runs have other legacy flags than the combinations.
+        let unknownCount = 0
+        let combinationCount = hasRunsInLegacyForm ? unknownCount : combinations.count
         return SweepOutline(
             id: SweepOutline.id(of: combinations), combinationCount: combinationCount,
             seeds: RangeList(seeds), arguments: allArguments, criteria: criteria)
@@ -207,11 +211,12 @@ struct SweepPlan {
         return plan.legacyModels == legacyModels ? nil : plan
     }
 
-    /// Returns this plan with legacy models if the stored runs in `collection` belong to that plan,
-    /// as the shards of an earlier release may; otherwise this plan unchanged.
+    /// Returns this plan with the legacy models that make it one of the sweeps in `collection`, the
+    /// files of `--skip`. These may be shards that an earlier release has run. Returns the plan
+    /// unchanged if it is one of those sweeps already, or if no such models are found.
     ///
-    /// Each stored run names its sweep by an ID. The ID depends on the sweep's combinations, and so
-    /// on its legacy models.
+    /// Sweeps are compared by their IDs. An ID is a hash of the sweep's combinations, and so
+    /// depends on its legacy models.
     func withLegacyModels(ofSweepIn collection: RunCollection) -> SweepPlan {
         let storedIDs = collection.namedSweeps.map(\.outline.id)
         if storedIDs.isEmpty || storedIDs.contains(SweepOutline.id(of: combinations)) {
@@ -223,7 +228,8 @@ struct SweepPlan {
             guard let firstIndex = sweep.combinationIndices.min() else { continue }
             let stored = collection.combinations[firstIndex]
 
-            // With the release `.current`, models that only old files can imply are not tried.
+            // A combination does not tell its release. Some models are candidates only for runs of
+            // old releases; `.current` leaves those out, and tries the others.
             guard let older = withLegacyModelsOfRun(stored, writtenBy: .current) else { continue }
             if SweepOutline.id(of: older.combinations) == sweep.outline.id { return older }
         }

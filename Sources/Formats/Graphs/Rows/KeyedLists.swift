@@ -3,7 +3,8 @@
 ///
 /// `KeyedEntry` divides `a: b, c` into the *key* `a`, which is the node, the *sign* `:`, and the
 /// *items*, which are the tokens after the sign. A sign is a colon, `=` or an arrow; the scanner
-/// calls it a relation symbol. A token's `depth` is the number of brackets around it.
+/// calls it a relation symbol. Dashes count as arrows in both directions: `a -- b`, `a - b`. A
+/// token's `depth` is the number of brackets around it.
 ///
 /// This type turns the items into neighbours. The same lines could be links (`a -> b`) or settings
 /// (`port: 80`), so it also notes the evidence with which `RowFileParser` decides.
@@ -16,7 +17,7 @@ struct KeyedLists {
     private static var maximumPlaceholderLength: Int { 5 }
 
     private(set) var lists: [NeighborList] = []
-    /// The rows above the first list.
+    /// The values in the titles above the first list, such as the `5` of `nodes: 5`.
     private(set) var titleRows: [TableRow] = []
     /// True if a line has several arrows: `0 -> 1 -> 2` may be a path, or the neighbours of 0.
     private(set) var hasChainedArrows = false
@@ -32,11 +33,16 @@ struct KeyedLists {
     /// True for lines such as `a: b`. No edge list looks like this.
     var hasColonAfterNodes: Bool { sign == ":" }
 
-    /// True if the lines cannot be single links with an arrow: the sign is no arrow, as in `a: b`,
-    /// or an arrow leads to a list, as in `a -> b, c`.
+    /// True if the punctuation shows that the lines are lists, and not links with arrows.
+    ///
+    ///     a: b              true: the sign is no arrow
+    ///     a -> b, c         true: the arrow leads to a list
+    ///     a -> b            false
+    ///     a -> b, c -> d    false: with a second arrow, the comma may separate two links
     var hasListNotation: Bool {
         let isSignAnArrow = EdgeListParser.arrows[sign] != nil
-        return !isSignAnArrow || (hasCommasOrBrackets && !hasChainedArrows)
+        guard isSignAnArrow else { return true }
+        return hasCommasOrBrackets && !hasChainedArrows
     }
 
     /// The direction of the links. Only an arrow states it; with `a: b`, it has to be inferred.
@@ -80,7 +86,7 @@ struct KeyedLists {
     }
 
     /// Removes titles such as `Adjacency list:` and `nodes: 5` from the start of `entries`. Returns
-    /// a row for each title that has words after its sign, such as that `5`.
+    /// the words after their signs: no row for `Adjacency list:`, and the row `5` for `nodes: 5`.
     private static func removeTitles(from entries: inout [KeyedEntry]) -> [TableRow] {
         var titles: [TableRow] = []
         while entries.count > 1, titles.count < RowFileParser.maximumTitleRowCount,
@@ -107,9 +113,12 @@ struct KeyedLists {
     private mutating func readNeighbors(
         in items: ArraySlice<Token>, keys: Set<String>
     ) -> [NeighborList.Neighbor] {
-        // If commas or brackets delimit the names, as in `a: New York, Boston`, a name may have
-        // spaces. There are two exceptions, in which each word is a name: brackets without commas,
-        // since Go prints `[b c]` for two names, and files without a sign, such as `a [b c, d]`.
+        // A name may have spaces only if the file has a sign, and commas or brackets:
+        //
+        //     a: New York, Boston    two names
+        //     a: b c                 two names, if no line has commas or brackets
+        //     a [b c, d]             three names, since there is no sign
+        //     a: [b c]               two names: Go prints a list with spaces in place of commas
         let isSpacedList =
             items.first?.kind == .openingBracket && !items.contains { $0.kind == .comma }
         let allowsSpacesInNames = hasCommasOrBrackets && !sign.isEmpty && !isSpacedList
@@ -120,8 +129,8 @@ struct KeyedLists {
         {
             let words = rest[start...].prefix { $0.kind == .word }
             guard let lastWord = words.last else {
-                // There is no word at `start`, so it is a further sign, as in `0 -> 1 -> 2`. Only
-                // in `a: -` does a dash stand for no neighbours.
+                // The token at `start` is no word but a further sign, as in `0 -> 1 -> 2`. The dash
+                // in `a: -` is scanned as a sign too, but only says that `a` has no neighbours.
                 let isLoneDash = items.count == 1 && items[start].text == "-"
                 if !isLoneDash { hasChainedArrows = true }
                 rest = rest[(start + 1)...]
@@ -129,7 +138,8 @@ struct KeyedLists {
             }
             rest = rest[words.endIndex...]
 
-            // The phrase is one neighbour, as `New York` is, or else each of its words is one.
+            // The phrase is one neighbour if it may be one name, or if it is a key: `New York` in a
+            // file with a line `New York: …`. Otherwise, each of its words is a neighbour.
             let names = Self.names(in: words)
             let phrase = names.joined(separator: " ")
             let mayBeOneName = allowsSpacesInNames && names.count <= Self.maximumWordsInName
@@ -150,7 +160,8 @@ struct KeyedLists {
     private static func names(in words: ArraySlice<Token>) -> [String] {
         var names: [String] = []
         for word in words {
-            // `(3)` has one part, and no prefix before its parenthesis, unlike `(c, 3)` or `c(3)`.
+            // A weight such as `(3)` is a tuple with one part and nothing before its parenthesis.
+            // `(c, 3)` has two parts, and `c(3)` has the prefix `c`: both are further neighbours.
             if !names.isEmpty, let tuple = word.text.tupleComponents, tuple.prefix.isEmpty,
                 tuple.parts.count == 1
             {

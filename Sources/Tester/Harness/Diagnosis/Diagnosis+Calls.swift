@@ -128,7 +128,8 @@ extension Diagnosis {
             + "\(requestAndReply(of: call, key: key)) (at \(call.answer.sentAt.secondsText))"
     }
 
-    /// Returns the content of a call. For a poll, only the part about `key` is included.
+    /// Returns the content of a call. A *poll* reads several Kafka-style logs, each from an offset;
+    /// only its part about the log `key` is included.
     private func requestAndReply(of call: CompletedCall, key: String?) -> String {
         let request = call.request.body
         let reply = call.answer.body

@@ -25,16 +25,19 @@ struct StderrLines {
         }
     }
 
-    /// Reads about `length` bytes of lines from the end of the file at `path`, but nothing before
-    /// the offset `start`; none if the file cannot be read. If the tester has made the program
-    /// print the stacks of its threads at the end of the file, these are left out.
+    /// Reads the last lines of the file at `path`, but nothing before the offset `start`; none if
+    /// the file cannot be read. Once shortened, the lines have at most `length` bytes together.
+    ///
+    /// If the tester has made the program print the stacks of its threads at the end of the file,
+    /// these are left out.
     init(endOf path: String, from start: Int64 = 0, length: Int64 = 1 << 16) {
         let end = NodeLogs.lengthWithoutStacks(of: path)
         // If `start` is beyond the end, the file has since been truncated for being too long.
         let firstOffset = start > end ? 0 : start
 
-        // Read a window at the end of the file. If it has long lines, little text remains once
-        // they are shortened, so try again with a larger window.
+        // Read a window with the last `length` bytes. One pass of the loop is usually enough. But
+        // long lines shrink when they are shortened: if less than a sixteenth of `length` remains,
+        // try again with a window four times as large, as far as the file and the limit allow.
         let enoughBytes = length / 16
         var windowBytes = length
         var windowStart = end
@@ -48,8 +51,9 @@ struct StderrLines {
         }
         lines = window.lines
 
-        // The window may begin in the middle of a line.
-        if windowStart > firstOffset, lines.count > 1 { lines.removeFirst() }
+        // Drop a first line that may be incomplete, unless it is the only one.
+        let mayBeginMidLine = windowStart > firstOffset
+        if mayBeginMidLine, lines.count > 1 { lines.removeFirst() }
 
         keepLastLines(fitting: length)
     }
@@ -67,8 +71,8 @@ struct StderrLines {
         var bytesWithBreaks = 0
         for index in lines.indices.reversed() {
             bytesWithBreaks += lines[index].utf8.count + 1
-            // The last line needs no line break.
-            if bytesWithBreaks > maxBytes + 1 {
+            let joinedBytes = bytesWithBreaks - 1  // The last line needs no line break.
+            if joinedBytes > maxBytes {
                 lines.removeFirst(index + 1)
                 return
             }
