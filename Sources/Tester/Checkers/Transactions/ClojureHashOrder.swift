@@ -1,9 +1,11 @@
 /// The order in which Clojure iterates over a hash set of lists.
 ///
-/// If several lists are the longest, Maelstrom's checker takes the last list of such a set as the
-/// key's version order. We must make the same choice to always reach the same verdict.
+/// Maelstrom's checker, which is written in Clojure, takes the longest list that was read from a
+/// key as the true order of the key's elements. In a tie, such as `[1, 2]` and `[2, 1]`, it takes
+/// the list that comes last in a hash set. To reach the same verdict, we must choose the same list.
 struct ClojureHashOrder: Comparable {
-    /// The hash in groups of five bits, lowest first, as the set's trie branches on them.
+    /// The list's hash in groups of five bits, lowest first. The set is a trie, in which each group
+    /// selects a branch, so these are the path to the list.
     private let branches: [UInt32]
 
     /// Creates the sort key of a list of integers.
@@ -23,6 +25,7 @@ struct ClojureHashOrder: Comparable {
 
     // MARK: MurmurHash3, by Austin Appleby, for 32 bits
 
+    /// Returns Clojure's hash of a 64-bit integer (8 bytes), which is 0 for 0.
     private static func hash(of number: Int) -> UInt32 {
         guard number != 0 else { return 0 }
 

@@ -9,10 +9,9 @@
 /// 2. Replay each successful transaction, and check its reads.
 /// 3. Order the elements of each key, and add the dependencies to `anomalies.graph`.
 ///
-/// It stops early at an `obstacle`: a reason why the history cannot be judged.
-///
-/// Transactions, keys and elements are `Int32` indices into the tables of `TransactionLog`. The log
-/// calls an element of a list a *version* of its key.
+/// A transaction is a list of *steps*, such as `[["r", 1, [3]], ["append", 1, 4]]`. Transactions,
+/// keys and elements are `Int32` indices into the tables of `TransactionLog`. The log calls an
+/// element a *version*, so `step.version` is the element that a step appended.
 struct ListAnalysis {
     /// A list that a successful transaction read; empty for null.
     struct Read {
@@ -29,8 +28,9 @@ struct ListAnalysis {
         var stepIndex: Int32 = -1
     }
 
-    private let log: TransactionLog
-    private(set) var anomalies: TransactionAnomalies
+    let log: TransactionLog
+    /// The result. Its `obstacle`, if it has one, is the reason why the history cannot be judged.
+    var anomalies: TransactionAnomalies
 
     /// The append of each element.
     private var appends: [Append]
@@ -56,14 +56,15 @@ struct ListAnalysis {
 
     /// Fills `appends` and `areIntermediate`.
     private mutating func findAppends() {
-        var latestElementOfKey = [Int32](repeating: TransactionLog.nilVersion, count: log.keyCount)
+        let noElement = TransactionLog.nilVersion
+        var latestElementOfKey = [Int32](repeating: noElement, count: log.keyCount)
         for (number, transaction) in log.transactions.enumerated() {
             for stepIndex in transaction.steps where !log.steps[stepIndex].isRead {
                 let step = log.steps[stepIndex]
 
-                // If this transaction also made the key's previous append, that was not its last.
+                // In `[["append", 1, 3], ["append", 1, 4]]`, the second step makes 3 intermediate.
                 let previous = latestElementOfKey[Int(step.key)]
-                if previous != TransactionLog.nilVersion,
+                if previous != noElement,
                     appends[Int(previous)].transaction == number
                 {
                     areIntermediate[Int(previous)] = true
@@ -92,7 +93,8 @@ struct ListAnalysis {
         return transaction >= 0 ? transaction : nil
     }
 
-    private func appenderUnlessFailed(of element: Int32) -> Int32? {
+    /// Returns the transaction that appended `element`; nil if there is none, or if it failed.
+    func appenderUnlessFailed(of element: Int32) -> Int32? {
         guard let transaction = appender(of: element) else { return nil }
         return log[transaction: transaction].mayHaveCommitted ? transaction : nil
     }
@@ -106,7 +108,7 @@ struct ListAnalysis {
     ///     read [1], append 3      be [1, 3]
     ///     read null, append 3     be [3]
     private struct ListState {
-        /// The whole list as the transaction must see it next; nil if others may have changed it.
+        /// The whole list as the transaction must see it next; nil while the list is unknown.
         private var expectedList: [Int32]?
         /// The elements that the transaction appended to an unknown list.
         private var expectedSuffix: [Int32] = []
@@ -131,6 +133,7 @@ struct ListAnalysis {
         }
 
         mutating func recordAppend(of element: Int32) {
+            // An append after a read of null extends the empty list.
             if isAfterNullRead {
                 expectedList = []
                 isAfterNullRead = false
@@ -151,8 +154,12 @@ struct ListAnalysis {
         let list: ArraySlice<Int32>
     }
 
+    /// Follows the steps of each successful transaction, to find wrong reads and lost updates, and
+    /// to fill `reads`.
     private mutating func replayTransactions() {
+        // The state of each key in the current transaction.
         var states: [Int32: ListState] = [:]
+        // The latest transaction that made each update.
         var updaters: [Update: Int32] = [:]
         for (index, transaction) in log.transactions.enumerated() where transaction.outcome == .ok {
             let number = Int32(index)
@@ -173,21 +180,25 @@ struct ListAnalysis {
         }
     }
 
+    /// Checks a read against the earlier steps of its own transaction, and adds it to `reads`.
     private mutating func replayRead(
         _ step: TransactionLog.Step, by reader: Int32, _ state: inout ListState
     ) {
+        let isNull = step.listRange == nil
         let range = step.listRange ?? 0..<0
         let list = log.elements[range]
         if !state.agrees(with: list) { anomalies.addInternalAnomaly(step, in: reader) }
+        // Reading null and then `[3]` is no anomaly for Maelstrom, so it only gets a note.
         if state.isAfterNullRead, !list.isEmpty {
             anomalies.noteNullThenValue(log.text(of: list), of: step, by: reader)
         }
 
-        state.recordRead(of: list, isNull: step.listRange == nil)
+        state.recordRead(of: list, isNull: isNull)
         reads.append(Read(key: step.key, transaction: reader, elements: range))
     }
 
-    /// Replays an append. `updaters` has the latest transaction that made each update.
+    /// Replays an append. The first append after a read is an `Update`, which is lost if `updaters`
+    /// already has a transaction for it.
     private mutating func replayAppend(
         _ step: TransactionLog.Step, by writer: Int32, _ state: inout ListState,
         _ updaters: inout [Update: Int32]
@@ -206,8 +217,9 @@ struct ListAnalysis {
     /// - an element from a failed transaction (an aborted read, G1a);
     /// - an element that the reader itself appends only later (a future read);
     /// - an element that occurs twice;
-    /// - a last element after which another transaction, its appender, went on appending to the key
-    ///   (an intermediate read, G1b).
+    /// - an intermediate last element (G1b), as in `[3]` if another transaction appended 3 and 4.
+    ///
+    /// G1a and G1b are the standard names of these anomalies.
     private mutating func checkElements(
         of step: TransactionLog.Step, at stepIndex: Int, readBy reader: Int32
     ) {
@@ -241,6 +253,8 @@ struct ListAnalysis {
 
     // MARK: The version order
 
+    /// Finds the version order of each key, checks the key's reads against it, and adds the
+    /// dependencies that follow from it.
     private mutating func orderElementsOfKeys() {
         let readsOfKeys = GroupedLists(reads, count: log.keyCount) { $0.key }
         let elementsOfKeys = log.versionsOfKeys
@@ -279,11 +293,14 @@ struct ListAnalysis {
         return longest.max { tieBreaker(of: $0) < tieBreaker(of: $1) }
     }
 
+    /// Returns the place of a list in a Clojure hash set, of which Maelstrom takes the last member.
+    /// An element that is not an integer counts as 0.
     private func tieBreaker(of read: Read) -> ClojureHashOrder {
         ClojureHashOrder(log.elements[read.elements].map { log.integer(of: $0) ?? 0 })
     }
 
-    /// Gives up on the history if nobody appended an element of `order`.
+    /// Gives up on the history if `order` has an element that nobody appended. An earlier reason
+    /// for giving up is kept.
     private mutating func checkThatAllWereAppended(_ order: ArraySlice<Int32>) {
         guard anomalies.obstacle == nil else { return }
         guard let garbage = order.first(where: { appender(of: $0) == nil }) else { return }
@@ -310,80 +327,5 @@ struct ListAnalysis {
                     key: log.key(of: element), in: [appends[Int(aborted)].transaction, writer])
             }
         }
-    }
-
-    // MARK: Dependencies
-
-    /// The version order of one key.
-    private struct ElementOrder {
-        let elements: ArraySlice<Int32>
-        /// The index of each element in the slice `elements`, which does not count from 0; the last
-        /// index if it occurs twice.
-        let positions: [Int32: Int]
-        /// The appends of elements that were never read, which come after all others.
-        let unseenWrites: [TransactionLog.Write]
-    }
-
-    /// Adds all dependencies that follow from one key, whose version order is `elements`.
-    private mutating func addDependencies(
-        of elements: ArraySlice<Int32>, appended: [Int32], reads: [Read]
-    ) {
-        let positions = Dictionary(zip(elements, elements.indices)) { _, last in last }
-        var unseenWrites: [TransactionLog.Write] = []
-        for element in appended where positions[element] == nil {
-            guard let writer = appenderUnlessFailed(of: element) else { continue }
-            unseenWrites.append((transaction: writer, version: element))
-        }
-
-        let order = ElementOrder(
-            elements: elements, positions: positions, unseenWrites: unseenWrites)
-        addWriteDependencies(in: order)
-        addReadDependencies(of: reads, in: order)
-    }
-
-    /// Orders the appender of each element before the appender of the next.
-    private mutating func addWriteDependencies(in order: ElementOrder) {
-        for (element, next) in zip(order.elements, order.elements.dropFirst()) {
-            // An element that occurs twice counts only at its last position. In `[1, 2, 1]`, the
-            // pair (2, 1) is adjacent, and the pair (1, 2) is not.
-            let areAdjacent = order.positions[next] == order.positions[element, default: 0] + 1
-            guard areAdjacent, let writer = appenderUnlessFailed(of: element),
-                let nextWriter = appenderUnlessFailed(of: next)
-            else { continue }
-            anomalies.graph.add(.writeWrite, from: writer, to: nextWriter, version: next)
-        }
-
-        if let last = order.elements.last, let lastWriter = appenderUnlessFailed(of: last) {
-            anomalies.graph.connect(.writeWrite, from: [lastWriter], to: order.unseenWrites)
-        }
-    }
-
-    /// Orders each reader after the appender of its last element, and before the appender of the
-    /// first element that it missed (an anti-dependency).
-    private mutating func addReadDependencies(of reads: [Read], in order: ElementOrder) {
-        var readersOfWholeOrder: [Int32] = []
-        for read in reads {
-            let reader = read.transaction
-
-            var firstMissedPosition = order.elements.startIndex
-            if let last = log.elements[read.elements].last {
-                if let writer = appenderUnlessFailed(of: last) {
-                    anomalies.graph.add(.writeRead, from: writer, to: reader, version: last)
-                }
-                // A list whose last element is not in the version order has no anti-dependency.
-                guard let position = order.positions[last] else { continue }
-                firstMissedPosition = position + 1
-            }
-
-            guard firstMissedPosition < order.elements.endIndex else {
-                readersOfWholeOrder.append(reader)
-                continue
-            }
-            let missed = order.elements[firstMissedPosition]
-            if let writer = appenderUnlessFailed(of: missed) {
-                anomalies.graph.add(.readWrite, from: reader, to: writer, version: missed)
-            }
-        }
-        anomalies.graph.connect(.readWrite, from: readersOfWholeOrder, to: order.unseenWrites)
     }
 }

@@ -1,8 +1,12 @@
 /// Ordering the versions of registers by the time at which clients saw them, if the user assumes
 /// that keys are sequential or linearizable (`KeyOrder`).
 ///
-/// If one client writes 1 and then 2, and another reads 2 and then 1, the two orders contradict
-/// each other. An edge that takes part in such a contradiction is called *backward*.
+/// A *version* is one value of one key, and *nil* is a key's version before its first write. A
+/// *version edge* leads from a version to a later one. If one client writes 1 and then 2, and
+/// another reads 2 and then 1, the edges 1 → 2 and 2 → 1 form a cycle. An edge that lies on a cycle
+/// is called *backward*, and so is an edge that leads to nil.
+///
+/// `versionEdges` starts with the edges of single transactions, such as "read 1, then write 2".
 extension RegisterAnalysis {
     /// Adds the version edges that `order` implies. A key whose versions would form a cycle gets no
     /// such edges, and is reported as `cyclic-versions`.
@@ -11,6 +15,7 @@ extension RegisterAnalysis {
         guard !observed.isEmpty else { return }
 
         let backward = backwardEdges(among: observed)
+        // Kept for `linearizabilityViolation`.
         backwardEdge = backward.first
 
         var cyclicKeys: Set<Int32> = []
@@ -26,7 +31,7 @@ extension RegisterAnalysis {
         versionEdges += consistent.map { VersionEdge(from: $0.from, to: $0.to) }
     }
 
-    /// Returns the edges that lead to nil or lie on a cycle, the clearest example first.
+    /// Returns the backward edges, the clearest example first.
     private func backwardEdges(
         among observed: [VersionOrder.ObservedEdge]
     ) -> [VersionOrder.ObservedEdge] {
@@ -35,6 +40,8 @@ extension RegisterAnalysis {
 
         let betweenValues = observed.filter { !$0.leadsToNil }
         let allEdges = versionEdges + betweenValues.map { VersionEdge(from: $0.from, to: $0.to) }
+        // An edge lies on a cycle if its ends are in one strongly connected component. All edges of
+        // a version graph have the kind `writeWrite`.
         let components = versionGraph(of: allEdges).components(.writeWrite)
         if components.hasCycles {
             backward += betweenValues.filter {
@@ -42,7 +49,7 @@ extension RegisterAnalysis {
             }
         }
 
-        // A read makes the clearest example.
+        // An edge whose later version was read, and not written, makes the clearest example.
         return backward.filter(\.isRead) + backward.filter { !$0.isRead }
     }
 
@@ -52,6 +59,8 @@ extension RegisterAnalysis {
         let analysis = RegisterAnalysis(log, .linearizable)
         if let edge = analysis.backwardEdge { return log.summary(ofBackward: edge) }
 
+        // Look for a cycle among the dependencies between transactions and their real-time order.
+        // A finding has no example cycle if the search ran out of budget.
         var graph = analysis.anomalies.graph
         log.addTimeEdges(to: &graph, [.realtime])
         let findings = CycleSearch.findings(in: graph, upTo: .realtime)

@@ -3,7 +3,9 @@ import Text
 /// Mistakes with registers that Maelstrom lets pass, such as a read of a value that nobody wrote.
 /// They become notes, and leave the verdict as Maelstrom would give it.
 ///
-/// A *version* is one value of one key, such as key 1 with the value 7.
+/// A *version* is one value of one key, such as key 1 with the value 7. Versions and transactions
+/// are `Int32` numbers. `reads` has the values that successful transactions read from a key before
+/// they wrote to it.
 extension RegisterAnalysis {
     // MARK: Garbage reads
 
@@ -13,8 +15,10 @@ extension RegisterAnalysis {
         let garbageReads = reads.filter { writers[Int($0.version)] == Self.noWriter }
         guard let firstRead = garbageReads.first else { return }
 
+        // A node may have answered 0 for keys that were never written.
         let areAllZero = garbageReads.allSatisfy { log.integer(of: $0.version) == 0 }
         let advice = areAllZero ? " The value of a missing key is null." : ""
+        // A *defect* is a proven mistake, even if the verdict is "valid".
         anomalies.defect = "a read returned a value that nobody wrote"
         anomalies.notes.append(
             "\(garbageReads.count.withNoun("read")) returned a value that nobody wrote, such as "
@@ -31,7 +35,7 @@ extension RegisterAnalysis {
     /// In a long transaction, checking the first reads is enough.
     private static var maxCheckedReadCount: Int { 8 }
 
-    /// Notes the first two transactions whose writes were interleaved (G0).
+    /// Notes the first two transactions whose writes were interleaved (the anomaly G0).
     ///
     /// Both wrote the same two keys, and had completed before a third transaction read one key from
     /// each. Whichever came last, one of its writes is missing. Maelstrom overlooks this, because
@@ -48,6 +52,7 @@ extension RegisterAnalysis {
             let seen = readsOfTransactions[reader].prefix(Self.maxCheckedReadCount).map {
                 $0.version
             }
+            // Try each pair of versions once.
             for left in seen {
                 for right in seen where left < right {
                     guard areInterleaved(left, right, readBy: reader) else { continue }
@@ -69,6 +74,7 @@ extension RegisterAnalysis {
             && hasWritten(rightWriter, toKeyOf: left, before: reader)
     }
 
+    /// Returns true if `writer` wrote to the key of `version`, and completed before `reader` began.
     private func hasWritten(_ writer: Int32, toKeyOf version: Int32, before reader: Int32) -> Bool {
         let readerBegin = log[transaction: reader].begin
         guard let writerEnd = log[transaction: writer].end, writerEnd.index < readerBegin.index

@@ -1,28 +1,32 @@
 /// Analyses transactions that read and write registers, by Maelstrom's rules for
 /// `txn-rw-register`.
 ///
-/// A *version* is one value of one key. Their order is only partly known: nil precedes all values,
-/// and a value that a transaction read precedes the value that it then wrote. For example,
-/// `[["r", 1, 3], ["w", 1, 4]]` puts 3 before 4. A `KeyOrder` may add more edges.
+/// A *version* is one value of one key. Before its first write, a key has the *nil version*, which
+/// clients read as null. The order of versions is only partly known: the nil version precedes all
+/// others, and a value that a transaction read precedes the value that it then wrote. For example,
+/// the two *steps* `[["r", 1, 3], ["w", 1, 4]]` put 3 before 4. A `KeyOrder`, such as "keys are
+/// linearizable", may order more versions.
 ///
 /// The analysis has three passes:
 ///
 /// 1. Find the transaction that wrote each version.
 /// 2. Replay each successful transaction, check its reads, and collect the version order.
-/// 3. Add the dependencies between transactions to `anomalies.graph`.
+/// 3. Add the dependencies between transactions to `anomalies.graph`. The kind of an edge says what
+///    its two transactions did: `readWrite` leads from a reader to the writer of a later version.
 ///
 /// An *external* read is a transaction's first read of a key that it has not yet written. It shows
 /// the work of other transactions, so only its version creates dependencies.
 ///
 /// Transactions, keys and versions are the numbers of `TransactionLog`.
 struct RegisterAnalysis {
-    /// An external read of a value, or a later read of the same value in that transaction.
+    /// An external read that returned a value. If the transaction reads that value again, the
+    /// repetition counts too.
     struct ValueRead {
         let version: Int32
         let transaction: Int32
     }
 
-    /// An external read of nil, or a later read of nil from that key in that transaction.
+    /// The same as `ValueRead`, for the nil version.
     private struct NilRead {
         let key: Int32
         let transaction: Int32
@@ -120,25 +124,29 @@ struct RegisterAnalysis {
 
     /// A transaction's knowledge of a key, after some of its steps.
     private struct KeyState {
+        // In these optionals, `nil` means "none". It differs from `TransactionLog.nilVersion`.
+
         /// The version that the transaction must see next; nil if it may see any.
         private(set) var expected: Int32?
-        /// The version of the first read, even if it follows a write; nil before that read.
+        /// The version of the first read, even if it follows a write. Lost updates rest on it.
         private(set) var firstRead: Int32?
-        /// The same as `firstRead`, but nil if a write of the key preceded that read.
+        /// The version of the first read, unless it follows a write. Dependencies rest on it.
         private(set) var externalRead: Int32?
         private var hasWritten = false
         /// True if a write has followed the first read.
         var hasUpdated = false
 
-        /// True if the steps so far are reads that returned nil.
+        /// True if the steps so far are reads of the nil version.
         var hasOnlyReadNil: Bool { firstRead == TransactionLog.nilVersion && expected == nil }
 
         mutating func record(read: TransactionLog.Step) {
             if firstRead == nil { firstRead = read.version }
             if externalRead == nil, !hasWritten { externalRead = read.version }
-            // The next read must agree with this one. The exception is a read of nil (no version)
-            // while nothing is expected yet: Maelstrom lets any value follow it.
-            if read.hasVersion || expected != nil { expected = read.version }
+
+            // The next read must agree with this one. But if a transaction begins by reading the
+            // nil version, Maelstrom lets any value follow.
+            let isLeadingNilRead = !read.hasVersion && expected == nil
+            if !isLeadingNilRead { expected = read.version }
         }
 
         mutating func record(write: TransactionLog.Step) {
@@ -164,6 +172,7 @@ struct RegisterAnalysis {
                     check(read: step, by: number, against: state)
                     state.record(read: step)
                 } else {
+                    // Only the first write after the first read counts as an update of that read.
                     if let replaced = state.firstRead, !state.hasUpdated {
                         state.hasUpdated = true
                         recordUpdate(of: replaced, key: step.key, by: number, in: &updaters)
@@ -177,16 +186,21 @@ struct RegisterAnalysis {
         }
     }
 
-    /// Checks that a read agrees with its transaction's earlier steps, and that its value is
-    /// neither from a failed transaction (G1a) nor an intermediate value of another one (G1b).
+    /// Checks a read for three anomalies, listed with their standard names:
+    ///
+    /// - internal: the read contradicts an earlier step of its own transaction;
+    /// - G1a: the value comes from a failed transaction;
+    /// - G1b: the value comes from another transaction, which then overwrote it.
     private mutating func check(
         read: TransactionLog.Step, by reader: Int32, against state: KeyState
     ) {
         if let expected = state.expected, expected != read.version {
             anomalies.addInternalAnomaly(read, in: reader)
         }
+        // The nil version has no writer to check.
         guard read.hasVersion else { return }
 
+        // Reading null and then 3 is no anomaly for Maelstrom, so it only gets a note.
         if state.hasOnlyReadNil {
             anomalies.noteNullThenValue(log.valueText(of: read.version), of: read, by: reader)
         }
@@ -206,20 +220,20 @@ struct RegisterAnalysis {
     private mutating func recordUpdate(
         of version: Int32, key: Int32, by writer: Int32, in updaters: inout [Int64: Int32]
     ) {
-        // Each key has its own nil version, which gets a negative number here.
+        // All keys share one `nilVersion`. To tell them apart, key 0 gets -1, key 1 gets -2, etc.
         let versionID = version == TransactionLog.nilVersion ? -1 - Int64(key) : Int64(version)
         guard let rival = updaters.updateValue(writer, forKey: versionID) else { return }
         anomalies.addLostUpdate(of: log.valueText(of: version), key: key, in: [rival, writer])
     }
 
-    /// Collects what a transaction saw of other transactions, and orders each version that it saw
-    /// before the final version that it wrote to the same key.
+    /// Adds a transaction's external reads to `reads` and `nilReads`. Also orders each value that
+    /// it read externally before the final version that it wrote to the same key.
     private mutating func collectReadsAndVersionEdges(
         of transaction: Int32, finalStates states: [Int32: KeyState]
     ) {
         for step in log.steps(of: transaction) {
             if step.isRead {
-                // Only reads of the first observed value create dependencies.
+                // Only the external read and its repetitions count.
                 guard states[step.key]?.externalRead == step.version else { continue }
                 if step.hasVersion {
                     reads.append(ValueRead(version: step.version, transaction: transaction))
@@ -229,6 +243,7 @@ struct RegisterAnalysis {
             } else if areFinal[Int(step.version)], let seen = states[step.key]?.externalRead,
                 seen != TransactionLog.nilVersion
             {
+                // The nil version needs no edge: see `addDependenciesOfNilReads`.
                 versionEdges.append(VersionEdge(from: seen, to: step.version))
             }
         }
@@ -236,18 +251,24 @@ struct RegisterAnalysis {
 
     // MARK: The version order
 
-    /// Returns the version graph, in which each version leads to its successors by a `writeWrite`
-    /// edge. The edges' own `version`, which labels dependencies between transactions, is unused.
+    /// Returns a graph whose nodes are versions, in which to search for cycles.
+    ///
+    /// It reuses the edge type of the graph of transactions. All edges get the kind `writeWrite`,
+    /// and no `version` as their label.
     func versionGraph(of versionEdges: [VersionEdge]) -> Adjacency {
         let edges = versionEdges.map {
-            DependencyGraph.Edge(source: $0.from, target: $0.to, kind: .writeWrite, version: -1)
+            DependencyGraph.Edge(
+                source: $0.from, target: $0.to, kind: .writeWrite,
+                version: DependencyGraph.Edge.noVersion)
         }
         return Adjacency(nodeCount: log.versions.count, edges: edges)
     }
 
     /// Reports each key whose versions form a cycle, and removes all its version edges.
     private mutating func dropCyclicVersionOrders() {
+        // The edge 3 → 3 of `[["r", 1, 3], ["w", 1, 3]]` does not count as a cycle here.
         let graph = versionGraph(of: versionEdges.filter { $0.from != $0.to })
+        // An edge lies on a cycle if both its ends are in one strongly connected component.
         let components = graph.components(.writeWrite)
         guard components.hasCycles else { return }
 

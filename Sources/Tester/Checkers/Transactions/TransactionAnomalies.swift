@@ -3,7 +3,10 @@
 /// `ListAnalysis` or `RegisterAnalysis` fills this value. Some anomalies need no cycle detection,
 /// such as `a failed transaction's write was read: key 1, value 3`, and are added here by their
 /// names in Elle, Maelstrom's checker of transactions. The others are cycles in `graph`, which
-/// `TransactionChecker` searches afterwards. A *version* is one value of one key.
+/// `TransactionChecker` searches afterwards.
+///
+/// A *version* is one value of one key. Transactions, keys and versions are passed as their `Int32`
+/// numbers in `log`. The *evidence* of an anomaly has a line for each transaction involved.
 ///
 /// Only the first instance of each type is described, and further instances are counted. The
 /// summaries are therefore autoclosures.
@@ -36,12 +39,14 @@ struct TransactionAnomalies {
 
     /// Notes on mistakes that Maelstrom does not see.
     var notes: [String] = []
-    /// The first of these mistakes that is proven, as a clause; nil if there is none.
+    /// A mistake in `notes` that the history proves, such as `a read returned a value that nobody
+    /// wrote`; nil if there is none.
     var defect: String?
-    /// A sentence about a transaction that read nil and then a value; nil if there is none. It
-    /// matters to models that forbid `internal`.
+    /// A note on the first transaction that read null and then a value from one key; nil if there
+    /// is none. It is shown only if a consistency model forbids the anomaly `internal`.
     private(set) var nullThenValueNote: String?
 
+    /// Starts without anomalies. `hasRegisters` is false if the keys hold lists.
     init(_ log: TransactionLog, hasRegisters: Bool) {
         self.log = log
         graph = DependencyGraph(
@@ -73,7 +78,7 @@ struct TransactionAnomalies {
             log.evidence(of: version, from: writer, readBy: reader))
     }
 
-    /// Adds an intermediate read (G1b): a read of a version that its own transaction overwrote.
+    /// Adds an intermediate read (G1b): a read of a version that `writer` itself overwrote.
     mutating func addIntermediateRead(of version: Int32, from writer: Int32, by reader: Int32) {
         found.add(
             "G1b", "an intermediate value was read: \(log.keyAndValue(of: version))",
@@ -99,7 +104,7 @@ struct TransactionAnomalies {
             log.incompatibleOrderEvidence(first, second))
     }
 
-    /// Notes that a transaction read nil, and then a value that it had not written.
+    /// Notes that a transaction read null, and then a value that it had not written.
     mutating func noteNullThenValue(_ value: String, of step: TransactionLog.Step, by reader: Int32)
     {
         guard nullThenValueNote == nil else { return }

@@ -7,8 +7,11 @@ import Text
 /// A transaction is a list of steps, such as `[["r", 1, 3], ["w", 1, 4]]`. From the values that
 /// were read, an analysis infers which transactions must precede which. A cycle of such
 /// dependencies is an *anomaly*, and so are some single reads, such as that of a failed
-/// transaction's write. A history is invalid if one of the consistency models forbids one of its
-/// anomalies.
+/// transaction's write. A history is invalid if one of the consistency models, such as
+/// `serializable`, forbids one of its anomalies.
+///
+/// Elle is Jepsen's checker of transactions. The verdict is always Maelstrom's. A mistake that
+/// Maelstrom overlooks becomes a *note*, and also the findings' *defect* if the history proves it.
 package struct TransactionChecker: HistoryChecker {
     /// The type of the keys' values.
     package enum Values: Sendable {
@@ -25,7 +28,8 @@ package struct TransactionChecker: HistoryChecker {
 
     /// Creates the checker of a run, which must satisfy all of `models`.
     ///
-    /// Registers start with `initialValue`; `order` is the assumption about their version order.
+    /// The last two parameters apply only to registers. They start with `initialValue`, and `order`
+    /// is the assumption from which the order of a register's values is inferred.
     package init(
         _ values: Values, models: [ConsistencyModel], initialValue: JSONValue = .null,
         order: KeyOrder = .ofTransactions
@@ -37,6 +41,7 @@ package struct TransactionChecker: HistoryChecker {
             initialValue: values == .registers ? initialValue : .null, readsLists: values == .lists)
     }
 
+    /// Records a transaction. Returns nil, because single replies are not judged on arrival.
     @discardableResult
     package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         if operation.function == "txn" { log.add(operation) }
@@ -45,10 +50,12 @@ package struct TransactionChecker: HistoryChecker {
 
     package func findings() -> Findings { findings(forModelGroups: [models])[0] }
 
+    /// Returns separate findings for each of `models`, in place of the checker's own models.
     package func findings(underEach models: [ConsistencyModel]) -> [Findings]? {
         findings(forModelGroups: models.map { [$0] })
     }
 
+    /// Returns a line for each transaction that used the key; nil if the key is unknown.
     package func keyHistory(ofKey key: String) -> [Evidence]? {
         log.keys.number(ofText: key).map { log.keyHistory(of: $0) }
     }
@@ -58,12 +65,14 @@ package struct TransactionChecker: HistoryChecker {
     /// Returns the findings for each group of models. The history is analysed only once.
     private func findings(forModelGroups groups: [[ConsistencyModel]]) -> [Findings] {
         let analysis = analyzeLog()
+        // An *obstacle* is a reason why the history cannot be judged.
         if let obstacle = analysis.obstacle ?? keyTypeObstacle {
             return groups.map { _ in .unknown(because: obstacle) }
         }
 
-        // A model's `ordering` may add edges for time: between the transactions of one client, or
-        // in real time. One graph serves all models, so it gets the edges that any of them needs.
+        // A model's `ordering` is the order in time that transactions must also respect: `.none`,
+        // each client's own order, or real time. One graph serves all models, so it gets the edges
+        // for all their orderings.
         let orderings = Set(groups.joined().map(\.ordering))
         var graph = analysis.graph
         log.addTimeEdges(to: &graph, orderings)
@@ -81,14 +90,13 @@ package struct TransactionChecker: HistoryChecker {
             // A history that Maelstrom accepts may still prove a mistake.
             let overlooked = notesOnOverlookedAnomalies(in: analysis, forbiddenBy: models)
             findings.notes += overlooked
-            findings.defect =
-                defect ?? (overlooked.isEmpty ? nil : "the consistency model forbids a read")
+            let modelDefect = overlooked.isEmpty ? nil : "the consistency model forbids a read"
+            findings.defect = defect ?? modelDefect
             return findings
         }
     }
 
-    /// Returns the dependency graph and the anomalies that need no cycle, or else an `obstacle`:
-    /// the reason why the history cannot be judged.
+    /// Returns the dependency graph and the anomalies that need no cycle, or else an obstacle.
     private func analyzeLog() -> TransactionAnomalies {
         switch values {
         case .lists: ListAnalysis(log).anomalies
@@ -107,6 +115,8 @@ package struct TransactionChecker: HistoryChecker {
     /// 1. One of `models` forbids an anomaly: invalid.
     /// 2. No transaction depends on another: invalid for registers, and unknown for lists.
     /// 3. Otherwise: valid.
+    ///
+    /// The findings include `notes` unless rule 1 applies.
     private func judge(
         _ found: [Anomaly], in graph: DependencyGraph, under models: [ConsistencyModel],
         notes: [String]
@@ -116,6 +126,7 @@ package struct TransactionChecker: HistoryChecker {
             anomalies[index].isForbidden = models.contains { $0.forbids(found[index].type) }
         }
 
+        // Edges for time count as dependencies only if these models require them.
         let ordering = models.map(\.ordering).max() ?? .none
         let isGraphEmpty = !graph.hasDataDependencies && !graph.hasOrderingEdges(ordering)
         let results = Self.results(for: anomalies, isGraphEmpty: isGraphEmpty)
@@ -167,12 +178,15 @@ package struct TransactionChecker: HistoryChecker {
         in analysis: TransactionAnomalies, forbiddenBy models: [ConsistencyModel]
     ) -> [String] {
         var notes: [String] = []
+
+        // Reading null and then a value from one key is the anomaly that Elle calls `internal`.
         if let note = analysis.nullThenValueNote, models.contains(where: { $0.forbids("internal") })
         {
             notes.append(note)
         }
 
-        // Strictly serializable transactions imply linearizable keys.
+        // Strictly serializable transactions imply linearizable keys. If `keyOrder` assumes those
+        // already, the main analysis has made this check.
         let impliesLinearizableKeys = models.contains { $0.ordering == .realtime }
         if values == .registers, impliesLinearizableKeys, keyOrder != .linearizable,
             let violation = RegisterAnalysis.linearizabilityViolation(in: log)

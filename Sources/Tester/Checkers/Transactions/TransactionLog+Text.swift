@@ -4,8 +4,9 @@
 /// A *step* is one read or write of a transaction, and a *version* is one value of one key.
 /// Transactions, keys and versions are passed as their numbers in the log.
 ///
-/// A key holds a register or a list. A step that read a list has no `version`. It has a range,
-/// `step.elements`, in the log's array `elements`, which stores the versions of all such lists.
+/// A key holds a register or a list. A step that read a list has a `listRange` in the log's array
+/// `elements`, which stores the versions of all such lists. Its `version` is `nilVersion`, as is
+/// that of a step that read null.
 extension TransactionLog {
     /// The most steps that one line shows.
     private static var maxShownStepCount: Int { 5 }
@@ -41,8 +42,8 @@ extension TransactionLog {
         }
 
         let accesses = steps(of: transaction).filter { $0.key == read.key }
-        // `read` does not know its position, so look for the first read of that value that follows
-        // a step with another value.
+        // The position of `read` is not known. Take the first read of its value that follows a step
+        // with another value: in `wrote 4, read 4, read 3, read 3`, the pair `read 4, read 3`.
         for (previous, step) in zip(accesses, accesses.dropFirst()) {
             guard step.isRead, hasValueOfRead(step), !hasValueOfRead(previous) else { continue }
             return evidence(
@@ -133,8 +134,8 @@ extension TransactionLog {
         "key \(keyName(of: version)), value \(valueText(of: version))"
     }
 
-    /// Returns the reason why a history that writes a version twice cannot be judged. If a reply
-    /// differs from its request, that is given as the cause.
+    /// Returns the reason why a history that writes a version twice cannot be judged. If any reply
+    /// has other steps than its request (`changedReplies`), the reason blames that reply instead.
     func duplicateWriteReason(of version: Int32) -> String {
         if let changedReplies {
             return "a reply changed a write: \(changedReplies.example). Return the writes of a "
@@ -164,10 +165,10 @@ extension TransactionLog {
         return notes
     }
 
-    /// True if every successful read returned nil, and at least one of them followed its own
-    /// transaction's write to the key.
+    /// True if every successful read returned null, and at least one of them followed its own
+    /// transaction's write to the key, so that null cannot be right.
     var readsAreAlwaysNil: Bool {
-        var readsOwnWrite = false
+        var hasReadAfterOwnWrite = false
         for transaction in transactions where transaction.outcome == .ok {
             var writtenKeys: Set<Int32> = []
             for step in steps[transaction.steps] {
@@ -177,10 +178,10 @@ extension TransactionLog {
                     // The read returned a value or a list.
                     return false
                 } else if writtenKeys.contains(step.key) {
-                    readsOwnWrite = true
+                    hasReadAfterOwnWrite = true
                 }
             }
         }
-        return readsOwnWrite
+        return hasReadAfterOwnWrite
     }
 }

@@ -7,7 +7,7 @@ import JSON
 /// list. Transactions, keys and versions are referred to by `Int32` numbers, which are their
 /// indices in `transactions`, `keys` and `versions`.
 struct TransactionLog: Sendable {
-    /// A transaction with a version that it wrote, as `DependencyGraph.connect` takes it.
+    /// A transaction with a version that it wrote.
     typealias Write = (transaction: Int32, version: Int32)
 
     /// A read or a write of one key. An append to a list is a write.
@@ -24,8 +24,10 @@ struct TransactionLog: Sendable {
     }
 
     struct Transaction: Sendable {
+        /// The number of the client.
         let process: Int
         let begin: HistoryOperation.Moment
+        /// Nil if the history ends before the transaction does.
         let end: HistoryOperation.Moment?
         let outcome: HistoryOperation.Outcome
         /// The range of its steps in the log's `steps`.
@@ -57,6 +59,8 @@ struct TransactionLog: Sendable {
     /// The versions in the lists that were read, one list after another.
     private(set) var elements: [Int32] = []
     private(set) var versions: [Version] = []
+    /// The distinct keys and values. An `Interner` numbers JSON values as they first appear, and
+    /// lists them by number in its own `values`.
     private(set) var keys = Interner()
     private var values = Interner()
     /// The number of each version, by its key and its value packed into one number.
@@ -95,8 +99,8 @@ struct TransactionLog: Sendable {
                 outcome: operation.outcome, steps: firstStep..<steps.count))
     }
 
-    /// Returns the steps of a reply, or those of the request if there was no reply. An empty
-    /// list of steps counts as a reply only if the operation succeeded.
+    /// Returns the steps of the reply. Returns those of the request instead if the result is not a
+    /// list, or is an empty list from an operation that did not succeed.
     private static func reportedSteps(of operation: HistoryOperation) -> [JSONValue] {
         if case .array(let steps) = operation.result, operation.outcome == .ok || !steps.isEmpty {
             return steps
@@ -121,7 +125,8 @@ struct TransactionLog: Sendable {
         }
     }
 
-    /// Returns true for the function of a read; Jepsen's checker Knossos writes it in full.
+    /// Returns true if a step's function is a read. Histories for Jepsen's checker Knossos spell it
+    /// `read`.
     private static func isRead(_ function: String) -> Bool { function == "r" || function == "read" }
 
     private mutating func noteChangedReply(_ operation: HistoryOperation) {
@@ -131,7 +136,8 @@ struct TransactionLog: Sendable {
             changedReplies?.count += 1
         }
 
-        // The request's keys also count when key types are compared.
+        // Only the reply's steps are added to the log. Note the request's keys too, so that a reply
+        // that turns the key 1 into "1" makes `hasMixedKeyTypes` true.
         for step in operation.request.arrayOrEmpty where step.arrayOrEmpty.count > 1 {
             noteType(ofKey: step.arrayOrEmpty[1])
         }
@@ -171,6 +177,10 @@ struct TransactionLog: Sendable {
     }
 
     /// Adds `["w", 1, 4]` or `["append", 1, 4]`.
+    ///
+    /// A read of null or of `initialValue` means "not written yet", so a write of either makes
+    /// reads ambiguous. The checker gives up on a write of null that succeeded, and on a write of
+    /// another initial value that may have committed.
     private mutating func addWrite(
         of value: JSONValue, to key: Int32, outcome: HistoryOperation.Outcome, keyJSON: JSONValue
     ) {
@@ -248,7 +258,7 @@ struct TransactionLog: Sendable {
         values.values[Int(versions[Int(version)].value)].integer
     }
 
-    // MARK: Transactions and their order in time
+    // MARK: Transactions
 
     subscript(transaction number: Int32) -> Transaction { transactions[Int(number)] }
 
@@ -258,42 +268,4 @@ struct TransactionLog: Sendable {
 
     /// True if a client got the result of a transaction.
     var hasSuccessfulTransaction: Bool { transactions.contains { $0.outcome == .ok } }
-
-    /// The successful transactions in the order of their requests.
-    var successfulTransactions: [Int32] {
-        transactions.indices.filter { transactions[$0].outcome == .ok }
-            .sorted { transactions[$0].begin.index < transactions[$1].begin.index }
-            .map(Int32.init)
-    }
-
-    /// Adds the process and real-time edges that `levels` asks for to `graph`.
-    func addTimeEdges(to graph: inout DependencyGraph, _ levels: Set<Cycle.OrderingLevel>) {
-        if levels.contains(.process) {
-            var latestOfProcess: [Int: Int32] = [:]
-            // As in Jepsen's checker Elle, indeterminate transactions do not count.
-            for transaction in successfulTransactions {
-                let process = self[transaction: transaction].process
-                if let previous = latestOfProcess.updateValue(transaction, forKey: process) {
-                    graph.add(.process, from: previous, to: transaction)
-                }
-            }
-        }
-
-        if levels.contains(.realtime) { graph.addRealtime(timeline) }
-    }
-
-    /// All invocations and successful completions, in history order.
-    var timeline: [DependencyGraph.Event] {
-        var events: [DependencyGraph.Event] = []
-        events.reserveCapacity(transactions.count * 2)
-        for (index, transaction) in transactions.enumerated() {
-            let number = Int32(index)
-            events.append(
-                .init(index: transaction.begin.index, transaction: number, isCompletion: false))
-            if let end = transaction.end, transaction.outcome == .ok {
-                events.append(.init(index: end.index, transaction: number, isCompletion: true))
-            }
-        }
-        return events.sorted { $0.index < $1.index }
-    }
 }

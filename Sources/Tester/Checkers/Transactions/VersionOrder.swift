@@ -1,11 +1,13 @@
 /// Infers the version order of registers from the order in which clients observed the versions.
 ///
-/// A *version* is one value of one key. If a client reads 1 from a key, and 2 in its next
-/// transaction, `KeyOrder.sequential` gives an edge from version 1 to version 2. With
+/// A *version* is one value of one key. If a client (a *process*) reads 1 from a key, and 2 in its
+/// next transaction, `KeyOrder.sequential` gives an edge from version 1 to version 2. With
 /// `KeyOrder.linearizable`, the later transaction may be that of any client.
 ///
 /// Before its first write, a key has the version *nil*. The rules are those of Elle, Jepsen's
 /// checker of transactions, with `:sequential-keys?` and `:linearizable-keys?`.
+///
+/// Transactions, keys and versions are their `Int32` numbers in the log.
 struct VersionOrder {
     /// Two versions of a key, and the transactions that read or wrote them.
     struct ObservedEdge {
@@ -30,9 +32,9 @@ struct VersionOrder {
     ///     read nil, write 2    2      2     false
     private struct Use {
         let key: Int32
-        /// The version that the first access read, or else the last one written.
+        /// The version that must follow those of earlier transactions.
         var first: Int32
-        /// The last version that was written, or else the first one read.
+        /// The version that must precede those of later transactions.
         var last: Int32
         /// True if `first` was read.
         var isFirstRead: Bool
@@ -53,6 +55,7 @@ struct VersionOrder {
     init(_ log: TransactionLog, _ order: KeyOrder) {
         self.log = log
         switch order {
+        // This order assumes nothing about time, so it has no edges here.
         case .ofTransactions: break
         case .sequential: addSequentialEdges()
         case .linearizable: addLinearizableEdges()
@@ -74,8 +77,11 @@ struct VersionOrder {
             guard !step.isRead else { continue }
 
             uses[index].last = version
-            // As in Elle, a first read of nil does not count before a write.
-            if !uses[index].isFirstRead || uses[index].first == TransactionLog.nilVersion {
+            // A write also replaces `first`, unless the use began by reading a value. As in Elle, a
+            // read of nil does not count: see the last two rows of the table at `Use`.
+            let beganByReadingValue =
+                uses[index].isFirstRead && uses[index].first != TransactionLog.nilVersion
+            if !beganByReadingValue {
                 uses[index].first = version
                 uses[index].isFirstRead = false
             }
@@ -83,8 +89,9 @@ struct VersionOrder {
         return uses
     }
 
+    /// Adds an edge from `earlier` to the first version of `use`, unless the edge is known already.
     private mutating func addEdge(from earlier: FinalVersion, to use: Use, in transaction: Int32) {
-        // Nil precedes every value anyway.
+        // Nil precedes every value anyway, and a version needs no edge to itself.
         guard earlier.version != TransactionLog.nilVersion, earlier.version != use.first else {
             return
         }
@@ -125,6 +132,9 @@ struct VersionOrder {
     // MARK: Linearizable keys
 
     /// The latest completed uses of a key, which are all concurrent with each other.
+    ///
+    /// If A ended before B began, and B has completed, A is not needed any more: a new use is
+    /// ordered after B, which is already ordered after A.
     private struct Frontier {
         struct Member {
             let finalVersion: FinalVersion
@@ -136,8 +146,8 @@ struct VersionOrder {
         /// The index in the history of the latest invocation among the completed uses.
         private var latestBegin = -1
 
-        /// Adds a completed use. It replaces the member with the same version, and the members that
-        /// had ended before it, or any other completed use, began.
+        /// Adds a completed use. Drops the member with the same version, and each member that had
+        /// ended by `latestBegin`.
         mutating func add(_ finalVersion: FinalVersion, begin: Int, end: Int) {
             latestBegin = max(latestBegin, begin)
             members.removeAll { [latestBegin] member in
@@ -150,6 +160,7 @@ struct VersionOrder {
     /// Orders each use of a key after the key's frontier at the time of its invocation.
     private mutating func addLinearizableEdges() {
         var frontiers = [Frontier](repeating: Frontier(), count: log.keyCount)
+        // The timeline has all invocations, but only the completions of successful transactions.
         for event in log.timeline {
             let transaction = event.transaction
             guard log[transaction: transaction].mayHaveCommitted else { continue }

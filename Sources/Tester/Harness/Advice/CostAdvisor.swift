@@ -3,16 +3,20 @@ import Text
 
 /// The search for the fewest changes with which real nodes would meet a challenge's limits.
 ///
-/// The limits are on the latency, and on the *cost*: the messages per client operation (msgs/op).
-/// A flood over a grid costs 78 msgs/op where challenge 3d allows 30, and is advised to use a star
-/// and not to send values back.
+/// In a *challenge*, such as 3d, nodes must broadcast values within limits on the latency and on
+/// the *cost*: the messages per client operation (msgs/op). A flood over a grid costs 78 msgs/op
+/// where 3d allows 30. It is advised not to send values back, and to use a *star*, in which one hub
+/// is every other node's only neighbour.
 ///
-/// The run has no faults, because only then do the limits apply. `PushDesign` and `RoundDesign`
-/// each describe one family of nodes, and list the changes that are safe and fast enough for it.
-/// The advisor tries each set of changes, and takes the smallest that is fault-tolerant,
-/// predictable and within the limits. Nodes of neither family are advised to replace their messages
-/// by *anti-entropy* (sending all values periodically) over a star, whose cost does not depend on
-/// the present design.
+/// The advice rests on one measured run. That run has no faults, because only then do the limits
+/// apply. Two families of nodes are recognized, and each lists its own candidates for the advice:
+///
+/// - `PushDesign`: nodes that send new values on, alone or in batches.
+/// - `RoundDesign`: nodes that send a message to each neighbour periodically.
+///
+/// All candidates are fault-tolerant and fast enough. The advisor takes the one with the fewest
+/// steps among those that are also cheap enough. If there is none, it advises to replace all
+/// messages by *anti-entropy* (sending all values periodically) over a star.
 ///
 /// `CostAdviceTests` applies the advice sentence by sentence, so a new wording needs a new edit in
 /// `CostlyNode+Advice.swift`.
@@ -20,7 +24,10 @@ struct CostAdvisor {
     /// The share of the limit that a prediction may reach. The rest allows for its error.
     private static let costMargin = 0.87
 
+    /// The run's messages by one-way link, and its *deliveries*: the first arrivals of values at
+    /// nodes, with the hops and the time that they took.
     let audit: TrafficAudit
+    /// The run's totals of messages and client operations.
     let traffic: TrafficCounts
     let plan: TestPlan
     let limits: ChallengeLimits
@@ -32,7 +39,8 @@ struct CostAdvisor {
 
     /// The recommendation; nil if no changes are known to work.
     var recommendation: Recommendation? {
-        // If reads lag behind the messages, as with a cache, other messages may not help.
+        // Reads lag if they still miss a value well after it has reached every node, as with a
+        // cache. If such a run is too slow, changing its messages may not help.
         let longestDelivery = audit.deliveries.maxLatency + hopLatency
         let doReadsLag = (stableLatencies.maximum ?? .zero) > longestDelivery
         if doReadsLag && !isFastEnough { return nil }
@@ -42,7 +50,7 @@ struct CostAdvisor {
         return simplest ?? replacement
     }
 
-    /// Returns the msgs/op that would remain.
+    /// Returns the msgs/op that would remain; 0 if the run had no operations.
     func cost(after recommendation: Recommendation) -> Double {
         traffic.perOperation(Int(recommendation.messageCount)) ?? 0
     }
@@ -51,7 +59,8 @@ struct CostAdvisor {
         cost(after: recommendation) <= limits.messagesPerOperation * Self.costMargin
     }
 
-    /// Anti-entropy over a star, in place of all present messages. It assumes nothing about them.
+    /// Anti-entropy over a star, in place of all present messages, so that its cost does not depend
+    /// on the present design; nil if it would be too slow or too costly.
     private var replacement: Recommendation? {
         guard let interval = longestInterval(along: .star) else { return nil }
 
@@ -72,15 +81,16 @@ struct CostAdvisor {
     /// The number of one-way links in a star.
     var starLinkCount: Int { 2 * (plan.nodeNames.count - 1) }
 
-    /// True if the links in use already look like a star.
+    /// True if the links in use already look like a star, whose longest path is node, hub, node.
     var isStar: Bool {
         audit.links.count == starLinkCount && audit.deliveries.maxHops == 2 && !usesServices
     }
 
-    /// True if a service such as `seq-kv` takes part. Services are numbered after the nodes.
+    /// True if one of Maelstrom's services, such as the store `seq-kv`, takes part. Services
+    /// are numbered after the nodes.
     var usesServices: Bool { audit.links.keys.contains { $0.source.index >= plan.nodeNames.count } }
 
-    /// The time in which clients work.
+    /// The time in which clients send operations; zero if the plan has no time limit.
     var operatingTime: TimeSpan { plan.scenario.workload.timeLimit ?? .zero }
 
     /// The time in which timers fire, which includes the recovery period after the clients stop.
@@ -106,12 +116,13 @@ extension CostAdvisor {
     /// The intervals that advice may suggest, ascending.
     private static let intervals = [60, 120, 250, 400, 1_000].map { TimeSpan.milliseconds($0) }
 
+    /// The mean time that a message spends in the network.
     var hopLatency: TimeSpan { plan.scenario.network.latency.mean }
 
     /// The path lengths of this run.
     ///
-    /// A value's stable latency ends with the last read that misses it, which is at one of the
-    /// farther nodes. So the median is estimated halfway between the mean and the longest path.
+    /// A value's latency ends with the last read that misses it, which is at one of the farther
+    /// nodes. So the median is estimated halfway between the mean and the longest path.
     var pathLengths: PathLengths {
         let deliveries = audit.deliveries
         let meanHops = Double(deliveries.totalHops) / Double(max(1, deliveries.count))
@@ -131,7 +142,8 @@ extension CostAdvisor {
         // The first wait is half an interval on average. At each later node, all values may just
         // miss the timer, and wait a whole interval: 1.5 intervals in all for 2 hops.
         let intervalsWaited = paths.medianHops - 0.5
-        // With a timer for each neighbour, the first wait is more than half an interval.
+        // With a timer for each neighbour, the first wait is more than half an interval. So a path
+        // of 1 hop counts as 0.75 intervals, and not as 0.5.
         let leastIntervalsWaited = 0.75
         let medianWait = max(leastIntervalsWaited, intervalsWaited) * interval.inSeconds
 
@@ -147,10 +159,12 @@ extension CostAdvisor {
         Self.intervals.last { isFastEnough(along: paths, every: $0) }
     }
 
-    /// Returns true if a timer with `interval` explains how long values have waited at nodes.
+    /// Returns true if a timer with `interval` explains how long values have waited at nodes. On a
+    /// busy machine, any wait is accepted, because the program may not have caused it.
     func timerExplainsWaits(_ interval: TimeSpan) -> Bool {
         let meanWait = audit.deliveries.totalWait / Int64(max(1, audit.deliveries.count))
-        return isMachineBusy || meanWait <= interval + hopLatency / 3
+        let tolerance = hopLatency / 3
+        return isMachineBusy || meanWait <= interval + tolerance
     }
 }
 

@@ -7,11 +7,20 @@ import Engine
 /// `CostAdvisor` chooses among the candidates.
 ///
 /// To *push* a value is to send it unasked, alone or in a batch. *Anti-entropy* sends a node's
-/// *whole set* of values periodically. The present habits of the nodes, such as `batchInterval`,
-/// are inferred from a run: `audit` has its messages by purpose, and `advisor` its plan and limits.
+/// *whole set* of values periodically. In a *star*, one hub is every other node's only neighbour.
+/// The *recovery period* is the time without faults at the end of a run, in which nodes catch up.
+///
+/// `audit` has the messages of a measured run by purpose, and `advisor` its plan and limits. These
+/// present habits of the nodes are inferred from that run:
+///
+///     batchInterval         the time between batches; zero if each value is sent at once
+///     sendsEmptyBatches     a batch is sent even if it has no values
+///     echoesToSender        a value is sent back to the node that it came from
+///     retries               how values were pushed again; `.needless` if, say, a time-out is short
+///     antiEntropyInterval   the time between whole sets; nil unless they go to all neighbours
 extension PushDesign {
     /// The changes, the easiest first.
-    private enum Change: CaseIterable {
+    enum Change: CaseIterable {
         /// Resend a value only after a second without an acknowledgement.
         case waitBeforeRetry
         /// Do not send a value back to the node that it came from.
@@ -28,7 +37,7 @@ extension PushDesign {
 
     /// The interval of the recommended anti-entropy. Its values are forwarded, so one round in the
     /// recovery period would suffice on paths of any length.
-    private static let repairInterval = TimeSpan.seconds(2)
+    static let repairInterval = TimeSpan.seconds(2)
 
     /// The sets of changes that would keep the latency limits and survive partitions, the easiest
     /// first.
@@ -46,6 +55,8 @@ extension PushDesign {
         }
     }
 
+    /// Returns true if the nodes have the habit that `change` alters, or lack what it adds.
+    /// Batches are always possible: nodes that have them already may get another interval.
     private func isPossible(_ change: Change) -> Bool {
         switch change {
         case .waitBeforeRetry: retries != .noneObserved
@@ -64,12 +75,14 @@ extension PushDesign {
         let predictedCount =
             pushCount(after: changes, every: interval) + wholeSetCount(after: changes)
 
-        // Heartbeats or digests may grow or shrink with the links and the timers.
+        // Other messages, such as heartbeats or digests, may grow or shrink with the links and the
+        // timers. They are assumed to stay as they are, which is safe in two cases.
         let otherCount = Double(audit.otherMessageCount)
         let areOthersNegligible = otherCount * 10 < predictedCount
         let keepsLinksAndTimers = changes.isDisjoint(with: [.star, .batches, .antiEntropy])
         guard areOthersNegligible || keepsLinksAndTimers else { return nil }
 
+        // Without anti-entropy, only retries can repair losses.
         return Recommendation(
             steps: steps(for: changes, every: interval), messageCount: predictedCount + otherCount,
             reliesOnRetries: !hasAntiEntropy)
@@ -80,7 +93,8 @@ extension PushDesign {
     {
         var steps: [Recommendation.Step] = []
         if changes.contains(.star) {
-            // The step for the star restates the habits that the nodes already have.
+            // Users follow the advice literally, so the step for the star restates two habits that
+            // the nodes already have and must keep.
             let skipsSender = !echoesToSender
             let keepsBatches = interval > .zero && !changes.contains(.batches)
             steps.append(
@@ -102,14 +116,15 @@ extension PushDesign {
     private var lacksRepair: Bool { !hasAcknowledgements && !hasAntiEntropy }
 
     /// True if pushes are acknowledged already, or must be because nothing else repairs losses.
-    private var willAcknowledge: Bool { hasAcknowledgements || lacksRepair }
+    var willAcknowledge: Bool { hasAcknowledgements || lacksRepair }
 
     /// Returns true if the changed nodes would repair the losses of a partition in time.
     private func isFaultTolerant(after changes: Set<Change>) -> Bool {
-        // The step for batches includes their acknowledgements.
+        // Nodes without any repair must add acknowledgements. The step for batches includes them.
         if lacksRepair { return changes.contains(.acknowledge) || changes.contains(.batches) }
 
-        // Retries and the recommended anti-entropy are trusted. Other anti-entropy may be slow.
+        // Retries and the recommended anti-entropy are trusted. Only the nodes' own anti-entropy
+        // needs a check, because it may be too slow.
         let keepsOwnAntiEntropy = hasAntiEntropy && !changes.contains(.antiEntropy)
         guard keepsOwnAntiEntropy else { return true }
 
@@ -129,14 +144,15 @@ extension PushDesign {
 
     // MARK: Predictability
 
-    /// Returns false if the messages or the latency after `changes` cannot be predicted.
+    /// Returns true if the messages and the latency after `changes` can be predicted. Each of the
+    /// next four functions can rule that out.
     private func isPredictable(after changes: Set<Change>) -> Bool {
         !leavesUncountedMessages(changes) && !movesRapidBatchesToStar(changes)
             && !letsWholeSetsOvertake(changes) && !altersTimersOnUnknownPaths(changes)
     }
 
-    /// Returns true if there would be messages that `pushCount` does not count: needless retries,
-    /// or new acknowledgements of empty batches.
+    /// Returns true if there would be messages that the prediction does not count: needless
+    /// retries, or new acknowledgements of empty batches.
     private func leavesUncountedMessages(_ changes: Set<Change>) -> Bool {
         let replacesRetries = changes.contains(.waitBeforeRetry) || changes.contains(.batches)
         if retries == .needless && !replacesRetries { return true }
@@ -145,8 +161,9 @@ extension PushDesign {
 
     /// Returns true if a star would keep the present, short batch interval.
     ///
-    /// `batchCount` assumes that values come at random times. But Maelstrom queues the messages to
-    /// a node and releases them in bunches, so a short interval may need only half as many batches.
+    /// The prediction assumes that values come at random times. But Maelstrom queues the messages
+    /// to a node and releases them in bunches, so a short interval may need only half as many
+    /// batches. That does not matter to nodes that send a batch at every tick, even an empty one.
     private func movesRapidBatchesToStar(_ changes: Set<Change>) -> Bool {
         let hasShortInterval = batchInterval > .zero && batchInterval < advisor.hopLatency * 3 / 4
         let keepsIntervalInStar = changes.contains(.star) && !changes.contains(.batches)
@@ -175,14 +192,14 @@ extension PushDesign {
         changes.contains(.star) ? .star : advisor.pathLengths
     }
 
-    /// Returns the time between batches; nil if the nodes would be too slow.
+    /// Returns the time between batches after `changes`; nil if the nodes would be too slow.
     private func interval(after changes: Set<Change>) -> TimeSpan? {
         if changes.contains(.batches) {
             return advisor.longestInterval(along: paths(after: changes))
         }
 
-        // A star's latency is predicted from the present interval, so that interval must explain
-        // how long values have waited at nodes.
+        // The interval stays. A star's latency is predicted from it, so it must explain how long
+        // values have waited at nodes. Without a star, the measured latency decides.
         let isFastEnough =
             if changes.contains(.star) {
                 advisor.timerExplainsWaits(batchInterval)
@@ -191,68 +208,5 @@ extension PushDesign {
                 advisor.isFastEnough
             }
         return isFastEnough ? batchInterval : nil
-    }
-
-    // MARK: Messages
-
-    private func keepsEmptyBatches(after changes: Set<Change>) -> Bool {
-        sendsEmptyBatches && !changes.contains(.batches)
-    }
-
-    /// Returns the *load* of each one-way link: the number of different values pushed over it.
-    private func loads(after changes: Set<Change>) -> [Int] {
-        let skipsSender = changes.contains(.skipSender)
-        if changes.contains(.star) { return loadsOfStar(echoes: echoesToSender && !skipsSender) }
-
-        if skipsSender { return links.map { $0.pushedValues.subtracting($0.learnedValues).count } }
-        return links.map(\.pushedValues.count)
-    }
-
-    /// Returns the loads in a star. Each node sends its own values to the hub, and gets all others
-    /// from it. If values are echoed, all go both ways.
-    private func loadsOfStar(echoes: Bool) -> [Int] {
-        let valueCount = advisor.traffic.broadcastCount
-        let ownCount = valueCount / advisor.plan.nodeNames.count
-        let loadToHub = echoes ? valueCount : ownCount
-        let loadFromHub = echoes ? valueCount : valueCount - ownCount
-
-        let spokeCount = advisor.starLinkCount / 2
-        return Array(repeatElement([loadToHub, loadFromHub], count: spokeCount).joined())
-    }
-
-    /// Returns the number of pushes, with their retries and acknowledgements.
-    private func pushCount(after changes: Set<Change>, every interval: TimeSpan) -> Double {
-        var loads = loads(after: changes)
-        let keepsRetries = changes.isDisjoint(with: [.waitBeforeRetry, .batches])
-        if keepsRetries, case .inEachBatch(let copiesPerValue) = retries {
-            loads = loads.map { Int(Double($0) * copiesPerValue) }
-        }
-
-        let areOwnValues = sendsDirectly && !changes.contains(.star)
-        let filledCount = batchCount(of: loads, areOwnValues: areOwnValues, every: interval)
-
-        var emptyCount = 0.0
-        if keepsEmptyBatches(after: changes) {
-            emptyCount = Double(loads.count) * advisor.tickCount(every: interval) - filledCount
-        }
-
-        let messagesPerPush = willAcknowledge ? 2 : audit.messagesPerExchange(of: .pushing)
-        let messagesPerEmptyBatch = audit.messagesPerExchange(of: .sendingEmptyBatches)
-        return filledCount * messagesPerPush + emptyCount * messagesPerEmptyBatch
-    }
-
-    /// Returns the number of whole sets, with their acknowledgements.
-    private func wholeSetCount(after changes: Set<Change>) -> Double {
-        guard hasAntiEntropy else { return 0 }
-        let messagesPerSet = audit.messagesPerExchange(of: .sendingWholeSets)
-
-        let interval = changes.contains(.antiEntropy) ? Self.repairInterval : antiEntropyInterval
-        guard let interval else {
-            // Anti-entropy with random peers stays as it is.
-            return Double(audit.directMessageCount(of: .sendingWholeSets)) * messagesPerSet
-        }
-
-        let linkCount = Double(changes.contains(.star) ? advisor.starLinkCount : links.count)
-        return linkCount * advisor.tickCount(every: interval) * messagesPerSet
     }
 }

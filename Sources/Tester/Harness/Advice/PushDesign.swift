@@ -3,9 +3,12 @@ import Engine
 /// Nodes that *push* each new value: they send it to their peers unasked, alone or in a batch. They
 /// may repair losses by retries, or by *anti-entropy*: sending their whole set of values again.
 ///
-/// This file infers their habits from a run, such as "a batch every 100 ms, acknowledged, without
-/// anti-entropy". `PushDesign+Changes` predicts the effect of changes. The *load* of a one-way link
-/// is the number of different values that are pushed over it.
+/// This file infers their habits from a run without faults, such as "a batch every 100 ms,
+/// acknowledged, without anti-entropy". `PushDesign+Changes` predicts the effect of changes.
+///
+/// The *load* of a one-way link is the number of different values that are pushed over it. A *tick*
+/// is one firing of a node's timer. A run has an *operating time*, in which clients send values,
+/// and then a *recovery period* without new values.
 struct PushDesign {
     /// The way in which a value is pushed over the same link again.
     enum Retries: Equatable {
@@ -31,10 +34,13 @@ struct PushDesign {
     private(set) var batchInterval = TimeSpan.zero
     private(set) var retries = Retries.noneObserved
 
-    /// The counts of messages by their purpose, and of *deliveries*: first arrivals of a value.
+    /// The counts of messages by their purpose, and of *deliveries*: first arrivals of a value at a
+    /// node. A `directMessageCount` leaves out acknowledgements. A delivery is *unpushed* if it
+    /// came in a reply or in a whole set.
     var audit: TrafficAudit { advisor.audit }
 
-    /// Describes the nodes of a run; nil if they spread values in another way.
+    /// Describes the nodes of a run; nil if they spread values in another way, for example through
+    /// a service such as the store `seq-kv`.
     init?(_ advisor: CostAdvisor) {
         let audit = advisor.audit
         let deliveries = audit.deliveries
@@ -51,7 +57,8 @@ struct PushDesign {
         let emptyBatchCount = audit.directMessageCount(of: .sendingEmptyBatches)
         sendsEmptyBatches = emptyBatchCount * 10 > audit.directMessageCount(of: .pushing)
 
-        // A few values go back by accident, if two threads handle two copies at the same time.
+        // An *echo* is a value that is pushed to the peer that it was learned from. A few happen by
+        // accident, if two threads handle two copies at once. A habit echoes most deliveries.
         var echoCount = 0
         for link in links {
             let learnedFromPeer = link.learnedValues
@@ -61,7 +68,8 @@ struct PushDesign {
 
         batchInterval = inferredInterval
         retries = inferredRetries
-        // Without acknowledgements, the repetitions follow a rule that is not known here.
+
+        // Nodes that repeat values without using acknowledgements follow a rule that is unknown.
         guard hasAcknowledgements || retries == .noneObserved else { return nil }
     }
 
@@ -87,7 +95,7 @@ struct PushDesign {
         if areOwnValues { return totalLoad * audit.batchesPerOwnValue(every: interval) }
 
         // The values of several origins come at random times. Timers are not aligned with the
-        // clients' start, which adds one tick.
+        // clients' start, which adds one tick. Each value falls into exactly one tick.
         let tickCount = advisor.operatingTime.inSeconds / interval.inSeconds + 1
         let chanceToMissTick = 1 - 1 / tickCount
 
@@ -101,7 +109,7 @@ struct PushDesign {
         return count
     }
 
-    /// The interval for which `batchCount` is the number of batches in the run.
+    /// The batch interval that explains the number of batches in the run; zero without batches.
     private var inferredInterval: TimeSpan {
         if sendsEmptyBatches {
             // Each tick then sends a message over each link.
@@ -111,7 +119,8 @@ struct PushDesign {
             return advisor.runDuration * Int64(links.count) / Int64(messageCount)
         }
 
-        // Even a timer of 1 ms joins a few percent of the values.
+        // Even a timer of 1 ms puts a few percent of the values into shared batches. So with at
+        // most 1.01 values per push, there is no timer.
         let observedBatchCount = total(\.firstPushCount)
         let joinsValues = total(\.pushedValues.count) > 1.01 * observedBatchCount
         guard joinsValues else { return .zero }
@@ -128,10 +137,12 @@ struct PushDesign {
 
     /// The kind of retries that explains how often a value was pushed over the same link.
     private var inferredRetries: Retries {
+        // Up to 5 % more copies than values count as no retries.
         let copiesPerValue = total(\.pushedCopyCount) / total(\.pushedValues.count)
         guard copiesPerValue > 1.05 else { return .noneObserved }
 
-        // If each batch repeats the unacknowledged values, batches often mix old and new values.
+        // If each batch repeats the unacknowledged values, batches often mix old and new values:
+        // here, in more than a fifth of the first pushes.
         let oftenMixesValues = total(\.mixedPushCount) * 5 > total(\.firstPushCount)
 
         // A value is then in its first batch, and in those that leave before the reply is back:
@@ -145,7 +156,8 @@ struct PushDesign {
 
     // MARK: Repair
 
-    /// True if the nodes send whole sets. At the start of a run, a batch may look like one.
+    /// True if the nodes send whole sets. An early batch may look like a whole set, so the latest
+    /// one must be from after the first half of the operating time.
     var hasAntiEntropy: Bool { audit.latestWholeSetTime.sinceStart > advisor.operatingTime / 2 }
 
     /// True if the anti-entropy goes on without new values, as it must after a late partition.
@@ -154,8 +166,8 @@ struct PushDesign {
         return audit.latestWholeSetTime.sinceStart > advisor.operatingTime + thirdOfRecovery
     }
 
-    /// The time between whole sets; nil unless each neighbour, and no other node, keeps getting
-    /// them.
+    /// The time between whole sets. It is nil unless they go on in the recovery period, all `links`
+    /// carry about equally many (`areUniform`), and no other link carries any.
     var antiEntropyInterval: TimeSpan? {
         let countsByLink = links.map(\.wholeSetCount)
         let totalCount = audit.directMessageCount(of: .sendingWholeSets)

@@ -6,16 +6,24 @@ import Text
 ///     To pass 3d with about 23.5 msgs/op, make these 2 changes:
 ///     1. Use a star: link n0 to every other node, and use no other links. Forward each new …
 ///     2. Do not send a value back to the node that it came from.
+///
+/// A *challenge*, such as 3d, limits the latency of broadcasts and the messages per client
+/// operation (msgs/op). A node's *whole set* is all the values that it has.
 struct Recommendation {
     /// One change to the nodes.
     enum Step {
         /// Forward values over a *star*, in which only the `hub` is linked to the other nodes.
+        /// The flags tell nodes to keep a habit: not sending values back, and sending in batches.
         case star(hub: String, skipsSender: Bool, keepsBatches: Bool)
         /// Use a star for nodes that gossip periodically instead of forwarding each value.
         case starForRounds(hub: String)
+        /// Do not send a value back to the node that it came from.
         case skipSender
+        /// Acknowledge values, and resend them until they are acknowledged.
         case acknowledge
+        /// Give an acknowledgement time to arrive before resending.
         case waitBeforeRetry
+        /// Collect new values, and send them together.
         case batches(every: TimeSpan, areAcknowledged: Bool)
         /// Send the whole set periodically, besides forwarding new values.
         case antiEntropy(every: TimeSpan)
@@ -26,7 +34,7 @@ struct Recommendation {
     }
 
     let steps: [Step]
-    /// The number of messages that the run would have needed.
+    /// The number of messages that the measured run would have needed with these changes.
     let messageCount: Double
     /// True if only retries would repair losses. A run without faults cannot show that the nodes
     /// have them.
@@ -41,7 +49,8 @@ struct Recommendation {
         for (index, step) in steps.enumerated() { lines.append("\(index + 1). \(step.text)") }
 
         if reliesOnRetries && !steps.contains(where: \.prescribesRetries) {
-            // Exponential back-off can outlast the recovery period, and a star has no second path.
+            // A run ends with a recovery period, in which values must arrive after a partition.
+            // Exponential back-off can outlast that period, and a star has no second path.
             lines.append(
                 "This survives partitions if you resend a value until it is acknowledged, and back "
                     + "off to 2 s at most.")

@@ -8,7 +8,8 @@ import Engine
 /// the way in which the nodes repair losses. In a *star*, one hub is every other node's only
 /// neighbour.
 struct RoundDesign {
-    /// The measurements of the run, and the predictions of latency.
+    /// The measurements of the run, and the predictions of latency. In its `audit`, a *request* is
+    /// any message between nodes that is not a reply.
     private let advisor: CostAdvisor
     /// The number of one-way links that carry rounds.
     private let linkCount: Int
@@ -19,9 +20,10 @@ struct RoundDesign {
 
     /// Describes the nodes of a run; nil if they do not gossip in rounds.
     ///
-    /// The sign of rounds is that all links carry about as many messages, and that these continue
-    /// in the *recovery period*, after the clients have stopped. Rounds are ruled out if the nodes
-    /// use services, send other messages too, or let values wait longer than the interval explains.
+    /// With rounds, all links carry about equally many requests (`areUniform`), and the requests
+    /// continue in the *recovery period*, after the clients have stopped. Rounds are ruled out if
+    /// the nodes use a service such as the store `seq-kv`, send other messages too, or let values
+    /// wait longer than the interval explains.
     init?(_ advisor: CostAdvisor) {
         let countsByLink = advisor.audit.links.values.map(\.requestCount).filter { $0 > 0 }
         let countInRecovery = advisor.audit.requestCountInRecovery
@@ -38,12 +40,14 @@ struct RoundDesign {
         guard interval > .zero else { return nil }
 
         let requestCount = Double(countsByLink.reduce(0, +))
-        let messagesPerRequest = Double(advisor.traffic.serverSendCount) / requestCount
+        let messageCountWithReplies = Double(advisor.traffic.serverSendCount)
+        let messagesPerRequest = messageCountWithReplies / requestCount
         messagesPerExchange = messagesPerRequest.rounded()
 
-        // The run may have 10 % more messages than its rounds explain.
+        // Allow 10 % more requests than one per link in each round of the whole run.
         let roundCount = advisor.tickCount(every: interval)
         let hasOnlyRounds = requestCount < 1.1 * Double(linkCount) * roundCount
+        // 1.5 messages per request would mean that some requests get a reply and others do not.
         let areExchangesAlike = abs(messagesPerRequest - messagesPerExchange) < 0.1
         guard hasOnlyRounds, areExchangesAlike, advisor.timerExplainsWaits(interval) else {
             return nil
@@ -60,11 +64,13 @@ struct RoundDesign {
             candidates.append(Recommendation(steps: steps, messageCount: count))
         }
 
+        // The present links with another interval.
         if let longest = advisor.longestInterval(along: advisor.pathLengths) {
             add([.rounds(every: longest)], linkCount: linkCount, every: longest)
         }
         guard !advisor.isStar else { return candidates }
 
+        // A star, with the present interval or with another.
         let star = Recommendation.Step.starForRounds(hub: advisor.hubName)
         if advisor.isFastEnough(along: .star, every: interval) {
             add([star], linkCount: advisor.starLinkCount, every: interval)
