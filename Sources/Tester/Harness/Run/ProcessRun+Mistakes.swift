@@ -2,7 +2,8 @@ import Checkers
 import Engine
 import Maelstrom
 
-/// Turns the mistakes of nodes into notifications, and withdraws those that prove false.
+/// Turns the mistakes of the nodes, the programs under test, into notifications for the user, and
+/// withdraws those that prove false.
 ///
 /// A mistake has a *finding*, which follows the node's name, as in `n1 did not answer read`. The
 /// *evidence* quotes the lines that show it, and the *advice* says how to fix it.
@@ -17,7 +18,8 @@ extension ProcessRun {
             Mistake(kind, of: node, at: timeOfRun, finding, evidence: evidence, advice: advice))
     }
 
-    /// Reports what a checker or a service has noticed, with the line that shows it.
+    /// Reports a mistake whose finding and advice are in `remark`. The evidence is the `line` that
+    /// the node printed.
     func report(
         _ kind: Mistake.Kind, _ nodeIndex: Int, _ remark: ReplyMistake,
         _ line: ArraySlice<UInt8>? = nil
@@ -34,6 +36,7 @@ extension ProcessRun {
         pendingNotifications.append(.mistake(mistake))
         if firstMistakes[mistake.kind] == nil { firstMistakes[mistake.kind] = mistake }
 
+        // Only the kinds that a node can disprove later have a text for their withdrawal.
         let mayProveFalse = mistake.kind.withdrawalText != nil
         if mayProveFalse { monitor.provisionalMistakes.append(mistake) }
     }

@@ -6,7 +6,12 @@ import Workloads
 /// The periodic checks for programs that exit, hang or flood. They find mistakes that no single
 /// message shows, such as `n1 has not read its input for two seconds`.
 ///
-/// `monitor` holds what one check remembers for the next.
+/// Each *node* is a running program under test, and the *tester* is this process. `monitor` holds
+/// what one check remembers for the next. `report` takes the kind of a mistake, the node, and the
+/// words that follow its name; it ignores a kind that was already reported for that node.
+///
+/// A run is *unattended* if no user watches it on a dashboard. Such a run ends by itself when all
+/// nodes have exited, or in a *message storm*: far more messages than any protocol needs.
 extension ProcessRun {
     /// Checks all nodes, at most once per `NodeMonitor.interval`.
     func monitorNodes() {
@@ -17,7 +22,7 @@ extension ProcessRun {
         for (nodeIndex, program) in programs.enumerated() {
             guard let program else { continue }
             if program.termination == nil { checkForExit(of: program, at: nodeIndex) }
-            // That check may have set `termination`.
+            // `checkForExit` may have set `termination`, which is nil while the program runs.
             if program.termination == nil {
                 checkUnfinishedLine(of: program, at: nodeIndex, now: now)
                 checkInputBacklog(of: program, at: nodeIndex, now: now)
@@ -54,7 +59,7 @@ extension ProcessRun {
     }
 
     private var shouldEndBecauseOfExits: Bool {
-        // There is no verdict on a run in which a node has exited on its own.
+        // A run that *fails fast* ends once it can no longer be valid, and one exit rules that out.
         if plan.failsFast && !monitor.exitsByNode.isEmpty { return true }
 
         let haveAllExited = monitor.exitsByNode.count == programs.count
@@ -63,7 +68,8 @@ extension ProcessRun {
 
     /// True if the plan has faults that kill and restart nodes.
     private var restartsNodes: Bool {
-        if plan.scenario.nemesis.families.contains(.kill) { return true }
+        let hasRandomKills = plan.scenario.nemesis.families.contains(.kill)
+        if hasRandomKills { return true }
         for scheduled in plan.scenario.faults {
             if case .kill = scheduled.fault { return true }
         }
@@ -72,7 +78,8 @@ extension ProcessRun {
 
     // MARK: Nodes that hang
 
-    /// Returns true if the run itself blocks the program: by a pause, or by not reading its output.
+    /// Returns true if the tester itself blocks the program: it ignores the program's output, has
+    /// stopped reading because too many bytes are in flight (backpressure), or has paused it.
     func isBlockedByTester(_ program: RunningProgram, at nodeIndex: Int) -> Bool {
         !program.wantsOutput || messageBodies.isBackpressured(nodeIndex) || isPaused(nodeIndex)
     }
@@ -95,7 +102,7 @@ extension ProcessRun {
             return
         }
 
-        // A line that is new, or has grown, starts the second again.
+        // If the line is new or has grown, the one-second wait begins now.
         guard let earlier = monitor.unfinishedLines[nodeIndex], earlier.byteCount == byteCount
         else {
             monitor.unfinishedLines[nodeIndex] = NodeMonitor.UnfinishedLine(
@@ -126,7 +133,7 @@ extension ProcessRun {
             return
         }
 
-        // A backlog that is new, or has shrunk, starts the two seconds again.
+        // If the backlog is new or has shrunk, the two-second wait begins now.
         guard let earlier = monitor.inputBacklogs[nodeIndex],
             queuedByteCount >= earlier.queuedByteCount
         else {
@@ -137,6 +144,7 @@ extension ProcessRun {
         }
         guard now - earlier.since >= .seconds(2) else { return }
 
+        // `writtenByteCount` counts the bytes that the tester could write to the program's input.
         let hasReadNothing = program.writtenByteCount == earlier.writtenByteCount
         let backlog = "\(queuedByteCount >> 10) KB wait for it; more than 64 MB are dropped."
         if hasReadNothing {
@@ -166,11 +174,12 @@ extension ProcessRun {
 
     /// Reports a node that prints more than `maxLinesPerSecond`, measured over at least a second.
     private func checkOutputRate(of nodeIndex: Int, now: Instant) {
-        // Lines are timed by the machine's clock, whereas `now` is the time of the run.
+        // `lines.since` is on the machine's clock. `now` is on the run's clock, which starts at
+        // zero and leaves out the time in which the tester was suspended.
         guard let lines = monitor.recentLineCounts[nodeIndex],
             machine.time - lines.since >= .seconds(1)
         else { return }
-        // After a pause, wait another second, because the node prints its backlog.
+        // After an interruption, wait another second, because the node prints its backlog.
         if wasInterruptedWithinSecond(nodeIndex, now: now) { return }
 
         monitor.recentLineCounts[nodeIndex] = nil
@@ -184,7 +193,8 @@ extension ProcessRun {
                 + "not again when it comes back.")
     }
 
-    /// Returns true if the last second had a suspension of this process, or a fault of the node.
+    /// Returns true if, in the last second, the tester was suspended (as by Ctrl-Z), or the node
+    /// was paused, resumed, killed or restarted.
     private func wasInterruptedWithinSecond(_ nodeIndex: Int, now: Instant) -> Bool {
         let second = TimeSpan.seconds(1)
         if now - monitor.lastSuspension < second || isPaused(nodeIndex) { return true }
@@ -192,16 +202,17 @@ extension ProcessRun {
         return now - faultTime < second
     }
 
-    /// The output rate that no sensible protocol exceeds: 20 lines per operation and node, plus a
-    /// margin.
+    /// The output rate that no sensible protocol exceeds: 20 lines per client operation and node,
+    /// plus a margin.
     private var maxLinesPerSecond: Double {
         20 * plan.scenario.workload.rate * Double(plan.nodeNames.count) + 5_000
     }
 
     // MARK: Message storms
 
-    /// The number of messages between nodes that a storm exceeds, in total and per second.
+    /// A storm has more messages between nodes than this in total.
     private static var stormMessageCount: Int { 100_000 }
+    /// A storm also has more messages than this per second.
     private static var stormMessagesPerSecond: Int { 2_000 }
 
     /// Ends the run without a verdict if the nodes send far more than any protocol needs, because
@@ -235,6 +246,7 @@ extension ProcessRun {
         let hasTooMuchInput = monitor.reportedKinds.values.contains { $0.contains(.tooMuchInput) }
         let areNodesOverloaded = hasTimeouts || hasTooMuchInput
         let margin = areNodesOverloaded ? 100 : 2_000
-        return 4 * monitor.usedLinks.count + margin
+        let floodingMessageCount = 2 * monitor.usedLinks.count
+        return 2 * floodingMessageCount + margin
     }
 }

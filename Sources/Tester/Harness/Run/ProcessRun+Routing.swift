@@ -5,16 +5,20 @@ import Workloads
 
 /// Routing: parses the lines that the nodes print, checks their senders, and passes them on.
 ///
-/// A node prints a line such as `{"src":"n0","dest":"n1","body":{"type":"gossip"}}`. Its `src` and
-/// `dest` decide on its way:
+/// A *node* is a program under test. The tester provides the *clients*, which send it requests, and
+/// the *services*, such as the key-value store `lin-kv`. A node prints a line such as
+/// `{"src":"n0","dest":"n1","body":{"type":"gossip"}}`. Its `src` and `dest` decide on its way:
 ///
 ///     src                 dest                way
 ///     node or service     node or service     `send`: the simulated network, and later `arrive`
 ///     client              node or service     `forward`: without latency
 ///     any                 client              `handleReply`: at once
 ///
-/// The tester itself provides the *services*, such as the key-value store `lin-kv`. Nodes and
+/// In the second row, a node passes a client's request on, under the client's name. Nodes and
 /// services are in `idsByAddress`, and any other address is taken for a client's.
+///
+/// A bad line is *reported* as the node's mistake. A *rejected* line is also dropped, and nothing
+/// more is read from the node, as in the Maelstrom test bench, unless the user gave `--forgiving`.
 ///
 /// A very long line comes with an *outline*: the same message without the nested contents of its
 /// body. It shows the receiver without megabytes being parsed.
@@ -32,8 +36,8 @@ extension ProcessRun {
             case .tooLong(let count): rejectLine(from: nodeIndex, byteCount: count)
             }
 
-            // The line has ended after all, so take back any report that it was unfinished. But
-            // keep it if more output has come with it, as from a node that does not flush.
+            // The node may have been reported for not ending this line. Take that report back,
+            // unless the output stops in the middle of a line again, as when a node does not flush.
             if program.unfinishedLength == 0 { withdraw(.unfinishedLine, of: nodeIndex) }
         }
     }
@@ -51,8 +55,9 @@ extension ProcessRun {
 
     /// The maximum length of a reply that is parsed in full.
     ///
-    /// It is generous, because Maelstrom accepts a read that lists a value several times. There is
-    /// room to list each value so far twice, and in a typical run 25 times.
+    /// The reply to a read lists the values of all operations so far, so the limit grows with their
+    /// number. It is generous, because Maelstrom accepts a list that repeats a value: there is room
+    /// for each value twice, and in a typical run 25 times.
     var maxReplyLength: Int {
         let bytesPerOperation = 16
         return PrintedLines.outlineThresholdBytes + bytesPerOperation * operationCount
@@ -64,17 +69,18 @@ extension ProcessRun {
         in line: ArraySlice<UInt8>, _ outline: [UInt8]?
     ) throws(PrintedLineError) -> PrintedMessage {
         if let outline, line.count > maxReplyLength,
-            let message = try? PrintedMessage(parsing: outline[...]),
-            idsByAddress[message.destination] == nil
+            let outlinedMessage = try? PrintedMessage(parsing: outline[...])
         {
-            return message
+            let isToClient = idsByAddress[outlinedMessage.destination] == nil
+            if isToClient { return outlinedMessage }
         }
         return try PrintedMessage(parsing: line)
     }
 
     private func route(_ message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>) {
-        // Text after the message, as in `{…}{…}`, is reported later: if an empty line follows, two
-        // threads have printed at the same time. Until then, keep a copy of the first such line.
+        // Two threads that print at the same time give `{…}{…}` and then an empty line. So text
+        // after a message is reported later, once its cause may be known. Copy the first line that
+        // has it.
         if message.hasTrailingText && monitor.firstMultiMessageLines[nodeIndex] == nil {
             monitor.firstMultiMessageLines[nodeIndex] = Array(line)[...]
         }
@@ -94,15 +100,19 @@ extension ProcessRun {
         }
     }
 
-    /// Returns true if a message's `src` names a node, a service or a client that has not been
-    /// replaced by a new one, and otherwise rejects the line. Like Maelstrom, this does not require
-    /// the sender's own name.
+    /// Returns true if a message may be delivered, judging by its `src`:
+    ///
+    /// 1. The node's own name, or an active client: delivered.
+    /// 2. Another node or a service: delivered as in Maelstrom, but reported if it is for a client.
+    /// 3. A client that has been replaced by a new client: rejected.
+    /// 4. Any other name: rejected.
     private func checkSender(
         of message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>
     ) -> Bool {
         let isOwnName = message.source == plan.nodeNames[nodeIndex]
         if isOwnName || clientTracker.isActiveClient(message.source) { return true }
 
+        // A node learns its name from the request `init`.
         let isSentBeforeInit = awaitsInitialization(nodeIndex) && message.body["type"] != "init_ok"
         let advice =
             isSentBeforeInit

@@ -2,13 +2,16 @@ import Engine
 import Maelstrom
 import Workloads
 
-/// The setup, which gets all nodes ready before the first operation.
+/// The setup, which gets all nodes, the programs under test, ready before the first client
+/// operation.
 ///
 /// 1. Each node gets `init`, with its own name and the names of all nodes.
-/// 2. Once all have replied, each node gets `topology`, if the workload has that request.
-/// 3. Once all have replied again, the simulation starts.
+/// 2. Once all have replied, each node gets `topology` with the neighbours, if the *workload* (the
+///    kind of test, such as `broadcast`) has that request.
+/// 3. Once all have replied again, the simulation of the network and the clients starts.
 ///
 /// If a node does not reply, the run is abandoned with a reason such as `n1 did not answer init`.
+/// A *call* is a request that waits for its reply.
 extension ProcessRun {
     /// The time that the nodes have to answer `init`.
     static let initializationTimeout = TimeSpan.seconds(10)
@@ -32,10 +35,12 @@ extension ProcessRun {
         if !areNodesInitialized {
             areNodesInitialized = true
             setupDeadline = machine.time + Self.topologyTimeout
-            let awaitsReplies = sendTopology(in: plan.scenario.overlay)
+            let topology = plan.scenario.overlay
+            let awaitsReplies = sendTopology(in: topology)
             if awaitsReplies { return }
         }
 
+        // A workload may refuse the number of nodes or clients: `lin-kv needs 10 nodes or fewer`.
         if let problem = plan.workload.setupProblem(in: plan.setup) {
             state = .abandoned(problem)
             return
@@ -72,8 +77,10 @@ extension ProcessRun {
 
     /// Sets time zero, so that the setup does not count towards the run.
     private func restartMeasurements() {
-        // The nodes' waits for a CPU so far are needed only if a challenge may judge latencies.
-        if ChallengeLimits.areMeant(for: plan.scenario) {
+        // A *challenge* is an exercise that may limit latencies, which waits for a CPU distort.
+        // Note how long the nodes have waited during the setup, so that it can be left out.
+        let mayJudgeLatencies = ChallengeLimits.areMeant(for: plan.scenario)
+        if mayJudgeLatencies {
             initialCPUWaits = plan.nodeNames.indices.map(machine.totalCPUWait)
         }
 
@@ -88,8 +95,8 @@ extension ProcessRun {
     /// Returns the time zero for a run that is ready at `time` on the machine's clock: 1.3 s for
     /// 1.234 s.
     ///
-    /// A timer that fires at each tenth of a second on that clock then does so in the run's time
-    /// too, as it does in a simulation, whose clock begins at zero.
+    /// A node's timer that fires at 1.4 s and 1.5 s on the machine's clock then fires at 0.1 s and
+    /// 0.2 s of the run, just like the timer of a simulated node.
     private static func nextTenthOfSecond(after time: Instant) -> Instant {
         let microsecondsPerTenth: Int64 = 100_000
         let tenths = time.microseconds / microsecondsPerTenth + 1
@@ -98,13 +105,15 @@ extension ProcessRun {
 
     private func startSimulation() {
         var scenario = plan.scenario
-        // With fixed turns and fast nodes, the first client of a large group would do nearly
-        // everything.
+        // Some workloads give each operation to a random idle client. With fixed turns and fast
+        // nodes, the first client of a large group would do nearly everything.
         scenario.workload.hasRandomTurns = clients.picksClientsAtRandom
 
         simulation = LiveSimulation(scenario, serviceCount: Services.addresses.count)
-        // `clientTracker` keeps the deadlines instead.
+        // The clients' deadlines are kept by `clientTracker`, and not by the simulation.
         simulation?.doClientsTimeOut = false
+        // *Stress* disturbs the schedule with bursts of requests, held messages and stalled
+        // threads.
         setStress(plan.isStressed)
         state = .running
     }
@@ -123,7 +132,7 @@ extension ProcessRun {
     ///     n1 gave no usable answer to init
     ///     n1 did not answer init
     private func abandon(becauseOf call: ClientTracker.PendingCall) {
-        // This may report a misdirected reply, so it must precede the look at `reportedKinds`.
+        // `reportTimeout` may add `.misdirectedReply` to the `reportedKinds` that are read below.
         reportTimeout(of: call)
 
         // A node that is no longer read, or whose reply was dropped, may have answered.

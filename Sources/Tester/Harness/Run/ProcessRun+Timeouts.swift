@@ -5,26 +5,32 @@ import Workloads
 
 /// Reports a client's request that got no reply in time: `n1 did not answer read`.
 ///
-/// Only the causes that are evident at once are found here. The others are diagnosed at the end of
-/// the run.
+/// A *node* is a program under test. Only the causes that are evident at once are found here. The
+/// others are diagnosed at the end of the run.
+///
+/// `report` takes the kind of a mistake, the node, and the words that follow its name. `trafficLog`
+/// has the messages of the run, and links each reply with its request. A *fault* is a failure that
+/// the test causes on purpose, such as a partition or a killed node.
 extension ProcessRun {
     /// Reports that a request timed out, by the first rule that applies:
     ///
-    /// 1. The node has ended, has had a recent fault, or is no longer read: no report.
-    /// 2. One of its threads has printed an uncaught error: that error.
-    /// 3. It has sent the reply to the wrong receiver: that reply.
-    /// 4. The time-out is excused: no report.
-    /// 5. It has passed the request on: the receiver.
-    /// 6. Otherwise: its silence.
+    /// 1. The node has ended, has had a recent fault, or is no longer read: report nothing.
+    /// 2. One of its threads has printed an uncaught error: report that error.
+    /// 3. The node has sent the reply to the wrong receiver: report that reply.
+    /// 4. An earlier report or a fault elsewhere excuses the time-out: report nothing.
+    /// 5. The node has passed the request on: report that the receiver did not answer.
+    /// 6. Otherwise: report the node's silence.
     ///
     /// Rules 2 to 6 are tried only at a node's 1st, 2nd, 4th, 8th … time-out.
     func reportTimeout(of pending: ClientTracker.PendingCall) {
         let nodeIndex = pending.node.index
         guard let program = programs[nodeIndex], program.termination == nil else { return }
         // If a node's output is ignored, its mistake was already reported.
-        guard !hasRecentFault(at: nodeIndex), program.wantsOutput else { return }
+        let isOutputIgnored = !program.wantsOutput
+        if hasRecentFault(at: nodeIndex) || isOutputIgnored { return }
 
         let name = plan.nodeNames[nodeIndex]
+        // The log's entry for the request; nil if the log does not have it.
         let request = trafficLog.recordTimeout(pending.messageID, of: pending.clientName, at: name)
         let timeoutCount = monitor.timeoutCounts[nodeIndex, default: 0] + 1
         monitor.timeoutCounts[nodeIndex] = timeoutCount
@@ -74,8 +80,9 @@ extension ProcessRun {
     /// * Symptom: the request has timed out.
     /// * Evidence: after it, the node sent a reply with its ID to somebody else. That reply answers
     ///   no known request.
-    /// * Ruled out if that receiver has sent the node a request of the same type, because it may
-    ///   get replies with any number. Only a complete log can show that it has not.
+    /// * Ruled out if the reply's receiver has also sent the node a request of this type, so that
+    ///   the reply may be meant for it.
+    /// * Ruled out if the log has discarded its oldest messages, which may include that request.
     private func misdirectedReply(to request: TrafficLog.Message, ofType replyType: String)
         -> TrafficLog.Message?
     {
@@ -114,6 +121,8 @@ extension ProcessRun {
         let request = pending.request
         let evidence = [request.body.bytes[...].excerpt()]
 
+        // A message from the client to the node itself is a reply with `src` and `dest` not
+        // swapped.
         if receiver == plan.nodeNames[nodeIndex] {
             report(
                 .misdirectedReply, nodeIndex,
@@ -131,13 +140,16 @@ extension ProcessRun {
 
     // MARK: Silence
 
+    /// Reports `n1 did not answer read`, with a hint at the cause, and another if the machine seems
+    /// too busy to run the node.
     private func reportSilence(of program: RunningProgram, to pending: ClientTracker.PendingCall) {
         let nodeIndex = pending.node.index
         let request = pending.request
         let kind: Mistake.Kind =
             switch request.type {
             case "init": .notInitialized
-            // Without the commit, the polled messages count as unread.
+            // In the Kafka workload, a client polls messages and then commits their offsets.
+            // Without the commit, those messages count as unread, so this has a kind of its own.
             case "commit_offsets": .refusedCommit
             default: .noReply
             }

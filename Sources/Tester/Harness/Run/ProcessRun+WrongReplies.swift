@@ -6,14 +6,16 @@ import Workloads
 /// Reports the replies to clients that are wrong: they come too late, go to the wrong client, do
 /// not match their request, or are errors.
 ///
-/// A report reads like "n2 answered c7 too late", and has advice. After a *reported* reply, the run
-/// goes on as before. After a *rejected* reply, nothing more is read from the node, as in
-/// Maelstrom, unless the test is forgiving.
+/// A report reads like "n2 answered c7 too late", where n2 is a node under test and c7 a client.
+/// After a *reported* reply, the run goes on as before. After a *rejected* reply, nothing more is
+/// read from the node, as in the Maelstrom test bench, unless the user has given `--forgiving`.
 ///
-/// If a node sends c1 the reply to a request of c2, that request is the reply's *owner*. A client
-/// is *retired* once another has replaced it, so that messages to it have no receiver.
+/// A reply is *misrouted* if a node sends c1 the reply to a request of c2. That request of c2 is
+/// the reply's *owner*. A client is *retired* once a new client has replaced it, so that messages
+/// to it have no receiver. In `trafficLog`, which has the messages of the run, the `answerIndex` of
+/// a request is the index of its first reply, or nil if it has none.
 extension ProcessRun {
-    /// The number of a node's latest requests to search for the owner of a stray reply.
+    /// The number of a node's latest requests to search for the owner of a reply.
     private static let maxSearchedRequests = 200
     /// The age below which an unanswered request may be the owner of a misrouted reply.
     private static let maxOwnerAge = TimeSpan.seconds(10)
@@ -35,8 +37,10 @@ extension ProcessRun {
                 "Clients wait \(clientTimeoutText) for a reply. This one drops what comes later.")
     }
 
-    /// Reports a reply to no known request, if its client is waiting for the reply to `pending`:
-    /// "answered c3 without in_reply_to".
+    /// Reports a reply to no known request: "answered c3 without in_reply_to".
+    ///
+    /// `pending` is the request for which the client is waiting. If it is waiting for none, only a
+    /// misrouted reply is reported.
     func reportUnexpectedReply(_ reply: NodeReply, pending: ClientTracker.PendingCall?) {
         if reportIfMisrouted(reply) { return }
         guard let pending else { return }
@@ -65,10 +69,10 @@ extension ProcessRun {
             advice: "Clients wait \(clientTimeoutText) for a reply. Answer sooner, or not at all.")
     }
 
-    /// Rejects any other message to a retired client.
+    /// Rejects a message to a retired client that already had its answer.
     func rejectRepeatedReply(_ reply: NodeReply) {
         if reportIfMisrouted(reply) {
-            // That is the better explanation, but the consequence is that of a rejection.
+            // Misrouting is the better explanation. Still stop reading the node, as `reject` would.
             if !plan.isForgiving { programs[reply.nodeIndex]?.wantsOutput = false }
             return
         }
@@ -109,7 +113,8 @@ extension ProcessRun {
         }
         guard let owner else { return false }
 
-        // The reply is the latest message in the log.
+        // Look for an earlier reply to the receiver's own request. This reply does not count; it is
+        // the latest message in the log.
         let indexOfReply = trafficLog.messages.count - 1
         let wasAnsweredBefore = requests.contains { request in
             request.source == reply.client && request.id == id && request.answerIndex != nil
@@ -126,8 +131,8 @@ extension ProcessRun {
         return true
     }
 
-    /// Reports a well-formed reply that does not match its request: as another client's result if
-    /// it has an owner, and otherwise as malformed.
+    /// Reports a well-formed reply that does not match its request, such as a transaction with
+    /// other steps: as another client's result if it has an owner, and otherwise as malformed.
     func reportIfMismatched(_ reply: NodeReply, with call: ClientTracker.PendingCall) {
         let request: ClientRequest = call.request
         guard let mismatch = plan.workload.mismatch(between: reply.body, and: request.body) else {
@@ -144,8 +149,9 @@ extension ProcessRun {
         }
     }
 
-    /// Returns the latest transaction of another client that `reply` matches. It must contain a
-    /// write, because written values are unique, but reads may look alike.
+    /// Returns the latest request of another client whose transaction `reply` matches. The
+    /// transaction must contain a write, because written values are unique, but reads may look
+    /// alike.
     private func owner(ofMismatched reply: NodeReply, to call: ClientTracker.PendingCall)
         -> TrafficLog.Message?
     {
@@ -165,11 +171,13 @@ extension ProcessRun {
     // MARK: Errors
 
     /// Reports an error reply such as `{"type":"error","code":13,"text":"oops"}`, unless correct
-    /// nodes send it too. `isDefinite` is true if the code says that the operation had no effect.
+    /// nodes send it too. `job` is the client's operation, to which `request` belongs. `isDefinite`
+    /// is true if the code says that the operation had no effect.
     func reportErrorReply(
         _ reply: NodeReply, to request: ClientRequest, of job: ClientTracker.Job, isDefinite: Bool
     ) {
-        // Correct nodes send some errors, unless `--availability` requires operations to succeed.
+        // Correct nodes refuse some operations, and that needs no report. But `--availability`
+        // requires a share of the operations to succeed, and then every refusal matters.
         let mayRefuse = plan.availability == nil
         let code = reply.body["code"]
         if mayRefuse && isExpectedErrorCode(code) { return }
@@ -177,9 +185,11 @@ extension ProcessRun {
         let text = reply.body["text"].map { ", \($0.summary)" } ?? ""
         let finding = "answered \(request.type) with error \((code ?? .null).summary)\(text)"
         let advice = effectOfError(code, on: job, isDefinite: isDefinite)
+        // The code is excused only in workloads with keys: key-value stores and logs.
         let isNotLeader = code == Self.notLeaderCode && mayRefuse && plan.workload.hasKeys
 
         if request.type == "commit_offsets" {
+            // In the Kafka workload, a client polls messages and then commits their offsets.
             report(
                 .refusedCommit, reply.nodeIndex, finding,
                 advice: "The poll before it then counts as failed, too, and its messages as not "

@@ -7,14 +7,20 @@ package import Workloads
 ///
 ///     programs ◀── lines of JSON ──▶ ProcessRun ◀── sends, deliveries ──▶ simulation
 ///
-/// The `machine` provides the processes and the clock. The `simulation` decides when messages
-/// arrive, when clients begin operations, and when faults strike.
+/// A *node* is a user's program under test, which speaks the protocol of the Maelstrom test bench.
+/// The run plays the *clients*, which send requests to the nodes, and the *services*, key-value
+/// stores that the nodes may use. A *mistake* is something that a node does wrong.
+///
+/// The `machine` provides the processes and the clock, which may be virtual and skip idle time. The
+/// `simulation` decides when messages arrive, when clients begin operations, and when faults
+/// strike.
 ///
 /// The run is an event loop. Call `runTurn` repeatedly until `state` is `over` or `abandoned`, and
 /// collect the results with `takeUpdates`.
 ///
 /// Time zero follows the *setup*, in which all nodes get ready. Messages between nodes during the
-/// setup arrive at once and are not counted.
+/// setup arrive at once and are not counted. The run ends with a *recovery period* without faults,
+/// in which the nodes can catch up before the clients' final reads.
 ///
 /// This file has the loop, the clock and the programs' input. It also declares the state of the
 /// extensions, which handle messages, clients and mistakes.
@@ -38,7 +44,7 @@ package final class ProcessRun {
         /// If it concerns a client's operation, the `ClientMessage` is the request or the reply.
         case event(TimedEvent, text: [UInt8]?, ClientMessage?)
         case mistake(Mistake)
-        /// The counterexample of the first anomaly, if no mistake explains it.
+        /// The operations that show the first violation of consistency, if no mistake explains it.
         case counterexample(Counterexample)
         /// A mistake that has proved false.
         case withdrawn(Mistake)
@@ -54,6 +60,7 @@ package final class ProcessRun {
 
     package let plan: TestPlan
     package internal(set) var state = State.starting
+    /// The notifications that the next call of `takeUpdates` returns.
     var pendingNotifications: [Notification] = []
 
     // MARK: Nodes
@@ -76,6 +83,7 @@ package final class ProcessRun {
 
     /// The simulated network; nil until all nodes are ready.
     var simulation: LiveSimulation?
+    /// The texts of the messages between nodes that are in flight.
     var messageBodies = MessageBodies()
     /// The source of message delays; nil unless stress is active. *Stress* disturbs the schedule
     /// with bursts of requests, held messages and stalled threads, until the recovery period.
@@ -86,9 +94,11 @@ package final class ProcessRun {
     /// The messages in flight that nodes have *forwarded* in a client's name, by number. The
     /// numbers are negative, so that they do not collide with operation numbers.
     var forwardsInFlight: [Int: ForwardedMessage] = [:]
+    /// The number of messages that have been forwarded so far.
     var forwardCount = 0
     /// The latest forwarded message of each client.
     var latestForwards: [String: ForwardedMessage] = [:]
+    /// The messages of the run, from which mistakes are diagnosed.
     var trafficLog = TrafficLog()
     /// The number of lines given to nodes.
     private var inputLineCount = 0
@@ -96,13 +106,16 @@ package final class ProcessRun {
 
     // MARK: Clients
 
+    /// The logic of the clients, which chooses the requests of each operation.
     var clients: any WorkloadClients
+    /// The names of the clients, and their *calls*: the requests that wait for a reply.
     var clientTracker = ClientTracker()
     /// The requests that have not reached their nodes, each with its line, by the number of the
     /// operation.
     var requestsInFlight: [Int: (call: ClientTracker.PendingCall, line: [UInt8])] = [:]
     var readListParser = ReadListParser()
-    /// The messages of clients that belong to the next events, by the number of the operation.
+    /// The request or reply to attach to an operation's next `Notification.event`, by the number of
+    /// the operation.
     var clientMessages: [Int: ClientMessage] = [:]
     /// The number of values that clients have broadcast.
     var valueCount = 0
@@ -115,8 +128,10 @@ package final class ProcessRun {
     var start: Instant
     /// The time of the latest call of `checkClock`, on the machine's clock.
     private var latestClockCheck: Instant
+    /// The record of how late this process has been in its turns.
     private(set) var eventLoopDelays = EventLoopDelays()
-    /// The time that each node waited for a CPU while it started; empty unless latencies count.
+    /// The time that each node waited for a CPU while it started; empty unless the run may be
+    /// judged by its latencies.
     var initialCPUWaits: [TimeSpan] = []
     /// The time of the run up to which all output of the nodes has been read.
     var outputReadUntil = Instant.zero
@@ -128,6 +143,7 @@ package final class ProcessRun {
 
     // MARK: Mistakes
 
+    /// The memory of the checks for nodes that exit, hang or flood.
     var monitor = NodeMonitor()
     /// The first mistake of each kind that was noticed while the nodes ran.
     var firstMistakes: [Mistake.Kind: Mistake] = [:]
@@ -172,8 +188,8 @@ package final class ProcessRun {
         queueSimulationEvents()
     }
 
-    /// Checks all programs one last time. Returns a description of each unexpected exit, such as
-    /// `n0 ended with status 1`.
+    /// Checks all programs one last time, also for text after a message and for uncaught errors in
+    /// threads. Returns a description of each unexpected exit, such as `n0 ended with status 1`.
     func collectExits() -> [String] {
         for (nodeIndex, program) in programs.enumerated() {
             if let program, program.termination == nil { checkForExit(of: program, at: nodeIndex) }
@@ -254,11 +270,12 @@ package final class ProcessRun {
         return .zero + (machineTime - start)
     }
 
-    /// The time of the run; zero before the first operation.
+    /// The same as `now`, except that it stays at zero during the setup.
     var timeOfRun: Instant { state == .starting ? .zero : now }
 
-    /// Skips any suspension since the last call, and records how late this process is. It has meant
-    /// to spend at most `wait` of that time waiting.
+    /// Skips any suspension since the last call, and records how late this process is. `wait` is
+    /// the longest that the loop meant to sleep since that call, so only time beyond it is
+    /// lateness.
     private func checkClock(afterWaiting wait: TimeSpan) {
         let time = machine.time
         let elapsed: TimeSpan = time - latestClockCheck
@@ -277,26 +294,29 @@ package final class ProcessRun {
         guard suspension > .zero else { return }
         start = start + suspension
         setupDeadline = setupDeadline + suspension
+        // After a long suspension, nodes print their backlog, which must not count as a flood.
         if suspension > .seconds(1) { monitor.lastSuspension = now }
     }
 
     // MARK: Commands
 
-    /// Carries out a command; ignored before the first operation and after the end.
+    /// Carries out a user's command, such as one that restarts a node or changes the topology. It
+    /// is ignored before the first operation and after the end.
     package func apply(_ command: LiveCommand) {
         guard state == .running else { return }
         deliverDueMessages()
 
         if case .restart(let node) = command, programs[node.index]?.termination != nil {
-            // The simulation restarts only nodes that it has killed, and may not know that this
-            // program has exited.
+            // The program has exited, but the simulation may not know that. It restarts only nodes
+            // that it has killed, so let it kill this node first.
             let target = NodeTarget.nodes(NodeGroup.nodes(NodeSet([node])))
             simulation?.apply(.strike(.kill(target)))
         }
         simulation?.apply(command)
 
-        if case .change(let change) = command, let overlay = change.overlay {
-            _ = sendTopology(in: overlay.seeded(plan.scenario.seed))
+        // The nodes learn of a new topology only by another `topology` request.
+        if case .change(let change) = command, let newTopology = change.overlay {
+            _ = sendTopology(in: newTopology.seeded(plan.scenario.seed))
         }
         deliverDueMessages()
     }
@@ -313,6 +333,7 @@ package final class ProcessRun {
         var writers: [Int] = []
         for (nodeIndex, program) in programs.enumerated() {
             guard let program else { continue }
+            // Backpressure: while too many bytes are in flight, nodes that send much are not read.
             if program.isReadable && !messageBodies.isBackpressured(nodeIndex) {
                 readers.append(nodeIndex)
             }
@@ -340,8 +361,9 @@ package final class ProcessRun {
         programs[node.index]?.write(line)
     }
 
-    /// Wraps `body` in an envelope with the next line number, the source and the destination.
-    /// Also queues a notification of a client's message, if the plan asks for that.
+    /// Returns the line for a node's input: `body` in a JSON envelope with the next line number,
+    /// the source and the destination. Also queues a notification of a client's message, if the
+    /// plan asks for that.
     func makeInputLine(_ body: [UInt8], from source: String, to node: NodeID) -> [UInt8] {
         let destination = addresses[node.index]
         if plan.reportsClientMessages && clientTracker.isKnownClient(source) {

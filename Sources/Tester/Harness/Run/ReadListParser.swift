@@ -1,10 +1,11 @@
 import Engine
 import Maelstrom
 
-/// Parses the long lists in replies to set reads, without creating a `JSONValue` per element.
+/// Parses the long lists in nodes' replies to reads, without creating a `JSONValue` per element.
 ///
-/// Each list has all values so far. Most nodes keep their order, so a list is parsed only from its
-/// first difference to the node's previous list:
+/// In a test such as `broadcast`, clients add the *values* 0, 1, 2, … to a set that the nodes
+/// share, and a node answers a read with a list of all values that it has. Most nodes keep their
+/// order, so a list is parsed only from its first difference to the node's previous list:
 ///
 ///     previous: 0,1,2,3,4,7
 ///     new:      0,1,2,3,4,5,6,7
@@ -16,14 +17,14 @@ import Maelstrom
 struct ReadListParser {
     /// A line that is split into a list and the rest.
     struct Parts {
-        /// The line with its only list emptied.
+        /// The line with its only list emptied: `{…,"messages":[]}}`.
         let rest: [UInt8]
-        /// The text between the brackets.
+        /// The text between the brackets: `0,1,…,199`.
         let list: [UInt8]
 
         /// The minimum length of a line to split, in bytes.
         private static var minLineLength: Int { 512 }
-        /// The maximum length on each side of the list, in bytes.
+        /// The maximum length of the text before the list, and of the text after it, in bytes.
         private static var maxMarginLength: Int { 200 }
         /// The length after which `shortText` cuts the list at the next comma, in bytes.
         private static var evidenceLength: Int { 200 }
@@ -42,8 +43,8 @@ struct ReadListParser {
             list = Array(line[(open + 1)..<close])
         }
 
-        /// Returns the text of `body`, which was parsed from `rest`, with enough of the list's
-        /// first elements to serve as evidence.
+        /// Returns the text of `body`, which was parsed from `rest`, with the list's first
+        /// elements put back, so that a report can quote the reply.
         func shortText(of body: JSONObject) -> [UInt8] {
             let comma = list.dropFirst(Self.evidenceLength).firstIndex(of: UInt8(ascii: ","))
             let firstElements = list[..<(comma ?? list.count)]
@@ -60,7 +61,7 @@ struct ReadListParser {
         let values: ValueSet
     }
 
-    /// The latest list that was parsed for each node.
+    /// The latest list that was parsed for each node, by the node's index.
     private var latestLists: [Int: ParsedList] = [:]
     /// The values that each node's latest read has shown, for `takeNewValues`.
     private var shownValues: [Int: ValueSet] = [:]
@@ -71,7 +72,8 @@ struct ReadListParser {
         var values = ValueSet()
         var start = 0
 
-        // Reuse the elements that both lists begin with: the previous list without its tail.
+        // Reuse the elements that both lists begin with. They are the previous values without the
+        // *tail*, the part of the previous list from the first difference on: `7` in the example.
         if let previous = latestLists[nodeIndex],
             let tailStart = Self.endOfSharedElements(of: text, previous: previous.text)
         {
@@ -97,8 +99,10 @@ struct ReadListParser {
     mutating func forget(_ nodeIndex: Int) { shownValues[nodeIndex] = nil }
 
     /// Returns the position after the last comma in the common prefix of two lists; nil if the
-    /// prefix has no comma, or is at most half of `previous`, whose tail would then cost more to
-    /// parse than the prefix saves.
+    /// prefix has no comma.
+    ///
+    /// Also returns nil if the prefix is at most half of `previous`. Parsing the tail of `previous`
+    /// would then cost more than skipping the prefix saves.
     private static func endOfSharedElements(of text: [UInt8], previous: [UInt8]) -> Int? {
         let commonPrefix = text[..<text.commonPrefixLength(with: previous)]
         guard commonPrefix.count > previous.count / 2,

@@ -1,7 +1,10 @@
-/// Keeps separate runs of our durable node, `maelstrom-broadcast --data-dir`, from sharing values.
+/// Gives each run of a test its own data folder.
+///
+/// This package's own node, `maelstrom-broadcast`, stores the broadcast values in its `--data-dir`.
+/// A second run in that folder would start with values that none of its clients has sent, and fail.
 extension TestPlan {
-    /// Returns the plan for a further run that the tester adds by itself. Our durable node gets the
-    /// subfolder `name`, because the values of the first run would count as invented.
+    /// Returns the plan with the subfolder `name` as the data folder, for a further run that the
+    /// tester adds by itself. The plan of any other program than our own node is unchanged.
     ///
     /// With the name `again`, `--data-dir values` becomes `--data-dir values/again`.
     package func usingDataSubfolder(_ name: String) -> TestPlan {

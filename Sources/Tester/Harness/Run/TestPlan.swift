@@ -10,7 +10,10 @@ package import Workloads
 /// `gossip-lab test -w broadcast --node-count 5 --seed 7 --bin ./node.py`, and `commandLine` turns
 /// it back into options.
 ///
-/// A run may use *virtual time*, for which the tester *traces* the nodes' system calls.
+/// The tester imitates the Maelstrom test bench. A *workload* is a kind of test, such as
+/// `broadcast`, and a *challenge* is an exercise with fixed options. A run may use *virtual time*,
+/// a clock that skips the time in which all nodes are idle. For that, the tester *traces* the
+/// nodes' system calls.
 package struct TestPlan: Sendable {
     /// The path of the program that each node runs.
     package var program: String
@@ -21,13 +24,15 @@ package struct TestPlan: Sendable {
     package var workload: any MaelstromWorkload
     /// The challenge whose options these are, such as `3c`; nil for none.
     package var challengeName: String?
-    /// The keys under which messages between nodes carry values, at any depth.
+    /// The JSON keys, such as `messages`, under which messages between nodes carry the clients'
+    /// values, at any depth.
     package var valueKeys: Set<String>
-    /// The cluster, its clients and its faults. The protocol has no meaning here.
+    /// The cluster, its clients and its faults. Its simulated protocol is unused, because the nodes
+    /// are real.
     package var scenario: Scenario
     /// The format that the user gave for the topology's file; nil for none.
     var topologyFormat: String?
-    /// The options of transactions and logs.
+    /// The options that only some workloads have, such as the consistency models to check.
     package var options = WorkloadOptions()
     /// The share of operations that must succeed; nil if there is no requirement.
     package var availability: Double?
@@ -39,10 +44,13 @@ package struct TestPlan: Sendable {
     /// True if the seed disturbs the schedule, with bursts of requests, held messages and, if the
     /// nodes are traced, stalled threads.
     package var isStressed = false
-    /// The command that builds the program; nil for none. It is not part of a log.
+    /// The command that builds the program; nil for none. It is not stored in a run's log.
     package var build: Build?
-    /// The kinds of hypotheses (inferred mistakes) that the run may report; nil for all. Shrinking
-    /// removes counterexamples, so a shrunk run may report only the full run's hypotheses.
+    /// The kinds of *hypotheses*, mistakes that a rule infers, that the run may report; nil for
+    /// all.
+    ///
+    /// A failing run may be *shrunk* to a smaller run. The smaller run lacks evidence that could
+    /// rule a hypothesis out, so it may report only the hypotheses of the full run.
     var allowedHypotheses: Set<Mistake.Kind>?
 
     // MARK: The way of running
@@ -89,8 +97,9 @@ package struct TestPlan: Sendable {
     /// True if the program is the node that this package builds.
     var runsOwnNode: Bool { program.hasSuffix("maelstrom-broadcast") }
 
-    /// True if the program is our node with a protocol file. Its time-outs rule out virtual time,
-    /// and tracing its Python processes would only make it too slow to pass.
+    /// True if the program is our node with a *protocol file*, a user's protocol in Python. The
+    /// node's time-outs rule out virtual time, and tracing its Python processes would only make it
+    /// too slow to pass.
     package var runsProtocolFile: Bool {
         runsOwnNode && protocolArguments.contains { !Setting.isBuiltInProtocol($0) }
     }
@@ -99,8 +108,9 @@ package struct TestPlan: Sendable {
     /// for `--protocol=flood.py`.
     private var protocolArguments: [String] {
         var values: [String] = []
-        for (argument, next) in zip(arguments, arguments.dropFirst() + [""]) {
-            // In both spellings, the value is the second word.
+        let nextArguments = arguments.dropFirst() + [""]  // Nothing follows the last argument.
+        for (argument, next) in zip(arguments, nextArguments) {
+            // In both spellings, `words` begins with `--protocol`, `flood.py`.
             let words = argument.split(separator: "=", maxSplits: 1).map(String.init) + [next]
             if words.count > 1 && words[0] == "--protocol" { values.append(words[1]) }
         }
@@ -109,7 +119,7 @@ package struct TestPlan: Sendable {
 
     // MARK: Nodes and clients
 
-    /// The names of all nodes and services.
+    /// The names of all nodes, and of the key-value services that they may use, such as `lin-kv`.
     package var addresses: [String] { nodeNames + Services.addresses }
 
     /// The configuration of the clients.
@@ -117,7 +127,10 @@ package struct TestPlan: Sendable {
 
     var clientCount: Int { scenario.workload.clientCount ?? nodeNames.count }
 
-    /// Returns the node to which a *process*, a client as the history numbers it, sends requests.
+    /// Returns the node to which a process sends its requests.
+    ///
+    /// The *history* of operations calls a client a *process*, and renumbers it when it is
+    /// replaced. With 5 clients, client 2 is process 2, then 7, then 12.
     func node(ofProcess process: Int) -> NodeID {
         let client = process % clientCount
         return NodeID(client % nodeNames.count)
@@ -138,7 +151,7 @@ package struct TestPlan: Sendable {
         return challenge.requiresPartitions && nodeNames.count > 1
     }
 
-    /// A new judge for the run.
+    /// A new judge, which checks the results of the clients' operations.
     var judge: Judge { Judge(workload, options, clientCount: clientCount) }
 
     /// Returns true if the run may name a mistake of this kind.
@@ -149,8 +162,8 @@ package struct TestPlan: Sendable {
 
     // MARK: Other scenarios
 
-    /// Returns the same plan for another scenario. Of that scenario's workload, only the rate and
-    /// the time limit are used.
+    /// Returns the same plan for another scenario. A scenario's own `workload` is the load that its
+    /// clients create. Of the new load, only the rate and the time limit are used.
     package func changed(to newScenario: Scenario) -> TestPlan {
         var load = scenario.workload
         load.rate = newScenario.workload.rate
@@ -177,95 +190,5 @@ package struct TestPlan: Sendable {
             number += 1
         }
         return names
-    }
-
-    // MARK: The command line
-
-    /// The words after `gossip-lab test` that repeat the run, such as
-    /// `-w broadcast --node-count 5 --seed 7 --bin ./node.py`. Most options are left out if they
-    /// have their default values.
-    package var commandLine: [String] {
-        var words = ["-w", workload.name]
-        words += nodeWords
-        words += scenarioWords
-        words += concurrencyWords
-        words += testerWords
-        words += workloadOptionWords
-        words += programWords
-        return words
-    }
-
-    /// `--node-count 3`, or `--nodes a,b,c` for other names than `n0`, `n1`, `n2`.
-    private var nodeWords: [String] {
-        let defaultNames = nodeNames.indices.map { "n\($0)" }
-        if nodeNames == defaultNames { return ["--node-count", "\(nodeNames.count)"] }
-        return ["--nodes", nodeNames.joined(separator: ",")]
-    }
-
-    /// The seed, and the scenario's settings that differ from Maelstrom's defaults.
-    private var scenarioWords: [String] {
-        let settingNames = [
-            "topology", "rate", "time-limit", "latency", "latency-dist", "latency-map",
-            "link-latency", "round-trip", "nemesis", "nemesis-interval", "fault", "recovery",
-            "seed",
-        ]
-        let defaults = Scenario.maelstromDefault
-
-        var words: [String] = []
-        for name in settingNames {
-            guard let setting = Setting.named(name) else { continue }
-            let value = setting.value(scenario)
-            if name == "seed" || value != setting.value(defaults) {
-                words += value.arguments(of: name)
-            }
-        }
-        if let topologyFormat, scenario.overlay.givenGraph != nil {
-            words += ["--topology-format", topologyFormat]
-        }
-        return words
-    }
-
-    /// `--concurrency 7`, or `--concurrency 2n` for two clients per node; empty for one per node.
-    private var concurrencyWords: [String] {
-        let nodeCount = nodeNames.count
-        guard clientCount != nodeCount else { return [] }
-
-        let isMultiple = clientCount.isMultiple(of: nodeCount)
-        return ["--concurrency", isMultiple ? "\(clientCount / nodeCount)n" : "\(clientCount)"]
-    }
-
-    /// The options for how the tester treats and judges the nodes, such as `--stress`.
-    private var testerWords: [String] {
-        var words: [String] = []
-        if let availability { words += ["--availability", "\(availability)"] }
-        if isStressed { words.append("--stress") }
-        if isForgiving { words.append("--forgiving") }
-        if hasMonotonicSeqKV { words += ["--seq-kv", "correct"] }
-        if valueKeys != workload.valueKeys {
-            words += ["--value-keys", valueKeys.sorted().joined(separator: ",")]
-        }
-        return words
-    }
-
-    /// The `options` that differ from their defaults.
-    private var workloadOptionWords: [String] {
-        var words: [String] = []
-        if options.consistencyModels != WorkloadOptions().consistencyModels {
-            let names = options.consistencyModels.map(\.name)
-            words += ["--consistency-models", names.joined(separator: ",")]
-        }
-        for (name, value) in options.nonDefaultNumericOptions {
-            words += ["--\(name)", "\(value)"]
-        }
-        return words
-    }
-
-    /// The program with its build command and its arguments: `--build make --bin ./node -- -v`.
-    private var programWords: [String] {
-        var words: [String] = []
-        if let build { words += ["--build", build.command] }
-        words += ["--bin", program]
-        if !arguments.isEmpty { words += ["--"] + arguments }
-        return words
     }
 }

@@ -1,47 +1,24 @@
 import Engine
 import Text
 
-/// The observations that come from the nodes' processes: their stacks, and their standard error.
+/// Chooses the lines of the nodes' standard error logs that the final report of a test shows.
 ///
 /// An *observation* is a fact for the final report that names no cause, such as
 /// `n0 (and similarly n1, n2) printed to standard error`, followed by the lines.
+///
+/// Lines are *similar* if they differ only in numbers or in a quoted message, as `retry 3` and
+/// `retry 17` do. Similar lines have the same *key*, their `deduplicationKey`.
 extension ProcessRun {
-    /// The maximum number of observations of each kind.
+    /// The maximum number of observations of standard error.
     private static let observationLimit = 3
-    /// The maximum number of nodes that are asked for their stacks.
-    private static let stackRequestLimit = 32
     /// The number of bytes that are read at each end of a long log.
     private static let logPartLength: Int64 = 1 << 17
 
-    // MARK: Stacks
-
-    /// Collects the stacks of running nodes, and kills them. Nodes with similar stacks share an
-    /// observation.
-    func takeStackObservations(ofNodesAt nodeIndices: [Int]) -> [Observation] {
-        // If the tester has paused a node or does not read its output, its stack would show that,
-        // and not the node's own bug.
-        let candidates = Set(nodeIndices).sorted().filter { nodeIndex in
-            guard let program = programs[nodeIndex] else { return false }
-            return program.termination == nil && !isBlockedByTester(program, at: nodeIndex)
-        }
-        let askedIndices = Array(candidates.prefix(Self.stackRequestLimit))
-        if askedIndices.isEmpty { return [] }
-
-        let instant = timeOfRun
-        let dumps = machine.takeStacks(of: askedIndices)
-        let namedDumps = askedIndices.compactMap { nodeIndex in
-            dumps[nodeIndex].map { dump in (plan.nodeNames[nodeIndex], dump) }
-        }
-
-        let summaries = StackSummary.all(of: namedDumps).prefix(Self.observationLimit)
-        return summaries.map { $0.observation(at: instant) }
-    }
-
-    // MARK: Standard error
-
-    /// Returns the last lines on standard error of the nodes at `nodeIndices` and, if `isFailure`
-    /// is true, the errors and warnings of all other nodes. Nodes with similar lines share an
-    /// observation, and lines that a mistake quotes are left out.
+    /// Returns the last lines on standard error of the nodes at `nodeIndices`. If `isFailure` says
+    /// that the test has failed, adds the errors and warnings of all other nodes.
+    ///
+    /// Nodes with similar lines share an observation. Lines are left out if the report already
+    /// quotes them for a node's mistake.
     func stderrObservations(ofNodesAt nodeIndices: [Int], isFailure: Bool) -> [Observation] {
         let quotedText = textOfReportedMistakes
 
@@ -60,8 +37,7 @@ extension ProcessRun {
         }
     }
 
-    /// Returns the last lines in the logs of the nodes, and their keys. Similar lines, which differ
-    /// only in numbers or in a quoted message, have the same key.
+    /// Returns the last lines in the logs of the nodes, and their keys.
     private func lastLines(ofNodesAt nodeIndices: [Int], excluding quotedText: String)
         -> (excerpts: SharedExcerpts, keys: Set<LineKey>)
     {
@@ -100,9 +76,12 @@ extension ProcessRun {
         return excerpts
     }
 
-    /// The findings and the evidence that the report shows anyway. It has the first mistake of each
-    /// kind, and may leave out mere consequences.
+    /// The text that the report is sure to show about the nodes' mistakes.
+    ///
+    /// The report has the first mistake of each kind. But it may leave out a kind that can be a
+    /// consequence of another mistake, unless that kind is the worst that occurred.
     private var textOfReportedMistakes: String {
+        // The kinds are declared with the worst first.
         let worstKind = Mistake.Kind.allCases.first { firstMistakes[$0] != nil }
 
         var lines: [String] = []
@@ -121,6 +100,7 @@ extension ProcessRun {
         let path = stderrPath(of: nodeIndex)
         let lastLines = StderrLines(endOf: path, length: Self.logPartLength).lines
 
+        // The tester may have appended the node's stack dump to the log.
         let remainingLength = NodeLogs.lengthWithoutStacks(of: path) - Self.logPartLength
         guard remainingLength > 0 else { return ErrorLog(lastLines) }
 
@@ -131,8 +111,7 @@ extension ProcessRun {
     }
 }
 
-/// A line's `ErrorLog.deduplicationKey`. It is equal for *similar* lines, which differ only in
-/// numbers or in a quoted message.
+/// The key of a line, which is equal for similar lines.
 private typealias LineKey = [UInt8]
 
 /// Excerpts from the nodes' logs. Nodes with similar lines share an excerpt.
