@@ -67,7 +67,8 @@ struct PeriodSearch {
 
     /// Creates a candidate for each combination of the values of `space.others`.
     init(in space: SearchSpace, maySkipPeriods: Bool) {
-        let choicesPerSetting = space.others.map { setting in setting.values.map(setting.withValue)
+        let choicesPerSetting = space.others.map { setting in
+            setting.values.map(setting.withValue)
         }
         candidates = choicesPerSetting.cartesianProduct().map { others in
             Candidate(others: others, badIndex: space.period.values.count)
