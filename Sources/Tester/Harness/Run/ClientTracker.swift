@@ -6,12 +6,13 @@ import Workloads
 /// The clients of a run, and their pending requests.
 ///
 /// Clients are called `c0`, `c1` …. Each waits for one reply at a time, and numbers its requests
-/// from 1.
+/// from 1. A request belongs either to an *operation* of the test, such as a read, or to the
+/// *setup* of a node (`init` and `topology`).
 ///
-/// A *slot* is a place that successive clients fill. Its number is the index of the workload's
-/// client, or else that of the node. After a time-out, a client is replaced, unless the workload
-/// keeps its clients. If `c9` replaces `c3`, it works in the slot of `c3`. As in Maelstrom, `c3` is
-/// *retired* only when that slot's next request begins; later messages to it have no receiver.
+/// A *slot* is a place that successive clients fill. The workload has a fixed number of slots. When
+/// `c3` times out, the caller may have it *replaced*, so that a new client, say `c9`, makes the
+/// slot's next request. As in Maelstrom, `c3` is *retired* only when that request begins; later
+/// messages to `c3` have no receiver.
 ///
 ///     idle ──begin──▶ waiting ──end──▶ idle
 ///                        └─end(isReplaced: true)─▶ leaving ──its slot's next begin──▶ retired
@@ -21,8 +22,8 @@ struct ClientTracker {
         let operation: ClientOperation
         /// The type of the operation, such as `read`.
         let type: String
-        /// The index of the workload's client; nil for an extra broadcast, which
-        /// `LiveCommand.broadcast` makes.
+        /// The workload's slot for the operation; nil for an extra broadcast that the user has
+        /// ordered with a command such as `broadcast n4`.
         let clientIndex: Int?
     }
 
@@ -68,7 +69,7 @@ struct ClientTracker {
         case reply(PendingCall)
         /// A reply to a request that timed out.
         case late
-        /// A reply to no known request. `pending` is the client's pending request.
+        /// Any other message. `pending` is the client's pending request, if it has one.
         case unexpected(pending: PendingCall?)
         /// The client is retired. `hasTimedOut` is true if the request had timed out.
         case retired(hasTimedOut: Bool)
@@ -118,15 +119,16 @@ struct ClientTracker {
         return call
     }
 
-    /// Ends a request. If `isReplaced` is true, a new client makes the next request.
+    /// Ends a request. If `isReplaced` is true, a new client makes the slot's next request.
     mutating func end(_ call: PendingCall, isReplaced: Bool = false, hasTimedOut: Bool = false) {
         clients[call.clientName]?.pending = nil
         if hasTimedOut { clients[call.clientName]?.timedOutIDs.insert(call.messageID) }
         clients[call.clientName]?.isLeaving = isReplaced
 
-        // After a setup request, the client goes to the front, so that the client that sent `init`
-        // is retired before any other request begins.
-        if call.job == nil {
+        // The client that sent `init` is replaced. Putting it at the front ensures that the slot's
+        // very next request retires it.
+        let isSetupRequest = call.job == nil
+        if isSetupRequest {
             idleClients[call.slot, default: []].insert(call.clientName, at: 0)
         } else {
             idleClients[call.slot, default: []].append(call.clientName)
@@ -141,7 +143,7 @@ struct ClientTracker {
     // MARK: Clients
 
     /// Returns the client for a slot's next request; nil if a new client is needed, because the
-    /// slot has no idle client, or its next client is leaving. That client is then retired.
+    /// slot has no idle client, or its next client is leaving. A leaving client is retired here.
     private mutating func takeIdleClient(in slot: Int) -> String? {
         guard let name = idleClients[slot]?.first else { return nil }
         idleClients[slot]?.removeFirst()
@@ -183,14 +185,14 @@ struct ClientTracker {
 
     // MARK: Deadlines
 
-    /// The earliest deadline; nil if there is none.
+    /// The earliest deadline, whose request may already be answered; nil if there is none.
     var nextDeadline: Instant? { deadlines.first?.instant }
 
     /// Sets the deadline for the reply to `call`.
     mutating func setDeadline(for call: PendingCall, to instant: Instant) {
         // All clients have the same time-out, so this nearly always appends.
-        let previous = deadlines.lastIndex { $0.instant <= instant }
-        let index = previous.map { $0 + 1 } ?? deadlines.startIndex
+        let predecessor = deadlines.lastIndex { $0.instant <= instant }
+        let index = predecessor.map { $0 + 1 } ?? deadlines.startIndex
         deadlines.insert(Deadline(instant: instant, call: call), at: index)
     }
 

@@ -5,7 +5,8 @@ import Text
 /// A minimal sequence of operations that proves an anomaly, as text.
 ///
 /// An *anomaly* is a result that a checker has found to be wrong, such as a lost message. Its
-/// `Evidence` is the list of the clients' steps that show it.
+/// evidence is a list of the clients' steps that show it, each an `Evidence`. A *process* is a
+/// client, as the history of operations numbers it.
 package struct Counterexample: Hashable, Sendable {
     /// The anomaly in a few words, such as `a message was lost: key 7, offset 12`.
     package let summary: String

@@ -1,7 +1,7 @@
 import Engine
 
-/// The turns of the tester's event loop that took much longer than they meant to wait. They show
-/// how much a busy machine may have distorted the measurements.
+/// A log of the tester's *delays*: the times by which turns of its event loop overran their planned
+/// wait. They show how much a busy machine may have distorted the measurements.
 ///
 /// A delay has up to two parts:
 ///
@@ -12,7 +12,7 @@ struct EventLoopDelays {
     private struct Delay {
         /// The time of the run at which the delay ended.
         let end: Instant
-        /// The delay beyond the `tolerance`.
+        /// The whole delay, less the `tolerance` of a few milliseconds.
         let length: TimeSpan
         /// The part of `length` that the run's clock has left out, but the nodes' clocks have not.
         let suspension: TimeSpan
@@ -25,9 +25,6 @@ struct EventLoopDelays {
 
     /// The delay that a turn may have on an idle machine.
     private static let tolerance = TimeSpan.milliseconds(5)
-    /// The number of periods that `lowerQuartileSuspension` samples. It is prime, so that the
-    /// samples do not fall in step with regular delays.
-    private static let sampleCount: Int64 = 997
 
     /// The delays in order.
     private var delays: [Delay] = []
@@ -45,8 +42,9 @@ struct EventLoopDelays {
         return log
     }
 
-    /// Returns the time that the run has lost: in total, and at most while one value spread. The
-    /// slowest value took `maxLatency`, so the peak is that of the worst period of this length.
+    /// Returns the time that the run has lost to delays: the total, and the *peak*, the most that
+    /// one broadcast value can have lost on its way to all nodes. The slowest value took
+    /// `maxLatency`, so the peak is the loss in the worst period of that length.
     ///
     /// `cpuWait` is the longest time that a node is known to have waited for a CPU. It takes the
     /// place of the tester's own figures where it exceeds them.
@@ -62,19 +60,21 @@ struct EventLoopDelays {
     /// The time that the run's clock has counted, although the tester did not run.
     var stall: TimeSpan { sum(of: \.stall) }
 
-    /// Returns the most time that was left out of any `period` of the run.
+    /// Returns the most suspension within any stretch of the run that is `period` long.
     func peakSuspension(within period: TimeSpan) -> TimeSpan {
         peak(of: \.suspension, within: period)
     }
 
-    /// Returns the lower quartile of the time that was left out of a `period`, among the periods of
-    /// a run of this `duration`.
+    /// Returns the suspension in a fairly quiet stretch that is `period` long: three quarters of
+    /// such stretches, in a run of this `duration`, have at least as much.
     func lowerQuartileSuspension(within period: TimeSpan, of duration: TimeSpan) -> TimeSpan {
         let suspended = delays.filter { $0.suspension > .zero }
 
-        // Sample periods whose starts are spread evenly over the run.
-        let spacing = max(.zero, duration - period) / Self.sampleCount
-        let samples = (0..<Self.sampleCount).map { index in
+        // Sample periods whose starts are spread evenly over the run. Their number is prime, so
+        // that they do not fall in step with regular delays.
+        let sampleCount: Int64 = 997
+        let spacing = max(.zero, duration - period) / sampleCount
+        let samples = (0..<sampleCount).map { index in
             let start = Instant.zero + spacing * index
             var sum = TimeSpan.zero
             for delay in suspended where (start...start + period).contains(delay.end) {

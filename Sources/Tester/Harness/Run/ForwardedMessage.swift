@@ -19,6 +19,9 @@ package struct ForwardedMessage: Sendable {
 
 /// Messages that nodes forward under a client's name. As in Maelstrom, they have no latency, and
 /// cross partitions. They are written to the log, but are not events of the simulation's trace.
+///
+/// The receiver is a node or a *service*, such as the key-value store `lin-kv`, which the tester
+/// itself provides.
 extension ProcessRun {
     /// Sends a message that the node at `nodeIndex` has printed with a client's name as `src`.
     func forward(_ message: PrintedMessage, from nodeIndex: Int, to destination: NodeID) {
@@ -27,12 +30,14 @@ extension ProcessRun {
             node: node, client: message.source, receiver: message.destination, body: message.body,
             at: timeOfRun)
         pendingNotifications.append(.forwarded(forwarded))
+
         // The log keeps both the node that really sent it and the client in its `src`.
         trafficLog.recordSend(
             message.body, message.body.bytes, from: node, source: message.source,
             to: message.destination, at: timeOfRun)
 
-        // The simulation carries it like a client's request. A negative number tells the two apart.
+        // The simulation carries it like a client's request, of which it knows only the number.
+        // Requests have no negative numbers, so forwarded messages get -1, -2 ….
         forwardCount += 1
         let number = -forwardCount
         forwardsInFlight[number] = forwarded
@@ -46,7 +51,8 @@ extension ProcessRun {
         }
     }
 
-    /// Returns the node or service to which a request was forwarded; nil if it was not forwarded.
+    /// Returns the node or service to which a client's pending request was forwarded; nil if it was
+    /// not forwarded.
     func forwardingTarget(of call: ClientTracker.PendingCall) -> String? {
         guard let message = latestForwards[call.clientName],
             message.body["msg_id"]?.integer == call.messageID
@@ -70,6 +76,7 @@ extension ProcessRun {
     /// Lets a service reply to the client. The node that forwarded the request is responsible for
     /// any mistake.
     private func answer(_ message: ForwardedMessage, byService service: Int) {
+        // `remark` describes what is wrong with the request, if anything.
         let (reply, remark) = services.reply(to: message.body, at: service, from: message.client)
         let nodeIndex = plan.nodeNames.firstIndex(of: message.node) ?? 0
         if let remark { report(.wrongCall, nodeIndex, remark) }

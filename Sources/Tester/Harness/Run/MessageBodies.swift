@@ -25,6 +25,7 @@ struct MessageBodies {
     private static let overheadPerMessage = 200
 
     private var bodies: [Int: Body] = [:]
+    /// The bytes in flight, by the index of their sender.
     private var sizeOfSender: [Int: Int] = [:]
     private var totalSize = 0
 

@@ -3,15 +3,16 @@ import Engine
 /// The random delays that a stress test adds to messages.
 ///
 /// Now and then, a message begins a *hold*: for a random time, the messages on its link are held
-/// back. Holds come in three classes, of up to 2, 20 and 200 ms.
+/// back. Holds come in three *classes*, of up to 2, 20 and 200 ms.
 struct MessageDelays {
     /// The maximum duration of each class of hold.
     private static let maxDurations: [TimeSpan] = [2, 20, 200].map { .milliseconds($0) }
-    /// One message in this many begins a hold, as far as `spacingFactor` allows.
+    /// One message in this many begins a hold, unless its sender's last hold is too recent.
     private static let messagesPerHold = 5
-    /// A hold keeps its sender from beginning another of its class for this multiple of its
-    /// duration: a hold of 10 ms, for 80 ms. So each class takes at most an eighth of the sender's
-    /// time, and a long chain of messages still ends before its client times out.
+    /// The minimum time from the start of a hold to the sender's next hold of the same class, as a
+    /// multiple of the hold's duration: 80 ms for a hold of 10 ms. So each class takes at most an
+    /// eighth of the sender's time, and a long chain of messages still ends before its client times
+    /// out.
     private static let spacingFactor: Int64 = 8
 
     private struct Sender {
@@ -25,13 +26,13 @@ struct MessageDelays {
 
     /// Creates the delays for `senderCount` nodes and services.
     init(seed: UInt64, senderCount: Int) {
-        // Stream 0 belongs to the network.
+        // Start at 1, because the simulated network uses stream 0 of the same purpose.
         senders = (1...senderCount).map {
             Sender(random: RandomStream(seed: seed, purpose: .impairment, index: $0))
         }
     }
 
-    /// Returns the time for which the next message of `sender` is held; nil if it is not.
+    /// Returns the time for which the next message of `sender` is held; nil for no hold.
     mutating func nextHold(of sender: NodeID, at now: Instant) -> TimeSpan? {
         let index = sender.index
 
@@ -43,7 +44,8 @@ struct MessageDelays {
         let holdClass = draw
 
         let duration = senders[index].random.span(below: Self.maxDurations[holdClass])
-        guard now >= senders[index].earliestStarts[holdClass] else { return nil }
+        let isTooSoon = now < senders[index].earliestStarts[holdClass]
+        if isTooSoon { return nil }
 
         let timeToNextHold = TimeSpan.microseconds(duration.microseconds * Self.spacingFactor)
         senders[index].earliestStarts[holdClass] = now + timeToNextHold

@@ -6,9 +6,11 @@ import Engine
 /// had the same length for a second has probably forgotten the newline. The checks themselves are
 /// in `ProcessRun.monitorNodes`.
 ///
-/// Integer keys are the indices of nodes. Times are on the run's clock, unless stated otherwise.
+/// Integer keys are the indices of nodes. Times are on the *run's clock*, unless stated otherwise.
+/// Unlike the machine's clock, it leaves out *suspensions*, in which the tester itself could not
+/// run, as after Ctrl-Z.
 struct NodeMonitor {
-    /// The lines that a node has printed since a moment on the machine's clock.
+    /// The number of lines that a node has printed since a moment on the machine's clock.
     struct Lines {
         var count = 0
         let since: Instant
@@ -21,7 +23,8 @@ struct NodeMonitor {
         let since: Instant
     }
 
-    /// The start of a period in which a node's input queue has not fallen below its initial size.
+    /// A snapshot of the input that a node has not taken yet. It is kept for as long as at least as
+    /// many bytes wait, to show that the node is not catching up.
     struct InputBacklog {
         let since: Instant
         /// The bytes that waited for the node at that time.
@@ -30,7 +33,7 @@ struct NodeMonitor {
         let writtenByteCount: Int
     }
 
-    /// The value of `deliveredCount` at some time.
+    /// The number of messages between nodes that had arrived by some time.
     struct DeliverySample {
         let count: Int
         let time: Instant
@@ -39,8 +42,9 @@ struct NodeMonitor {
     /// The time between two checks of all nodes.
     static let interval = TimeSpan.milliseconds(100)
 
+    /// The time of the next check; initially far in the past, so that a check is due at once.
     var nextCheckTime = Instant(microseconds: .min)
-    /// The time at which this process last resumed from a suspension of over a second; initially
+    /// The time at which the tester last resumed from a suspension of over a second; initially
     /// far in the past.
     var lastSuspension = Instant(microseconds: -1_000_000_000)
 
@@ -54,13 +58,13 @@ struct NodeMonitor {
     var inputBacklogs: [Int: InputBacklog] = [:]
     /// The lines that each node has printed since its output rate was last measured.
     var recentLineCounts: [Int: Lines] = [:]
-    /// The first line of each node that had more than one message. A later empty line shows that
-    /// two threads printed concurrently.
+    /// Each node's first line with more text after a message, as in `{…}{…}`. If an empty line
+    /// follows later, two threads have printed at the same time.
     var firstMultiMessageLines: [Int: ArraySlice<UInt8>] = [:]
     /// The number of requests that each node has not answered in time.
     var timeoutCounts: [Int: Int] = [:]
 
-    // MARK: Message storms
+    // MARK: Message storms (nodes that flood each other)
 
     /// The number of messages between nodes that have arrived.
     var deliveredCount = 0
@@ -75,11 +79,11 @@ struct NodeMonitor {
 
     /// The kinds of mistakes already reported, by the name of the node.
     var reportedKinds: [String: Set<Mistake.Kind>] = [:]
-    /// The mistakes that may still be withdrawn.
+    /// The reported mistakes that may still prove false, as when an unfinished line ends later.
     var provisionalMistakes: [Mistake] = []
 
-    /// Clears all times and counts, because the run's clock restarts at zero after the setup. Keeps
-    /// only what has been found out about the nodes.
+    /// Keeps what has been found out about the nodes, and clears all times and counts. The run's
+    /// clock restarts at zero once all nodes are ready, so earlier times would be wrong.
     mutating func restart() {
         var fresh = NodeMonitor()
         fresh.exitsByNode = exitsByNode

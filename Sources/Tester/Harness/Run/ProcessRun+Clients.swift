@@ -3,39 +3,25 @@ import Engine
 import Maelstrom
 import Workloads
 
-/// A message to a client, or to a name that is neither a node's nor a service's.
-struct NodeReply {
-    let body: JSONObject
-    /// The name in `src`.
-    let source: String
-    /// The name in `dest`.
-    let client: String
-    /// The node that is responsible: it has printed the message, or has forwarded the client's
-    /// request to the service that replies.
-    let nodeIndex: Int
-    /// The text that a mistake quotes as evidence.
-    let line: ArraySlice<UInt8>
-}
-
 /// Carries out the operations of clients, from the first request to the result or the time-out.
 ///
 /// The simulation decides when an *operation*, such as a broadcast, begins. The workload's
-/// `clients` turn it into requests, usually one, and `clientTracker` matches each reply with its
-/// request. The operation then ends in one of three ways:
+/// `clients` then answer with one `ClientStep` at a time: send a request, or end. Most operations
+/// need one request. `clientTracker` matches each reply with its request. An operation ends in one
+/// of three ways:
 ///
 /// * It succeeds.
-/// * It fails, and has certainly had no effect.
-/// * It is *indeterminate*: it may or may not have taken place. The client then continues as a new
-///   process of the history.
+/// * It is *refused*: it has certainly had no effect.
+/// * It is *indeterminate*: it may or may not have taken place. As in Jepsen, the history of
+///   operations then lists the client under a new *process* number. Most workloads also *replace*
+///   the client: its next request comes from a new name, such as `c9` in place of `c3`. From then
+///   on, the old name is *retired*.
 ///
-/// A `job` is an operation with its client, and a `call` is one of its requests while that awaits a
-/// reply. Each request and reply is kept in `clientMessages` until the simulation reports the event
-/// to which it belongs.
-///
-/// After an indeterminate operation, most workloads also *replace* the client: its next request
-/// comes from a new name, such as `c9` in place of `c3`. From then on, the old name is *retired*.
+/// A `job` is an operation with its client's number, and a `call` is a request that awaits a reply.
+/// `clientMessages` keeps an operation's request or reply until the simulation reports its start or
+/// end, so that both can be shown together.
 extension ProcessRun {
-    /// An operation that ends without any request.
+    /// An operation that ends without any request, such as a client's crash in the Kafka workload.
     struct ImmediateEnd {
         let job: ClientTracker.Job
         let step: ClientStep
@@ -46,24 +32,29 @@ extension ProcessRun {
 
     // MARK: The start of an operation
 
-    /// Begins a client's operation if `entry` is an invocation. The node receives the request when
-    /// it is due. Returns the arguments for `endOperation` if the operation needs no request.
+    /// Begins a client's operation if `entry` reports the start of one, and ignores other events.
+    /// The first request waits in `requestsInFlight` until the simulation delivers it.
+    ///
+    /// Returns nil, unless the operation needs no request. The caller must then end it.
     func beginOperation(_ entry: TimedEvent) -> ImmediateEnd? {
         guard case .invoked(let operation) = entry.event else { return nil }
 
         operationCount += 1
+        // `.broadcast` stands for any operation that adds a new value to the nodes' set.
         if case .broadcast = operation.action { valueCount += 1 }
+
         let isFinal = isInFinalReads
         if isFinal, trafficLog.timing.finalReadsStart == nil {
             trafficLog.timing.finalReadsStart = entry.instant
         }
 
-        // Ask the workload what the client does. The additional client of a command such as
-        // `broadcast n4` has no number, and uses that of its node.
+        // Ask the workload what the client does. If the user has ordered the operation, as with
+        // `broadcast n4`, its client has no number, and uses that of the node.
         let client = simulation?.client(of: operation)
         let turn = ClientTurn(
             client: client ?? operation.node.index, action: operation.action, isFinal: isFinal,
             at: entry.instant)
+        // `invocation` describes the whole operation, as in `{"type":"add","element":2}`.
         let (invocation, step) = clients.begin(turn)
         clientMessages[operation.number] = .request(invocation, client: client)
         let job = ClientTracker.Job(
@@ -71,21 +62,22 @@ extension ProcessRun {
         guard case .send(let request) = step else { return ImmediateEnd(job: job, step: step) }
 
         let call = clientTracker.begin(request, at: operation.node, for: job)
-        // If the event loop is late, the time-out starts now.
+        // If the event loop is late, the time-out runs from now, and not from the planned start.
         clientTracker.setDeadline(for: call, to: max(entry.instant, now) + clients.timeout)
         let line = makeInputLine(call.body.bytes, from: call.clientName, to: operation.node)
         requestsInFlight[operation.number] = (call, line)
         return nil
     }
 
-    /// True if operations belong to the final reads, which follow the recovery period.
+    /// True if new operations are *final reads*, which check the result after the faults have ended
+    /// and the nodes have had time to recover.
     private var isInFinalReads: Bool {
         simulation?.phase == .recovering && plan.workload.hasFinalReads
     }
 
     // MARK: Replies
 
-    /// Handles a message to a client: it continues the request that it answers, or is a mistake.
+    /// Handles a message to a client. Anything but the reply to its pending request is a mistake.
     func handleReply(_ reply: NodeReply) {
         record(reply)
 
@@ -104,8 +96,11 @@ extension ProcessRun {
         }
     }
 
+    /// Logs a reply, and queues a notification of it if the plan asks for that.
     private func record(_ reply: NodeReply) {
         let text = reply.body.bytes
+
+        // If `src` names a client, the log lists the node that has printed the reply as its sender.
         let isFromNodeOrService = idsByAddress[reply.source] != nil
         let sender = isFromNodeOrService ? reply.source : plan.nodeNames[reply.nodeIndex]
         trafficLog.recordSend(
@@ -129,14 +124,16 @@ extension ProcessRun {
             if reply.line.count > maxReplyLength {
                 reportLongReply(to: request, reply.nodeIndex, reply.line)
             }
+            // A well-formed reply may still have been meant for another request.
             reportIfMismatched(reply, with: call)
             takeNextStep(after: reply, to: call, of: job)
         case .error(let isDefinite):
+            // A *definite* error has a code that says that the request had no effect.
             reportErrorReply(reply, to: request, of: job, isDefinite: isDefinite)
-            fail(call, of: job, isCertain: isDefinite || isReadOnly(job))
+            fail(call, of: job, isEffectRuledOut: isDefinite || isReadOnly(job))
         case .malformed(let remark):
             report(.malformedReply, reply.nodeIndex, remark, reply.line)
-            fail(call, of: job, isCertain: false)
+            fail(call, of: job, isEffectRuledOut: false)
         }
         queueSimulationEvents()
     }
@@ -149,6 +146,7 @@ extension ProcessRun {
         let clientNumber = call.slot
         let step = clients.receive(reply.body, to: answeredRequest, by: clientNumber)
         if case .send(let request) = step {
+            // The operation continues, so this reply is not its result.
             clientMessages[job.operation.number] = nil
             let followUp = clientTracker.beginFollowUp(call, with: request)
             clientTracker.setDeadline(for: followUp, to: now + clients.timeout)
@@ -164,8 +162,9 @@ extension ProcessRun {
     private func receive(_ reply: NodeReply, toSetupCall call: ClientTracker.PendingCall) {
         let request = call.request
         let isInitialization = request.type == "init"
-        // Maelstrom uses a separate client for `init`.
+        // As in Maelstrom, the client that has sent `init` makes no other request.
         clientTracker.end(call, isReplaced: isInitialization)
+
         // Maelstrom looks only at the type of the reply to init.
         if isInitialization && reply.body["type"] == "init_ok" { return }
 
@@ -180,6 +179,7 @@ extension ProcessRun {
         }
         report(.malformedReply, reply.nodeIndex, remark, reply.line)
 
+        // The test cannot begin without this node. Once it has begun, the report is enough.
         if state == .starting {
             state = .abandoned("\(plan.nodeNames[reply.nodeIndex]) did not accept \(request.type)")
         }
@@ -187,14 +187,16 @@ extension ProcessRun {
 
     // MARK: The end of an operation
 
-    /// Ends an operation that needs no further request. `node` sent the last reply.
+    /// Ends an operation that needs no further request. `node` sent the last reply, if any.
     func endOperation(_ job: ClientTracker.Job, _ step: ClientStep, answeredBy node: NodeID? = nil)
     {
         switch step {
-        case .send: break
+        case .send: break  // no caller passes this step
         case .succeed(let result):
             clientMessages[job.operation.number] = .reply(result, from: node)
             continueClient(after: job, isIndeterminate: false)
+
+            // Tell the simulation which broadcast values the result lists or acknowledges.
             let values = plan.workload.values(shownBy: result, to: job.operation.action)
             simulation?.complete(
                 job.operation, showing: values.valueIDs(below: valueCount),
@@ -205,20 +207,23 @@ extension ProcessRun {
         }
     }
 
-    /// Ends an operation after an error or a malformed reply. `isCertain` is true if the reply or
-    /// the type of the operation rules out an effect.
-    private func fail(_ call: ClientTracker.PendingCall, of job: ClientTracker.Job, isCertain: Bool)
-    {
-        // In a workload without definite errors, every failure is indeterminate.
-        let isRefused = isCertain && plan.workload.hasDefiniteErrors
-        clientTracker.end(call, isReplaced: !isRefused && !clients.keepsClientNames)
-        continueClient(after: job, isIndeterminate: !isRefused)
+    /// Ends an operation after an error or a malformed reply. `isEffectRuledOut` is true if the
+    /// error's code or the type of the operation shows that nothing has changed.
+    private func fail(
+        _ call: ClientTracker.PendingCall, of job: ClientTracker.Job, isEffectRuledOut: Bool
+    ) {
+        // Some workloads, such as `g-set`, count every failure as indeterminate.
+        let isRefused = isEffectRuledOut && plan.workload.hasDefiniteErrors
+        let isIndeterminate = !isRefused
+        clientTracker.end(call, isReplaced: isIndeterminate && !clients.keepsClientNames)
+        continueClient(after: job, isIndeterminate: isIndeterminate)
         simulation?.fail(job.operation, isRefused ? .refused : .unclear)
     }
 
     /// Times out all requests that are due by `deadline`.
     func timeOutRequests(dueBy deadline: Instant) {
         while let call = clientTracker.takeExpired(at: deadline) {
+            // Only the requests of operations have deadlines here, so there is always a job.
             guard let job = call.job else { continue }
             requestsInFlight[job.operation.number] = nil
 
@@ -242,9 +247,11 @@ extension ProcessRun {
     /// and with another final read if needed. Must be called before the operation ends, because the
     /// run ends with its last operation.
     func continueClient(after job: ClientTracker.Job, isIndeterminate: Bool) {
+        // An operation that the user has ordered has no client that would continue.
         guard let client = job.clientIndex else { return }
         if isIndeterminate { clients.replaceProcess(client) }
 
+        // The delay is nil if the client needs no further final read.
         if isInFinalReads, let delay = clients.delay(afterFinalOperationOf: client, at: now) {
             simulation?.planFinalRead(after: job.operation, delay: delay)
         }

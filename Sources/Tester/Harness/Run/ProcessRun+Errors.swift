@@ -10,7 +10,7 @@ extension ProcessRun {
     private static let exitErrorSearchLength: Int64 = 1 << 18
     /// The lines at the end of a log that are searched for a missing file.
     private static let missingFileSearchLineCount = 20
-    /// The ends that are unrelated to any error printed earlier: success, `SIGKILL` and `SIGSEGV`.
+    /// The ways to end that no error in the log explains: success, `SIGKILL` and `SIGSEGV`.
     private static let endsUnrelatedToErrors: [Termination] = [
         .exited(status: 0), .killed(signal: 9), .killed(signal: 11),
     ]
@@ -20,14 +20,15 @@ extension ProcessRun {
         NodeLogs.path(of: plan.nodeNames[nodeIndex], in: errorFolder)
     }
 
-    /// Returns the last lines that the latest program of a node has printed to standard error.
+    /// Returns the lines in the last `length` bytes of a node's log. After a restart, the lines of
+    /// the node's earlier programs are left out.
     private func errorLines(of nodeIndex: Int, length: Int64) -> StderrLines {
         StderrLines(
             endOf: stderrPath(of: nodeIndex), from: programs[nodeIndex]?.stderrStartOffset ?? 0,
             length: length)
     }
 
-    /// Returns the uncaught errors of a program that is still running; nil if there are none.
+    /// Returns the uncaught errors of a running program's threads; nil if there are none.
     func threadErrors(of nodeIndex: Int) -> ThreadErrors? {
         ThreadErrors(in: errorLines(of: nodeIndex, length: Self.threadErrorSearchLength))
     }
@@ -48,35 +49,43 @@ extension ProcessRun {
     ///
     /// The advice is the first of these that applies:
     ///
-    /// 1. During the start, the program's file has a flaw, such as being empty.
-    /// 2. During the start, the program missed a file whose path may be relative.
-    /// 3. Its last error says that it does not know the type of a reply.
-    /// 4. A node must not end.
+    /// 1. While the nodes start: the program's file has a flaw, such as being empty.
+    /// 2. While the nodes start: the program could not find a file whose path may be relative.
+    /// 3. The program's last error says that it does not know the type of a reply.
+    /// 4. The general rule that a node must not end.
     func reportExit(of nodeIndex: Int, _ end: String) {
         let rule = "A node must run until it is killed."
+
+        // A program that could not be restarted has neither a termination nor a log to examine.
         guard let termination = programs[nodeIndex]?.termination else {
             report(.ended, nodeIndex, end, advice: rule)
             return
         }
 
         let log = ErrorLog(errorLines(of: nodeIndex, length: Self.exitErrorSearchLength).lines)
+
+        // Advice 1.
         if state == .starting, let flaw = programFileCheck.flaw {
             let lastLines = log.lines.suffix(2).joined(separator: "\n")
             report(.ended, nodeIndex, end, evidence: [lastLines], advice: flaw)
             return
         }
 
-        // Begin with the general report, and replace its parts where the log tells more.
+        // Begin with advice 4. The later steps overwrite it, so they come in reverse order.
+        // `finding` is the text after the node's name.
         let arrivals = trafficLog.arrivals(at: plan.nodeNames[nodeIndex])
         var finding = end
         var evidence = arrivals.last.map { ["the last message delivered to it: \($0.line)"] } ?? []
         var advice = (log.lines.isEmpty ? "It printed nothing to standard error. " : "") + rule
 
+        // Name the error at the end of the log, if there is one. It is a crash if the runtime has
+        // reported it as uncaught, and has exited accordingly.
         if let entry = log.finalEntry, !Self.endsUnrelatedToErrors.contains(termination) {
             let error = log.error(of: entry)
             let hasCrashed = log.isCrashReport(entry, before: termination)
             finding = hasCrashed ? "ended with \(error)" : "\(end) after it printed \(error)"
 
+            // Advice 3.
             let errorText = String(log.lines[entry.errorLineIndex]) + error.message
             if let reply = Self.unknownReply(namedBy: errorText, among: arrivals) {
                 evidence = ["the last \(reply.type) delivered to it: \(reply.line)"]
@@ -84,6 +93,7 @@ extension ProcessRun {
             }
         }
 
+        // Advice 2.
         if state == .starting, missesRelativePath(in: log) {
             advice =
                 "As in Maelstrom, nodes run in \(LocalMachine.workingFolder), so that is the working "
@@ -100,7 +110,7 @@ extension ProcessRun {
         return file.mayBeRelative(among: plan.arguments)
     }
 
-    /// Returns the last reply whose type an error calls unknown; nil if there is none.
+    /// Returns the last reply to the node whose type `error` calls unknown; nil if there is none.
     ///
     /// * Symptom: an error such as `unknown message broadcast_ok`, or `KeyError: 'broadcast_ok'`.
     /// * Evidence: a reply of that type has arrived at the node.
@@ -114,6 +124,7 @@ extension ProcessRun {
             /(?i)no handler|(unknown|unhandled|unexpected|unsupported) (mess|msg|type|var)/
         let hasComplaint = error.contains(complaint)
 
+        // The types that end in `_ok`, such as `broadcast_ok`.
         let replyTypes = Set(arrivals.filter(\.isOk).map(\.type))
         let namedTypes = replyTypes.filter { type in
             (hasComplaint && error.contains(type)) || error.hasPrefix("KeyError: '\(type)'")

@@ -3,13 +3,14 @@ import Engine
 /// Applies the simulation's node faults to real programs. If the simulation kills `n2`, for
 /// example, the program of `n2` gets a kill signal; if it restarts `n2`, a new program gets `init`.
 extension ProcessRun {
-    /// The time after a fault in which it may explain a missing or late reply.
+    /// The period after a fault in which a missing or late reply may be due to that fault.
     static let recentFaultPeriod = TimeSpan.seconds(10)
 
     /// Kills, restarts, pauses or resumes the program at `nodeIndex`.
     func perform(_ change: NodeChange, at nodeIndex: Int) {
         monitor.latestFaultTimes[nodeIndex] = now
-        // The node may lose the values that its reads have shown so far.
+        // The parser remembers the values in the node's last reply to a read, to tell which values
+        // of the next reply are new. A fault may make the node lose values, so start afresh.
         readListParser.forget(nodeIndex)
 
         switch change {
@@ -35,7 +36,7 @@ extension ProcessRun {
             checkForExit(of: program, at: nodeIndex)
         }
         programs[nodeIndex]?.send(.kill)
-        programs[nodeIndex]?.checkTermination(waits: true)
+        programs[nodeIndex]?.checkTermination(waits: true)  // blocks until it has ended
     }
 
     private func restartProgram(at nodeIndex: Int) {

@@ -10,11 +10,14 @@ import Workloads
 /// node's output at its first invalid line. So does the tester, unless it is `--forgiving`.
 ///
 /// A *merged line* has more text after a valid message, as in `{…}{…}`. The first such line of a
-/// node is not reported at once, but kept in `monitor.firstMultiMessageLines`, because a later empty line may
-/// show its cause.
+/// node is not reported at once, but kept in `monitor.firstMultiMessageLines`, because a later
+/// empty line may show its cause.
+///
+/// A report has a *finding*, which follows the node's name ("printed an empty line"), and advice.
+/// `ReplyMistake` is a pair of the two.
 extension ProcessRun {
     /// Reports a mistake, and reads nothing more from the node, as Maelstrom does. With
-    /// `--forgiving`, only the line is skipped.
+    /// `--forgiving`, only the line is skipped. `line` is quoted as evidence.
     func reject(
         _ nodeIndex: Int, _ kind: Mistake.Kind, _ finding: String, _ line: ArraySlice<UInt8>? = nil,
         advice: String
@@ -28,8 +31,8 @@ extension ProcessRun {
         let node = plan.nodeNames[nodeIndex]
         let consequence =
             "Maelstrom reads nothing more from \(node); with --forgiving, only the line is skipped."
-        // Each kind of mistake is reported only once per node. But the line that silences a node
-        // must be reported, even after a harmless mistake of its kind.
+        // `report` ignores a kind of mistake that the node has made before. Forget any earlier one,
+        // because the line that silences the node must always be reported.
         monitor.reportedKinds[node]?.remove(kind)
         report(kind, nodeIndex, ReplyMistake(finding, advice: "\(advice)\n\(consequence)"), line)
         programs[nodeIndex]?.wantsOutput = false
@@ -65,6 +68,7 @@ extension ProcessRun {
         reject(nodeIndex, .notAMessage, finding, line, advice: advice)
     }
 
+    /// Returns the advice for a line that is no message. Each rule shows a line that it is for.
     private func advice(on error: PrintedLineError, in line: ArraySlice<UInt8>, from nodeIndex: Int)
         -> String
     {
@@ -74,6 +78,7 @@ extension ProcessRun {
 
         case .malformed(let mistake):
             // `{"src":null,"dest":"n1","body":{"type":"gossip"}}`, before the node knows its name.
+            // A reply to `init` is excluded, because the node is then already handling `init`.
             let isSentBeforeInit =
                 mistake.hasPrefix("'src' is null") && awaitsInitialization(nodeIndex)
                 && !line.contains("init_ok".utf8)
@@ -81,7 +86,7 @@ extension ProcessRun {
             return "A message has 'src', 'dest' and 'body', and all else inside the body."
 
         case .notJSON(let syntaxError):
-            // `{`, the first line of indented JSON.
+            // `{`, the first line of indented JSON: the parser has reached the end too early.
             if "\(syntaxError)".hasSuffix("found the end") {
                 return "Each message must be complete, and on one line: JSON without indentation."
             }
@@ -98,18 +103,21 @@ extension ProcessRun {
 
     /// Rejects a line that is too long. It may not have ended yet.
     func rejectLine(from nodeIndex: Int, byteCount: Int) {
+        let megabytes = byteCount >> 20
+        let maxMegabytes = Packet.lineLimit >> 20
         reject(
-            nodeIndex, .notAMessage, "printed a line of \(byteCount >> 20) MB",
+            nodeIndex, .notAMessage, "printed a line of \(megabytes) MB",
             advice:
-                "Lines have at most \(Packet.lineLimit >> 20) MB. End each message with a newline, and "
+                "Lines have at most \(maxMegabytes) MB. End each message with a newline, and "
                 + "send long lists in parts.")
     }
 
-    /// Reports a reply that is longer than `maxReplyLength`, so that its nested contents were
-    /// skipped.
-    func reportLongReply(to call: ClientRequest, _ nodeIndex: Int, _ line: ArraySlice<UInt8>) {
+    /// Reports a reply that is longer than `maxReplyLength`. The lists and objects in its body were
+    /// not parsed, and count as empty.
+    func reportLongReply(to request: ClientRequest, _ nodeIndex: Int, _ line: ArraySlice<UInt8>) {
+        let kilobytes = line.count >> 10
         report(
-            .longReply, nodeIndex, "answered \(call.type) with \(line.count >> 10) KB",
+            .longReply, nodeIndex, "answered \(request.type) with \(kilobytes) KB",
             evidence: [line.excerpt()],
             advice:
                 "That is much more than clients have sent, so it counts as empty, and there is no "
@@ -148,7 +156,8 @@ extension ProcessRun {
 extension ArraySlice<UInt8> {
     fileprivate var beginsWithBrace: Bool { first == UInt8(ascii: "{") }
 
-    /// True if the line has the key `dest` twice. Only its ends are searched.
+    /// True if the line has the key `dest` at least twice. Of a long line, only the first and the
+    /// last 4,000 bytes are searched.
     fileprivate var hasTwoEnvelopes: Bool {
         let endLength = 4_000
         let ends = Array(prefix(endLength)) + dropFirst(endLength).suffix(endLength)

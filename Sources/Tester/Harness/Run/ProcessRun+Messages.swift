@@ -9,7 +9,8 @@ import Workloads
 ///
 /// A receiver is a node or a *service*, such as the key-value store `lin-kv`, which the tester
 /// itself provides. The IDs of services follow those of the nodes. *Values* are the numbers that
-/// clients have broadcast, which the simulation follows from node to node.
+/// clients have broadcast (0 up to `valueCount`), which the simulation follows from node to node.
+/// `addresses` has the name for each ID, and `simulation` is nil until all nodes are ready.
 extension ProcessRun {
     /// Returns the position of a service among the services; nil if `id` is that of a node.
     func serviceIndex(of id: NodeID) -> Int? { isNode(id) ? nil : id.index - plan.nodeNames.count }
@@ -25,6 +26,7 @@ extension ProcessRun {
         var values: [ValueID] = []
         collectValues(in: .object(body), into: &values)
 
+        // A stress test now and then holds back the messages on a link for a random time.
         if let hold = stressDelays?.nextHold(of: source, at: timeOfRun) {
             simulation?.hold(from: source, to: destination, for: hold)
         }
@@ -45,6 +47,7 @@ extension ProcessRun {
     /// Gives a message to its receiver, a node or a service.
     private func arrive(_ text: [UInt8], from source: NodeID, at destination: NodeID) {
         guard let service = serviceIndex(of: destination) else {
+            // Count the traffic between nodes, so that the monitor can detect a flood of messages.
             if isNode(source) {
                 monitor.deliveredCount += 1
                 let linkNumber = source.index * plan.nodeNames.count + destination.index
@@ -54,7 +57,8 @@ extension ProcessRun {
             return
         }
 
-        // A service answers at once, but its reply travels through the network.
+        // A service answers at once, but its reply travels through the network. `remark` describes
+        // what is wrong with the request, if anything.
         guard case .object(let request)? = try? JSONValue(parsing: text[...]) else { return }
         let (reply, remark) = services.reply(
             to: request, at: service, from: addresses[source.index])
@@ -75,7 +79,7 @@ extension ProcessRun {
             for element in elements {
                 collectValues(in: element, isUnderValueKey: isUnderValueKey, into: &values)
             }
-        case .object(let object) where !plan.valueKeys.isEmpty:
+        case .object(let object) where !plan.valueKeys.isEmpty:  // no keys, nothing to find
             for member in object.members {
                 let hasValues = isUnderValueKey || plan.valueKeys.contains(member.key)
                 collectValues(in: member.value, isUnderValueKey: hasValues, into: &values)
@@ -86,8 +90,8 @@ extension ProcessRun {
 
     /// Begins or ends *stress*: bursts of requests, held messages and stalled threads.
     func setStress(_ isOn: Bool) {
-        // Note the idle time that the virtual clock has skipped so far. The rest tells later how
-        // busy the nodes were in the recovery period.
+        // A virtual clock skips the time in which all nodes are idle. Note its total when the
+        // recovery period begins: if little more is skipped afterwards, the nodes were still busy.
         let wasOn = stressDelays != nil
         let endsAtRecovery = wasOn && simulation?.phase == .recovering
         if endsAtRecovery { idleTimeSkippedUnderStress = machine.skippedTime }
@@ -105,8 +109,8 @@ extension ProcessRun {
         guard simulation != nil else { return }
         let now = now
 
-        // A reply that is printed but not yet read is not late, so time-outs stop at `outputReadUntil`,
-        // the time up to which all output has been read.
+        // A reply that is printed but not yet read is not late. So requests time out only up to
+        // `outputReadUntil`, the time up to which all output has been read.
         while let deadline = clientTracker.nextDeadline, deadline <= min(now, outputReadUntil) {
             deliver(until: deadline)
             timeOutRequests(dueBy: deadline)
@@ -123,7 +127,8 @@ extension ProcessRun {
         while let inputs = simulation?.advance(to: now) {
             let events = simulation?.takeTrace() ?? []
 
-            // An operation that needs no request ends at once, after its invocation is recorded.
+            // Begin the clients' new operations. Those that need no request are returned, to be
+            // ended below, once their start is recorded.
             let immediateEnds = events.compactMap { beginOperation($0) }
 
             // Recording a delivery frees its body, so copy the bodies first.
@@ -142,6 +147,7 @@ extension ProcessRun {
         if case .message(let number, _, _) = input { messageBodies[number] } else { [] }
     }
 
+    /// Carries out an input. `text` is the body, if the input is a message.
     private func perform(_ input: LiveSimulation.DueInput, _ text: [UInt8]) {
         switch input {
         case .message(let number, let source, let destination):
@@ -149,16 +155,20 @@ extension ProcessRun {
             arrive(text, from: source, at: destination)
         case .request(let operation):
             // A message that a node has forwarded under a client's name travels as a request too.
-            if deliverForwarded(operation.number, at: operation.node) { return }
+            let wasForwardedMessage = deliverForwarded(operation.number, at: operation.node)
+            if wasForwardedMessage { return }
+
+            // The request is missing if its client has timed out meanwhile.
             if let (call, line) = requestsInFlight.removeValue(forKey: operation.number) {
                 sendRequest(call, line)
             }
         case .change(let nodes, let change):
+            // The nodes are killed, restarted, paused or resumed.
             for node in nodes { perform(change, at: node.index) }
         }
     }
 
-    /// Queues the simulated network's latest events as notifications.
+    /// Queues the simulation's latest events as notifications for the owner of the run.
     func queueSimulationEvents() { record(simulation?.takeTrace() ?? []) }
 
     /// Queues a notification for each event, with the message that belongs to it, and keeps count
@@ -180,9 +190,11 @@ extension ProcessRun {
                 trafficLog.recordDrop(number: dropped.number, because: reason)
                 messageBodies.removeCopy(dropped.number)
             case .invoked(let operation), .completed(let operation), .failed(let operation, _):
+                // The request that began the operation, or the reply that ended it.
                 clientMessage = clientMessages.removeValue(forKey: operation.number)
             case .entered(let phase) where phase != .operating:
-                // Stress ends with the faults, so that the nodes recover undisturbed.
+                // The phase of operations and faults is over. End the stress too, so that the nodes
+                // recover undisturbed.
                 setStress(false)
             default: break
             }
