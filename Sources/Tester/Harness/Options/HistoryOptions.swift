@@ -7,7 +7,8 @@ import Workloads
 /// `--consistency-models read-committed --key-count 5`.
 ///
 /// They set the keys and transactions that clients generate, and the consistency models against
-/// which the *history*, the record of the clients' operations, is checked.
+/// which the *history*, the record of the clients' operations, is checked. An option that
+/// the user does not give is nil.
 package struct HistoryOptions: ParsableArguments {
     @Option(
         text: "names",
@@ -43,8 +44,8 @@ package struct HistoryOptions: ParsableArguments {
         return given
     }
 
-    /// Returns the workload's options. Omitted values come from `challenge` or Maelstrom's
-    /// defaults.
+    /// Returns the workload's options. Omitted values come from `challenge`, the exercise that
+    /// `--challenge 6b` selects, or else are the defaults of the test harness Maelstrom.
     func workloadOptions(_ challenge: Challenge?) throws -> WorkloadOptions {
         var options = WorkloadOptions()
         if let names = consistencyModels ?? challenge?.consistencyModel {

@@ -14,15 +14,17 @@ extension Option {
         self.init(help: ArgumentHelp(help, valueName: valueName), completion: completion)
     }
 
-    /// Creates an option with a whole number.
+    /// Creates an option with a whole number. A number outside `range` is an error.
     package init(numberIn range: ClosedRange<Int>, _ help: String) where Value == Int? {
         self.init(help: ArgumentHelp(help, valueName: "n")) {
             try OptionText.wholeNumber($0, in: range)
         }
     }
 
-    /// Creates an option that is parsed like the scenario's `Setting` called `name`, such as
-    /// `latency`, but has its own help.
+    /// Creates an option that simulated runs have too, such as `--latency 100`, with its own help.
+    ///
+    /// `name` is the name of the simulator's `Setting`, here `latency`, whose parser turns the text
+    /// into a `GivenSetting`.
     init(setting name: String, _ valueName: String, _ help: String) where Value == GivenSetting? {
         self.init(
             help: ArgumentHelp(help, valueName: valueName), transform: Setting.parser(of: name))

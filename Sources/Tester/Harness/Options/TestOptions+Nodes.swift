@@ -12,13 +12,14 @@ extension TestOptions {
     /// 1. `--node-count` is given: that many numbered names.
     /// 2. `--nodes-file`, `--nodes` or `--node` is given: the names in all of them.
     /// 3. There is a `defaultCount`: that many numbered names.
-    /// 4. Otherwise n1 to n5, as in Maelstrom.
+    /// 4. Otherwise n1 to n5, as in the test harness Maelstrom, whose options these are.
     ///
     /// Throws a `ValidationError` if the given names cannot be read or used.
     func nodeNames(defaultCount: Int?) throws -> [String] {
         if let nodeCount { return Self.numberedNames(count: nodeCount) }
 
-        // The order is Maelstrom's.
+        // As in Maelstrom, the file comes first, then `--nodes`, and then each `--node`. Each list
+        // is a text such as `a,b` or `x y`.
         var lists = try listsInNodesFile()
         if let nodes { lists.append(nodes) }
         lists += node
@@ -73,7 +74,8 @@ extension TestOptions {
         }
     }
 
-    /// Returns true for names such as `c1`, `lin-kv` and `a/b`.
+    /// Returns true for the name of a client (`c1`), that of one of the tester's services
+    /// (`lin-kv`), and a name with a slash (`a/b`).
     private static func isForbiddenNodeName(_ name: String) -> Bool {
         let isClient = name.hasPrefix("c") && Int(digits: name.dropFirst()) != nil
         let isService = Services.addresses.contains(name)

@@ -8,11 +8,14 @@ import Workloads
 ///
 /// A *challenge* is an exercise of Gossip Glomers, and supplies defaults that other options
 /// override. `--challenge 5b --rate 50` has the workload, nodes and clients of 5b, at another rate.
+/// The *workload* says what clients request, and the *scenario* describes the network, the load and
+/// the faults. The options follow those of the test harness Maelstrom. Each is a property of the
+/// same name, such as `nodeCount` for `--node-count`, and is nil, false or empty unless given.
 extension TestOptions {
     /// The seeds from which one is drawn if `--seed` is not given.
     private static var randomSeeds: ClosedRange<UInt64> { 0...999_999 }
 
-    /// The numbers that `--concurrency` accepts, with or without `n`.
+    /// The numbers that `--concurrency` accepts, in both of its forms: `10` and `10n`.
     private static var concurrencyRange: ClosedRange<Int> { 1...10_000 }
 
     /// Returns the plan that the options describe.
@@ -21,8 +24,10 @@ extension TestOptions {
     package func plan() throws -> TestPlan {
         let challenge = try chosenChallenge()
 
-        // The cluster. A graph in a file dictates the number of nodes.
-        let graphNodeCount = try topology?.rereadingTopology(as: topologyFormat).requiredNodeCount
+        // The cluster. A graph in a file dictates the number of nodes, whereas a topology such as
+        // `grid` does not. The file was parsed before its format was known, so it is read again.
+        let topologyInGivenFormat = try topology?.rereadingTopology(as: topologyFormat)
+        let graphNodeCount = topologyInGivenFormat?.requiredNodeCount
         let names = try nodeNames(defaultCount: graphNodeCount ?? challenge?.nodeCount)
         try checkNodesFitNetwork(names, graphNodeCount: graphNodeCount)
         try checkRequiredFilesAreGiven(hasGraphFile: graphNodeCount != nil)
@@ -35,7 +40,10 @@ extension TestOptions {
         plan.arguments = try protocolArguments + arguments
         plan.build = build.map(Build.init)
         plan.challengeName = challenge?.name
+        // `history` groups the options for transactions and logs, such as `--key-count`.
         plan.options = try history.workloadOptions(challenge)
+
+        // The plan records the format of the topology's file only if the user has chosen it.
         if topologyFormat != nil { plan.topologyFormat = scenario.overlay.metadata.format }
 
         // The way in which the nodes are treated and judged.
@@ -45,7 +53,8 @@ extension TestOptions {
         plan.isStressed = stress
         if let valueKeys { plan.valueKeys = Set(valueKeys.distinctListItems) }
 
-        // With some random seeds, the partitions would be too short to judge the challenge.
+        // A challenge may require long partitions, which not every seed produces. Unless the user
+        // has chosen the seed, take one that does.
         if seed == nil, let suitableSeed = plan.seedThatCanBeJudged {
             plan.scenario.seed = suitableSeed
         }
@@ -76,7 +85,8 @@ extension TestOptions {
 
         if let challenge { return challenge.workload }
 
-        // Maelstrom's default, `lin-kv`, needs `--concurrency`, so it applies only with that.
+        // Maelstrom's default workload, `lin-kv`, cannot run with the default number of clients.
+        // So it is chosen only if `--concurrency` is given.
         if concurrency != nil { return Workloads.standard }
         throw ValidationError(
             "choose a challenge with '--challenge', or a workload with '-w': \(allNames).")
@@ -84,8 +94,8 @@ extension TestOptions {
 
     // MARK: Options that depend on others
 
-    /// Throws if the topology's graph needs another number of nodes, or if faults or a latency map
-    /// need other names.
+    /// Throws if the topology's graph needs another number of nodes, or if `--fault` or
+    /// `--latency-map` is given for nodes that are not called n0, n1 …
     private func checkNodesFitNetwork(_ names: [String], graphNodeCount: Int?) throws {
         if let graphNodeCount, graphNodeCount != names.count {
             throw ValidationError(
@@ -124,8 +134,10 @@ extension TestOptions {
         base.nodeCount = nodeCount
         base.seed = .random(in: Self.randomSeeds)
 
+        // An *inactive* setting has no effect in this scenario. It is skipped, and is no error.
         var scenario = try givenSettings().scenario(base: base, skipsInactive: true)
 
+        // Without `--concurrency` or a challenge, the count is nil: one client for each node.
         let challengeClientCount = challenge.map { $0.clientsPerNode * nodeCount }
         scenario.workload.clientCount =
             try givenClientCount(nodeCount: nodeCount) ?? challengeClientCount
@@ -134,11 +146,13 @@ extension TestOptions {
 
     /// Returns the given options that are settings of a scenario.
     private func givenSettings() throws -> GivenSettings {
-        // As in Maelstrom, only the last `--nemesis` counts.
+        // `--nemesis` lists the kinds of random faults. As in Maelstrom, only the last list counts.
         var settings = [
             topology, topologyFormat, rate, timeLimit, latency, latencyDist, latencyMap,
             linkLatency, nemesis.last, nemesisInterval, seed, recovery,
         ].compactMap(\.self)
+
+        // `--round-trip` is a flag here, but in a scenario it is a setting with the value `on`.
         if roundTrip {
             let parseRoundTrip = Setting.parser(of: "round-trip")
             settings.append(try parseRoundTrip("on"))
@@ -166,12 +180,13 @@ extension TestOptions {
     /// Returns the share of operations that must succeed, from `--availability 0.9` or
     /// `--availability total`, or else from `challenge`; nil if there is no requirement.
     private func requiredAvailability(_ challenge: Challenge?) throws -> Double? {
+        let allOperations = 1.0
         guard let availability else {
-            guard let challenge, challenge.requiresTotalAvailability else { return nil }
-            return 1
+            let isRequiredByChallenge = challenge?.requiresTotalAvailability ?? false
+            return isRequiredByChallenge ? allOperations : nil
         }
 
-        if availability == "total" { return 1 }
+        if availability == "total" { return allOperations }
         guard let share = OptionText.share(availability[...]) else {
             throw ValidationError(
                 "'--availability \(availability)' must be total, or a share from 0 to 1, such as "
@@ -180,8 +195,10 @@ extension TestOptions {
         return share
     }
 
-    /// Returns true for `--seq-kv correct`, with which clients of that service never see it go back
-    /// in time; false if the option is not given.
+    /// Returns true for `--seq-kv correct`; false if the option is not given.
+    ///
+    /// `seq-kv` is a key-value store that the tester offers to the nodes. With this option, a read
+    /// from it never returns an older state than the same reader has seen before.
     private func hasMonotonicSeqKV() throws -> Bool {
         guard let seqKv else { return false }
         guard seqKv == "correct" else {

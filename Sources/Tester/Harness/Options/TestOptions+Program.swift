@@ -6,12 +6,14 @@ import Text
 /// Finding the program that each node runs, such as `--bin ./node.py`.
 ///
 /// `--bin` must name one executable file. If it names something else, such as source code or a
-/// whole command, the error says what to type instead.
+/// whole command, the error says what to type instead. The properties `bin`, `build` and `protocol`
+/// hold the options of those names, and `arguments` holds the words that belong to no option.
 extension TestOptions {
     /// Returns the path of the program. Throws a `ValidationError` if there is none that can be
     /// run.
     func programPath() throws -> String {
         guard let bin else {
+            // `--protocol flood` tests our own node, so it needs no program from the user.
             guard `protocol` != nil else { throw noProgramError }
             return try Self.builtInNodePath
         }
@@ -19,8 +21,10 @@ extension TestOptions {
         let file = ProgramFile(path: bin)
         try checkNeedsNoCompiler(bin, file)
 
-        // The build may still create the file, or make it executable.
-        if build != nil, file == .missing || file == .notExecutable {
+        // The `--build` command may still create the file, or make it executable. So accept it, and
+        // only make its path absolute: `./node` becomes `/work/node`.
+        let mayBeBuiltLater = file == .missing || file == .notExecutable
+        if build != nil && mayBeBuiltLater {
             let folder = bin.isAbsolutePath ? "" : FileIdentity.resolved(".") + "/"
             return folder + bin.trimmingPrefix("./")
         }
@@ -59,10 +63,11 @@ extension TestOptions {
     private func checkNeedsNoCompiler(_ bin: String, _ file: ProgramFile) throws {
         switch file {
         case .executable:
-            // Some source files have a shebang line that compiles them.
+            // Even source code may be run, if its shebang line (`#!…`) compiles it.
             return
 
         case .missing:
+            // `--bin 'go run .'` and `--bin go run .` both give the words `go`, `run` and `.`.
             let command = Self.words(of: bin) + arguments
             guard let advice = BuildAdvice(command: command) else { return }
             throw ValidationError(
@@ -70,7 +75,10 @@ extension TestOptions {
 
         case .directory, .notExecutable:
             let isScript = file == .notExecutable && Self.hasShebang(bin)
-            guard !isScript, let advice = BuildAdvice(source: bin) else { return }
+            // A script needs only `chmod +x`, which the caller suggests.
+            if isScript { return }
+
+            guard let advice = BuildAdvice(source: bin) else { return }
             throw ValidationError(
                 "'--bin \(bin)' is source code, which must be compiled: give \(advice)")
         }
@@ -115,9 +123,8 @@ extension TestOptions {
     /// Returns true if `path` seems to be a protocol for our own node, and not a program: a `.py`
     /// file that mentions our Python package, as in `from gossip_lab import Node`.
     private static func isProtocolFile(_ path: String) -> Bool {
-        guard BareWord.isProtocolFile(path), let text = try? TextFile(path: path).text else {
-            return false
-        }
+        let hasPythonExtension = BareWord.isProtocolFile(path)
+        guard hasPythonExtension, let text = try? TextFile(path: path).text else { return false }
         return text.contains("gossip_lab")
     }
 }

@@ -7,7 +7,8 @@ import Text
 /// `--protocol`, which tests our own node, `maelstrom-broadcast`, in place of the user's program.
 ///
 /// For `--protocol flood`, each node runs `maelstrom-broadcast --protocol flood`. The protocol may
-/// also be a Python file.
+/// also be a Python file. `--set`, `--fanout` and `--legacy-copying` configure the protocol, and
+/// are passed on to the node. Each option is a property of the same name.
 extension TestOptions {
     /// The node's arguments that choose its protocol, such as `--protocol /work/mine.py --set a=1`;
     /// empty without `--protocol`. Throws a `ValidationError` if the node would refuse them.
@@ -36,16 +37,19 @@ extension TestOptions {
         return words
     }
 
-    /// Throws a `ValidationError` unless `arguments` describe a valid scenario.
+    /// Parses `arguments` as the node will, and throws a `ValidationError` if they are not valid.
     private static func checkNodeAccepts(_ arguments: [String]) throws {
-        // The code of a protocol file may run only if the user has typed its name, as here.
+        // Parsing `--protocol mine.py` runs the code in that file. That is allowed only for
+        // arguments that the user has typed, as these are.
         let options = try ScenarioOptions.parse(reading: arguments, isTyped: true)
+
+        // The arguments do not tell the size of the cluster, so checks that need it are skipped.
         _ = try options.scenario(knowsNodeCount: false)
     }
 
     // MARK: Finding the node
 
-    /// The path of the `maelstrom-broadcast` beside this program, or else of that in `PATH`.
+    /// The path of the `maelstrom-broadcast` beside this program, or else in `PATH`.
     static var builtInNodePath: String {
         get throws {
             for folder in foldersOfThisProgram + foldersInSearchPath {
@@ -59,7 +63,7 @@ extension TestOptions {
     }
 
     /// The folder of the running program, before and after resolving symbolic links, each with a
-    /// final slash; empty if it was started by its name alone.
+    /// final slash; empty if the program was started by its name alone, without a folder.
     private static var foldersOfThisProgram: [String] {
         guard let path = CommandLine.arguments.first, path.contains("/") else { return [] }
         return [path.pathParts.folder, FileIdentity.resolved(path).pathParts.folder]

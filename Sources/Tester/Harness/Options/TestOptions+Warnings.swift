@@ -3,6 +3,9 @@ import Workloads
 
 /// Warnings about a command that can be run, but may not do what the user expects. For example,
 /// `--nodes 5` starts one node called `5`, and not five nodes.
+///
+/// The options follow those of the test harness Maelstrom. Each is a property of the same name,
+/// such as `bin` for `--bin`, and `arguments` holds the words that belong to no option.
 extension TestOptions {
     /// Characters that resemble the `-` of an option, such as the en dash.
     private static let typographicDashes: Set<Character> = ["‐", "‑", "‒", "–", "—", "―", "−"]
@@ -22,7 +25,8 @@ extension TestOptions {
     /// A warning if the program is a virtual environment's link to Python, as in
     /// `--bin venv/bin/python`.
     ///
-    /// We run the link, so Python finds its packages. Maelstrom resolves the link, and loses them.
+    /// We run the link itself, so Python finds the environment's packages. Maelstrom runs the
+    /// link's target, so the same command would not find them there.
     private var virtualEnvironmentWarning: String? {
         guard let bin, case .executable(let path) = ProgramFile(path: bin) else { return nil }
 
@@ -32,16 +36,17 @@ extension TestOptions {
 
         // The environment of `/work/venv/bin/python` is `/work/venv`.
         let environment = "/" + path.split(separator: "/").dropLast(2).joined(separator: "/")
-        let isVirtualEnvironment = FileVersion(path: "\(environment)/pyvenv.cfg") != nil
-        guard isVirtualEnvironment else { return nil }
+        // Every virtual environment has this file.
+        let configurationExists = FileVersion(path: "\(environment)/pyvenv.cfg") != nil
+        guard configurationExists else { return nil }
 
         return "Maelstrom starts the file behind the link, \(target), which lacks the packages of "
             + "\(environment). There, put '#!\(path)' into the first line of your script, and name "
             + "that with '--bin'."
     }
 
-    /// A warning if the only name of a node is a number, as in `--nodes 5`. It was probably meant
-    /// as their count.
+    /// A warning if there is one node and its name is a number, as in `--nodes 5`. The user
+    /// probably meant `--node-count 5`.
     private var numberAsNameWarning: String? {
         guard let names = try? nodeNames(defaultCount: nil), names.count == 1 else { return nil }
 
@@ -58,8 +63,9 @@ extension TestOptions {
             + "give one list, such as '--nemesis partition,duplicate'."
     }
 
-    /// A warning for each option in the group `history` that the workload does not use, as in
-    /// `-w kafka --max-txn-length 3`.
+    /// A warning for each given option that the workload does not use, as in
+    /// `-w kafka --max-txn-length 3`. Only the options for transactions and logs, which `history`
+    /// groups, depend on the workload.
     private var unsupportedOptionWarnings: [String] {
         let workload = try? chosenWorkload(chosenChallenge())
         let supported = workload?.supportedOptions ?? []

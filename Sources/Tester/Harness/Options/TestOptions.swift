@@ -4,13 +4,21 @@ import Files
 import Formats
 import Workloads
 
-/// The options of `maelstrom test`, with Maelstrom's names, units and defaults, and a few more.
+/// The options of `gossip-lab test`, which runs a program as the nodes of a cluster and checks it.
+/// They have the names, units and defaults of the test harness Maelstrom, and there are a few more.
 ///
 ///     gossip-lab test -w broadcast --bin ./node.py --node-count 5 --nemesis partition
 ///
 /// This file only declares them. A property's name is that of its option: `nodeCount` is
-/// `--node-count`. A `GivenSetting` is the parsed value of an option that simulated runs have too.
-/// `plan()` checks the options against each other, and combines them into a `TestPlan`.
+/// `--node-count`. `plan()` checks the options against each other, and combines them into a
+/// `TestPlan`. A *challenge* is an exercise of Gossip Glomers, such as `3b`.
+///
+/// Three short forms declare an option that is nil unless it is given. Each ends with the help:
+///
+///     @Option(text: "file", …)              any text, shown as <file> in the help
+///     @Option(numberIn: 1...1_000, …)       a whole number in this range
+///     @Option(setting: "latency", "ms", …)  parsed into a `GivenSetting`, like the `--latency` of
+///                                           a simulated run, and shown as <ms>
 package struct TestOptions: ParsableArguments {
     // MARK: Workload and program
 
@@ -35,6 +43,8 @@ package struct TestOptions: ParsableArguments {
         "Test our own node with this protocol or Python file, in place of --bin.",
         completion: .file())
     var `protocol`: String?
+
+    // The next three options configure the protocol or file of `--protocol`.
 
     @Option(help: ArgumentHelp("A setting of that file; may be repeated.", valueName: "name=value"))
     var set: [String] = []
@@ -184,41 +194,14 @@ package struct TestOptions: ParsableArguments {
             + "messages, value or values.")
     var valueKeys: String?
 
+    /// The options for workloads with transactions or logs, such as `--key-count`.
     @OptionGroup
     var history: HistoryOptions
 
-    /// The options that are accepted, but do nothing.
+    /// Maelstrom's options that are accepted, but do nothing here, such as `--no-ssh`.
     @OptionGroup(visibility: .hidden)
     var idle: IgnoredTestOptions
 
     /// Creates an empty set of options.
     package init() {}
-}
-
-/// Options of Maelstrom that are accepted, but do nothing here.
-struct IgnoredTestOptions: ParsableArguments {
-    @Flag var leaveDbRunning = false
-    @Flag var loggingJson = false
-    @Option var username: String?
-    @Option var password: String?
-    @Flag var strictHostKeyChecking = false
-    @Flag var noSsh = false
-    @Option var sshPrivateKey: String?
-
-    /// A warning for each option that was given.
-    var warnings: [String] {
-        givenNames.map { "'--\($0)' has no meaning here: nodes are processes of this machine." }
-    }
-
-    private var givenNames: [String] {
-        var names: [String] = []
-        if username != nil { names.append("username") }
-        if password != nil { names.append("password") }
-        if sshPrivateKey != nil { names.append("ssh-private-key") }
-        if leaveDbRunning { names.append("leave-db-running") }
-        if loggingJson { names.append("logging-json") }
-        if strictHostKeyChecking { names.append("strict-host-key-checking") }
-        if noSsh { names.append("no-ssh") }
-        return names
-    }
 }

@@ -16,14 +16,14 @@ package struct Build: Hashable, Sendable {
         /// The reason with the line of the output that most likely names the first error:
         /// `the build ended with status 1: ./main.go:7:2: undefined: x`.
         package var description: String {
-            // 'error: no such file', or a place such as './main.go:7:2'.
+            // Look for the word 'error', or for a line number as in './main.go:7:2'.
             let firstError = output.first { $0.contains(/error|:\d+:/) }
             guard let line = firstError ?? output.last else { return reason }
             return "\(reason): \(line)"
         }
     }
 
-    /// The time between the request to end and the kill.
+    /// The time that an interrupted build has to end after SIGINT, before it gets SIGKILL.
     private static var gracePeriod: Duration { .milliseconds(500) }
 
     package let command: String
@@ -59,18 +59,22 @@ package struct Build: Hashable, Sendable {
         }
     }
 
+    /// Starts the command. Returns the shell's process ID and our ends of the pipes to its standard
+    /// input and from its standard output.
     private func startShell() throws(Failure) -> started_program {
-        // The outer shell makes the redirection cover syntax errors in the command too.
+        // An outer shell sets up the redirections, and then runs `command`, its `$0`, in an inner
+        // shell. So even the message about a syntax error in `command` goes to the pipe.
         let words = ["/bin/sh", "-c", #"exec /bin/sh -c "$0" </dev/null 2>&1"#, command]
         // This variable in their environment identifies the processes of a build.
         let mark = "GOSSIP_BUILD=1"
         let currentFolder = "."
         var shell = started_program()
-        let code = unsafe words.withCArguments { arguments in
+        let errorCode = unsafe words.withCArguments { arguments in
+            // The two nils: no further environment variable, and no virtual clock.
             unsafe program_start(arguments, mark, nil, currentFolder, STDERR_FILENO, nil, &shell)
         }
-        guard code == 0 else {
-            throw Failure(reason: "the build cannot be started: \(ProgramFailure(code: code))")
+        guard errorCode == 0 else {
+            throw Failure(reason: "the build cannot be started: \(ProgramFailure(code: errorCode))")
         }
         return shell
     }
@@ -88,14 +92,16 @@ package struct Build: Hashable, Sendable {
             let hasEnded = unsafe waitpid(shell, &status, WNOHANG) != 0
             output.readAvailableBytes()
             if hasEnded {
-                if interruptedAt != nil { kill(group, SIGKILL) }
+                // An interrupted build must not leave its other processes behind.
+                let wasInterrupted = interruptedAt != nil
+                if wasInterrupted { kill(group, SIGKILL) }
                 return Termination(status: status)
             }
 
             if let interruptedAt {
                 if .now - interruptedAt > gracePeriod { kill(group, SIGKILL) }
             } else if !shouldContinue() {
-                // This lets make remove a file that is only half written.
+                // Unlike SIGKILL, SIGINT lets `make` remove a file that is only half written.
                 kill(group, SIGINT)
                 interruptedAt = .now
             }
@@ -126,12 +132,16 @@ private struct BuildOutput {
         guard let count = try? FileDescriptor(rawValue: pipe).read(into: &buffer) else { return }
         if count == 0 { isAtEnd = true }
         bytes += buffer[..<count]
+
+        // Old bytes are dropped in large batches. `lines` cuts off the remaining excess.
         if bytes.count > 2 * Self.maxByteCount { bytes.removeFirst(Self.maxByteCount) }
     }
 
     func waitForBytes(atMostMicroseconds limit: Int64) {
-        // A closed pipe is always ready, whereas `poll` ignores the descriptor -1.
+        // A closed pipe is always ready, so polling it would not wait. `poll` ignores the
+        // descriptor -1, and then just sleeps.
         var stream = pollfd(fd: isAtEnd ? -1 : pipe, events: Int16(POLLIN), revents: 0)
-        _ = unsafe wait_for_streams(&stream, 1, limit)
+        let streamCount: nfds_t = 1
+        _ = unsafe wait_for_streams(&stream, streamCount, limit)
     }
 }

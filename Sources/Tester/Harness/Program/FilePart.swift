@@ -10,7 +10,8 @@ struct FilePart {
     private(set) var offset: Int64 = 0
     private(set) var bytes: [UInt8] = []
 
-    /// Reads from the offset that `start` returns when given the file's length.
+    /// Reads at most `limit` bytes. `start` gets the file's length, and returns the offset of the
+    /// first byte to read.
     init(of path: String, atMost limit: Int64, start: (Int64) -> Int64 = { _ in 0 }) {
         guard let file = try? FileDescriptor.open(FilePath(path), .readOnly) else { return }
         defer { try? file.close() }

@@ -8,14 +8,16 @@ import VirtualTime
 /// The `Machine` on which the nodes' programs are real processes, with a pipe for their standard
 /// input and another for their standard output.
 ///
-/// With a `VirtualClock`, the programs are traced, and time is skipped while all of them sleep.
-/// The `ProcessReaper` kills the programs when this object is deinitialized.
+/// In *virtual time*, a `VirtualClock` traces the programs with ptrace, and skips ahead while all
+/// of them sleep. The `ProcessReaper` kills the programs when this object is deinitialized.
+/// Functions with names such as `program_start` are our C code, from `CProcesses`.
 final class LocalMachine: Machine {
     /// A running program and our ends of its pipes, which are closed on deinitialization.
     private final class Process {
         let id: pid_t
         let input: Int32
         let output: Int32
+        /// The file to which the program's standard error is appended.
         let errorPath: String
 
         init(_ program: started_program, errorPath: String) {
@@ -34,7 +36,8 @@ final class LocalMachine: Machine {
         }
     }
 
-    /// The system's folder for temporary files, in which Maelstrom runs nodes as well.
+    /// The system's folder for temporary files, in which the programs run, as they do under the
+    /// test harness Maelstrom.
     static let workingFolder = "/tmp"
 
     private let reaper: ProcessReaper
@@ -47,7 +50,7 @@ final class LocalMachine: Machine {
     private let isLowPriority: Bool
     /// The latest process of each node; nil if none could be started.
     private var processes: [Process?]
-    /// The real time that runtimes have to print their stacks.
+    /// The real time for which `takeStacks` waits for the programs to print their stack traces.
     var stackDumpTimeout = TimeSpan.milliseconds(900)
 
     /// Creates a machine for `count` programs. `name` distinguishes them from the programs of other
@@ -66,8 +69,8 @@ final class LocalMachine: Machine {
 
         systemObstacle = usesVirtualTime ? VirtualClock.systemObstacle : nil
         virtualClock = usesVirtualTime && systemObstacle == nil ? VirtualClock() : nil
-        // A clock can be slowed down only if it got a speed before the programs started. The speed
-        // nil still skips all idle time.
+        // A clock can be slowed down later only if `setSpeed` is called before the programs start.
+        // The speed nil slows nothing down yet: all idle time is still skipped.
         if isPaced { virtualClock?.setSpeed(thousandths: nil) }
 
         processes = Array(repeating: nil, count: count)
@@ -83,24 +86,30 @@ final class LocalMachine: Machine {
         max(.zero, .microseconds(virtualClock?.skippedMicroseconds ?? 0))
     }
 
+    /// The reason for falling back from virtual to real time, at the start or during the run.
     var virtualTimeObstacle: String? { systemObstacle ?? virtualClock?.obstacle }
 
     var isTraced: Bool { virtualClock != nil }
 
+    /// The first thing that a program could not do because it is traced, such as using io_uring.
     var tracingRefusal: String? { virtualClock?.tracingRefusal }
 
+    /// Sets the speed of idle time: 1,000 is real time, 0 pauses, and nil skips idle time.
     func setSpeed(thousandths: Int?) { virtualClock?.setSpeed(thousandths: thousandths) }
 
+    /// Prepares *stalls*, which hold threads at random to provoke data races.
     func allowStalls(seed: UInt64) { virtualClock?.allowStalls(seed: seed) }
 
     func setStalling(_ isOn: Bool) { virtualClock?.setStalling(isOn) }
 
-    /// Lets the programs run although virtual time may be held back. This must precede any input or
-    /// signal to them.
+    /// Lets the programs run even while virtual time is paused or slowed down. Call this before
+    /// they get any input or signal.
     private func letProgramsReact() { virtualClock?.release() }
 
     // MARK: Inspection
 
+    /// Returns the longest time that a program waited for a CPU since the previous call. Only the
+    /// virtual clock measures it.
     func takeLongestCPUWait() -> TimeSpan {
         .microseconds(virtualClock?.takeLatenessInMicroseconds() ?? 0)
     }
@@ -110,12 +119,13 @@ final class LocalMachine: Machine {
         return SystemProcess(id: process.id).selfAndDescendants.flatMap { $0.sampleThreads() }
     }
 
+    /// Returns the longest total time that one of a program's threads has waited for a CPU.
     func totalCPUWait(of nodeIndex: Int) -> TimeSpan {
         threads(of: nodeIndex).map(\.cpuWait).max() ?? .zero
     }
 
-    /// Counts only threads that are *starved*: they are runnable, and have waited over three times
-    /// as long as they have run.
+    /// Returns the same as `totalCPUWait`, but counts only threads that are *starved*: they are
+    /// runnable, and have waited over three times as long as they have run.
     func starvedCPUWait(of nodeIndex: Int) -> TimeSpan {
         let starved = threads(of: nodeIndex).filter { thread in
             thread.isRunnable
@@ -124,6 +134,7 @@ final class LocalMachine: Machine {
         return starved.map(\.cpuWait).max() ?? .zero
     }
 
+    /// Has the programs print their stack traces, and kills them. Returns the dumps by node index.
     func takeStacks(of nodeIndices: [Int]) -> [Int: StackDump] {
         let requests = nodeIndices.compactMap { nodeIndex -> StackRequest? in
             guard let process = processes[nodeIndex] else { return nil }
@@ -144,16 +155,18 @@ final class LocalMachine: Machine {
     func start(_ command: [String], at nodeIndex: Int, errorPath: String) throws(ProgramFailure) {
         processes[nodeIndex] = nil
         letProgramsReact()
-        let errors = try Self.openErrors(at: errorPath)
+        let errors = try Self.openErrorFile(at: errorPath)
         defer { try? errors.close() }
 
+        // Two entries are added to the program's environment: the mark by which the reaper finds
+        // it, and a `PYTHONPATH` that lets Python print its stacks.
         var program = started_program()
-        let code = unsafe command.withCArguments { arguments in
+        let errorCode = unsafe command.withCArguments { arguments in
             unsafe program_start(
                 arguments, reaper.mark, PythonHook.environmentEntry, Self.workingFolder,
                 errors.rawValue, virtualClock?.handle, &program)
         }
-        guard code == 0 else { throw ProgramFailure(code: code, program: command.first) }
+        guard errorCode == 0 else { throw ProgramFailure(code: errorCode, program: command.first) }
 
         // This lowers the priority of the program, and of everything that it starts.
         if isLowPriority { program_give_way(program.process) }
@@ -161,7 +174,7 @@ final class LocalMachine: Machine {
         reaper.setGroup(program.process, at: nodeIndex)
     }
 
-    private static func openErrors(at path: String) throws(ProgramFailure) -> FileDescriptor {
+    private static func openErrorFile(at path: String) throws(ProgramFailure) -> FileDescriptor {
         do {
             return try .open(
                 FilePath(path), .writeOnly, options: [.create, .append, .closeOnExec],
@@ -181,6 +194,7 @@ final class LocalMachine: Machine {
         }
     }
 
+    /// Returns how a program has ended; nil if it still runs. Blocks until then if `waits` is true.
     func reap(at nodeIndex: Int, waits: Bool) -> Termination? {
         guard let process = processes[nodeIndex],
             let status = status(of: process.id, waits: waits)
@@ -203,10 +217,12 @@ final class LocalMachine: Machine {
 
     // MARK: Streams
 
+    /// Waits until a node in `readers` has output, or one in `writers` can take input. Returns the
+    /// `readers` that have output.
     func wait(
         forOutputOf readers: [Int], writableAt writers: [Int], atMost limit: TimeSpan
     ) -> [Int] {
-        // `poll` ignores the descriptor -1.
+        // A node without a process gets the descriptor -1, which `poll` ignores.
         var streams = readers.map { nodeIndex in
             pollfd(fd: processes[nodeIndex]?.output ?? -1, events: Int16(POLLIN), revents: 0)
         }
@@ -222,6 +238,7 @@ final class LocalMachine: Machine {
             }
         guard isReady else { return [] }
 
+        // The readers' streams come first, so `zip` leaves out those of the writers.
         return zip(readers, streams).compactMap { nodeIndex, stream in
             stream.revents != 0 ? nodeIndex : nil
         }
@@ -245,39 +262,9 @@ final class LocalMachine: Machine {
         do {
             return try FileDescriptor(rawValue: process.input).write(line, from: start)
         } catch {
-            // A program that has closed its input will never read again.
+            // A broken pipe is final: the program has closed its input. After any other error, such
+            // as a full pipe, the caller may try again.
             return error == .brokenPipe ? nil : 0
         }
     }
-}
-
-/// A process that kills all started programs when this process exits, even if it is killed.
-///
-/// Each node leads a process group, so that signals also reach a program that a shell script has
-/// started. The reaper waits on a pipe from this process. When the pipe closes, or on request, it
-/// kills all those groups and, on Linux, every process with `mark` in its environment. A normal run
-/// ends through the reaper too, so every test covers it. The C code calls it the *guard*.
-private struct ProcessReaper: ~Copyable {
-    private let process: pid_t
-    /// Our end of the pipe to the reaper.
-    private let pipe: Int32
-    /// The environment entry by which the reaper finds the programs.
-    let mark: String
-
-    /// Starts the reaper. Throws if the system does not allow another process.
-    init(name: String) throws(ProgramFailure) {
-        let mark: String = "GOSSIP_RUN=\(name)"
-        var pipe: Int32 = -1
-        let process: pid_t = unsafe guard_start(mark, &pipe)
-        guard process > 0 else { throw ProgramFailure(code: errno) }
-        self.process = process
-        self.pipe = pipe
-        self.mark = mark
-    }
-
-    /// Records that the program at `nodeIndex` now has this process group; 0 for none.
-    func setGroup(_ group: pid_t, at nodeIndex: Int) { guard_tell(pipe, Int32(nodeIndex), group) }
-
-    /// Kills every program and its descendants, and waits for them.
-    deinit { guard_end(process, pipe) }
 }

@@ -1,11 +1,12 @@
 import Engine
 
-/// The operating system as a run sees it: a clock, and the nodes' programs.
+/// The operating system as a test sees it: a clock, and the programs that run as a cluster's nodes.
 ///
-/// Programs are identified by node index. Only `wait`, `takeStacks`, and a waiting `reap` wait for
-/// time to pass. `LocalMachine` runs real processes; other machines only simulate the programs.
+/// Programs are identified by node index. No call blocks, except for `wait`, `takeStacks`, and
+/// `reap(at:waits: true)`. `LocalMachine` runs real processes; other machines only simulate them.
 ///
-/// In *virtual time*, the clock skips ahead while all programs sleep. That requires tracing them.
+/// In *virtual time*, the clock skips ahead while all programs sleep. That requires *tracing* them
+/// with ptrace. If a program gets in the way of virtual time, the clock falls back to real time.
 protocol Machine: AnyObject {
     // MARK: Time
 
@@ -18,10 +19,11 @@ protocol Machine: AnyObject {
     /// The reason for falling back from virtual to real time; nil if there was no fallback.
     var virtualTimeObstacle: String? { get }
 
-    /// True if the programs are traced with ptrace, even after a fallback to real time.
+    /// True if the programs are traced, which they still are after a fallback to real time.
     var isTraced: Bool { get }
 
-    /// The first operation that tracing denied to a program, as a clause; nil if there is none.
+    /// The first thing that a program could not do because it is traced; nil if there is none. For
+    /// example, "… uses io_uring, which a traced program cannot".
     var tracingRefusal: String? { get }
 
     /// Sets the speed of virtual time while all programs sleep, in thousandths of real time: 0
@@ -41,13 +43,13 @@ protocol Machine: AnyObject {
     /// Returns the longest known time that a program waited for a CPU since the previous call.
     func takeLongestCPUWait() -> TimeSpan
 
-    /// Returns the longest total time that a thread of a program has waited for a CPU; zero if
-    /// unknown. A thread counts only if it is runnable now, and has waited over three times as long
-    /// as it has run.
-    func starvedCPUWait(of nodeIndex: Int) -> TimeSpan
-
-    /// Returns the same as `starvedCPUWait`, but every thread counts, whatever it does now.
+    /// Returns the longest total time that one of a program's threads has waited for a CPU; zero if
+    /// unknown.
     func totalCPUWait(of nodeIndex: Int) -> TimeSpan
+
+    /// Returns the same as `totalCPUWait`, but counts only threads that are *starved*: they are
+    /// runnable now, and have waited over three times as long as they have run.
+    func starvedCPUWait(of nodeIndex: Int) -> TimeSpan
 
     /// Collects stack dumps from running programs, appends them to their standard error, and kills
     /// the programs. Takes at most a second. Returns nothing on systems without `/proc`.
@@ -61,9 +63,9 @@ protocol Machine: AnyObject {
     /// `errorPath`.
     func start(_ command: [String], at nodeIndex: Int, errorPath: String) throws(ProgramFailure)
 
-    /// Waits until one of `readers` has output or one of `writers` can take input, for at most
-    /// `limit`. Returns early while virtual time is slowed down. Returns the readers that have
-    /// output.
+    /// Waits until a node in `readers` has output or one in `writers` can take input, for at most
+    /// `limit`, and returns the `readers` that have output. While virtual time is slowed down, the
+    /// wait may end earlier.
     func wait(forOutputOf readers: [Int], writableAt writers: [Int], atMost limit: TimeSpan)
         -> [Int]
 
@@ -104,35 +106,4 @@ enum ProgramSignal {
     case kill
     case pause
     case resume
-}
-
-/// A program's exit status or fatal signal.
-enum Termination: Hashable, Sendable {
-    case exited(status: Int)
-    case killed(signal: Int)
-
-    /// Decodes a status from `waitpid`.
-    init(status: Int32) {
-        let signal = Int(status & 0x7F)
-        let exitStatus = Int((status >> 8) & 0xFF)
-        self = signal == 0 ? .exited(status: exitStatus) : .killed(signal: signal)
-    }
-}
-
-extension Termination: CustomStringConvertible {
-    /// The predicate of a sentence: `ended with status 1`, or `was ended by signal 6, an abort`.
-    var description: String {
-        switch self {
-        case .exited(let status):
-            return "ended with status \(status)"
-        case .killed(let signal):
-            let meaning = Self.signalMeanings[signal].map { ", \($0)" } ?? ""
-            return "was ended by signal \(signal)\(meaning)"
-        }
-    }
-
-    private static let signalMeanings = [
-        4: "an illegal instruction", 6: "an abort", 8: "an arithmetic error", 9: "a kill",
-        11: "a memory error", 13: "writing to a closed stream", 15: "a request to end",
-    ]
 }

@@ -5,12 +5,13 @@ import SystemPackage
 /// The files that hold the nodes' standard error, such as `node-logs/n0.log`.
 ///
 /// A node writes straight to its file, so a noisy node slows only itself, and not the thread that
-/// carries all messages. `ProcessRun` checks the sizes of the files ten times a second.
+/// carries all messages. To limit the files, the tester calls `truncateIfTooLong` for each of them
+/// ten times a second.
 package enum NodeLogs {
-    /// Returns the folder with these files, which is in the folder of a run.
+    /// Returns the folder of the logs. `store` is the folder with all files of one run.
     static func folder(in store: String) -> String { "\(store)/node-logs" }
 
-    /// Returns the path of a node's file in that folder.
+    /// Returns the path of a node's log in `folder`, which comes from `folder(in:)`.
     static func path(of node: String, in folder: String) -> String { "\(folder)/\(node).log" }
 
     /// The size in bytes at which a log is truncated.
@@ -19,7 +20,8 @@ package enum NodeLogs {
     /// Truncates the file at `path` to half of `limit` if it exceeds `limit`, and returns true if
     /// it did. The node's later output is appended.
     static func truncateIfTooLong(_ path: String, limit: Int64 = maxByteCount) -> Bool {
-        // This runs for each node many times a second, and making a `FilePath` is slow.
+        // This runs for each node many times a second, so it avoids `FileDescriptor.open`, whose
+        // `FilePath` is slow to make.
         let descriptor = unsafe Platform.open(path, O_RDWR | O_APPEND | O_CLOEXEC)
         guard descriptor >= 0 else { return false }
         let file = FileDescriptor(rawValue: descriptor)
@@ -37,7 +39,7 @@ package enum NodeLogs {
 
     /// Returns the length of the file at `path` in bytes; 0 if it cannot be read.
     static func length(of path: String) -> Int64 {
-        // Seek to the end, and read nothing.
+        // The offset of an empty part at the end of the file is the file's length.
         let end = FilePart(of: path, atMost: 0, start: { fileLength in fileLength })
         return end.offset
     }
@@ -52,8 +54,8 @@ package enum NodeLogs {
 
     // MARK: Stacks
 
-    // After a run, the tester has stuck nodes print their stack traces into their logs. Readers of
-    // the node's own output leave them out, and find their start in the footer:
+    // After a run, the tester has stuck nodes print their stack traces into their logs. A footer
+    // records the offset of the heading, so that the node's own output can be read without them:
     //
     //     --- The run is over. The tester asks for the stacks. ---
     //     goroutine 1 [running]: …

@@ -10,11 +10,11 @@ package struct ProgramFailure: Error, CustomStringConvertible {
     let code: Int32
     /// True if the program itself was not there.
     private let isMissing: Bool
-    /// The first line of the program, if it is a script that names its interpreter.
+    /// The program's first line, if it names an interpreter, as in `#!/usr/bin/env python3`.
     private let shebang: Shebang?
 
     /// Creates the failure for a system error. `program` is the path of the program being started;
-    /// nil if the error occurred earlier.
+    /// nil if the error occurred in the preparations, such as opening the program's log.
     init(code: Int32, program: String? = nil) {
         self.code = code
         isMissing = program.map { ProgramFile(path: $0) == .missing } ?? false
@@ -37,73 +37,6 @@ package struct ProgramFailure: Error, CustomStringConvertible {
         }
     }
 
+    /// True if a script's CRLF has added a carriage return to the name of its interpreter.
     private var hasWindowsLineEndings: Bool { shebang?.hasCarriageReturn ?? false }
-}
-
-/// A program's file, which may explain why the program does not get ready.
-struct ProgramFileCheck {
-    private let path: String
-    /// The file when the program was started; nil if there was none.
-    private let version: FileVersion?
-
-    init(path: String) {
-        self.path = path
-        version = FileVersion(path: path)
-    }
-
-    /// A problem with the file, with advice; nil if none is known. For example:
-    /// `'./node' is empty. If it is being built, try again after that.`
-    var flaw: String? {
-        guard let version else { return nil }
-
-        let adviceToWait = "If it is being built, try again after that."
-        if FileVersion(path: path) != version {
-            return "'\(path)' has changed since it was started. \(adviceToWait)"
-        }
-        let start = FilePart(of: path, atMost: 512).bytes
-        if start.isEmpty { return "'\(path)' is empty. \(adviceToWait)" }
-
-        if let shebang = Shebang(ofFileAt: path) {
-            return shebang.hasCarriageReturn ? "'\(path)' \(Shebang.windowsAdvice)." : nil
-        }
-
-        // A compiled program has zero bytes near its start.
-        let isCompiled = start.contains(0)
-        return isCompiled ? nil : flawOfText(beginningWith: start)
-    }
-
-    /// Returns the problem of a text file that does not begin with `#!`, and so went to a shell.
-    private func flawOfText(beginningWith start: [UInt8]) -> String {
-        if start.starts(with: "\u{FEFF}#!".utf8) {
-            return "'\(path)' has a byte order mark before '#!', so a shell tried to run it. Save "
-                + "it as UTF-8 without BOM."
-        }
-        if let advice = BuildAdvice(source: path) {
-            return "'\(path)' is source code, which a shell cannot run. Compile it: \(advice)"
-        }
-        return
-            "'\(path)' does not say which program runs it, so a shell tried. Unless it is a shell "
-            + "script, give it a first line such as '#!/usr/bin/env python3'."
-    }
-}
-
-/// The first line of a script, which names its interpreter: `#!/usr/bin/env python3`.
-private struct Shebang {
-    /// The predicate of a sentence about a script for which `hasCarriageReturn` is true.
-    static let windowsAdvice =
-        "has Windows line endings (CRLF), so the interpreter in its first line is not found. Save "
-        + "it with LF, or convert it with dos2unix"
-
-    /// True if a carriage return has become a part of the interpreter's name.
-    let hasCarriageReturn: Bool
-
-    /// Reads the line; nil if the file does not begin with `#!`.
-    init?(ofFileAt path: String) {
-        let line = FilePart(of: path, atMost: 512).bytes.prefix { $0 != UInt8(ascii: "\n") }
-        guard line.starts(with: "#!".utf8) else { return nil }
-
-        let words = String(decoding: line.dropFirst(2), as: UTF8.self).split(separator: " ")
-        let interpreter = words.first { !$0.hasSuffix("/env") }
-        hasCarriageReturn = interpreter?.hasSuffix("\r") ?? false
-    }
 }

@@ -3,9 +3,14 @@ import Platform
 
 /// A module that makes Python print the stacks of its threads and asyncio tasks on SIGQUIT.
 ///
-/// `faulthandler` is not enough: it does not know about tasks, so a stuck asyncio node shows only
-/// an idle event loop. Python imports the module at its start as `sitecustomize`, from a ZIP
-/// archive in memory that `PYTHONPATH` names. The options `-E`, `-I` and `-S` prevent that.
+/// The tester uses it to show where a node written in Python is stuck.
+///
+/// Python's own `faulthandler` is not enough: it does not know about tasks, so a stuck asyncio
+/// node shows only an idle event loop.
+///
+/// At its start, Python imports any module called `sitecustomize`, unless it has the option `-E`,
+/// `-I` or `-S`. Our module has that name, and lies in a ZIP archive in memory that `PYTHONPATH`
+/// names.
 enum PythonHook {
     /// The environment variable that loads the module, such as `PYTHONPATH=/proc/4711/fd/5`; nil on
     /// systems without in-memory files.
@@ -15,31 +20,35 @@ enum PythonHook {
         let descriptor = unsafe create_memory_file(archive, archive.count)
         guard descriptor >= 0 else { return nil }
 
+        // Other processes can open our descriptor by its path in `/proc`. The user's own
+        // `PYTHONPATH` follows the archive.
         let entry = "PYTHONPATH=/proc/\(getpid())/fd/\(descriptor)"
         let inherited = unsafe getenv("PYTHONPATH").map { unsafe String(cString: $0) } ?? ""
         return inherited.isEmpty ? entry : "\(entry):\(inherited)"
     }()
 
-    /// Returns the line with which a process ends its stacks.
+    /// Returns the line that the module prints after the last stack of `process`.
     static func endMarker(of process: pid_t) -> String { "End of Python process \(process)." }
 
-    /// The module's source. It calls `__import__`, because tools would take an import statement for
-    /// a Swift import.
+    /// The module's source. It calls `__import__`, because tools that scan this Swift file would
+    /// take an import statement for a Swift import.
     ///
     /// `print_stacks` is the signal handler. It writes to standard error:
     ///
-    /// 1. The stack of each thread. The handler itself runs on the main thread, whose stack
-    ///    therefore begins at the `interrupted` frame, and whose ID is that of the process.
+    /// 1. The stack of each thread, under the kernel's ID of the thread, which `ids` holds. The
+    ///    handler runs on the main thread (`frame is sys._getframe()`), so that stack is printed
+    ///    from the frame that the signal `interrupted`. The main thread has the ID of the process.
     /// 2. The stack of each unfinished task, which is the chain of coroutines that it awaits. The
     ///    tasks are found among the objects of the garbage collector.
     /// 3. The `endMarker(of:)`.
     ///
-    /// The lines below that function run at the import:
+    /// The lines below `print_stacks` run when the module is imported:
     ///
-    /// 1. They install the handler. Outside the main thread, that raises a `ValueError`.
-    /// 2. They take the archive off `sys.path`, and this module out of `sys.modules`, so that they
-    ///    can import any other `sitecustomize`, which this module would hide.
-    /// 3. If there is no other, they put this module back into `sys.modules`.
+    /// 1. Install the handler. Outside the main thread, Python refuses with a `ValueError`, and the
+    ///    program runs without the handler.
+    /// 2. Import the user's own `sitecustomize`, which this module would hide. For that, first take
+    ///    the archive off `sys.path`, and this module out of `sys.modules`.
+    /// 3. If the user has no such module, put this one back into `sys.modules`.
     private static let source = #"""
         _signal, os, sys = map(__import__, ["_signal", "os", "sys"])
 

@@ -10,6 +10,7 @@ final class RunningProgram {
     /// The maximum number of queued input bytes.
     static let maxQueuedByteCount = 64 << 20
 
+    /// The operating system, real or simulated, which runs the program and has its pipes.
     private let machine: any Machine
     /// The index of the program's node.
     private let nodeIndex: Int
@@ -22,10 +23,11 @@ final class RunningProgram {
     private(set) var queuedByteCount = 0
     /// The number of bytes written to the program so far.
     private(set) var writtenByteCount = 0
+    /// The output that has been read, but not yet taken as lines.
     private var printed = PrintedLines()
     /// The program's termination; nil while it runs.
     private(set) var termination: Termination?
-    /// False once the program's output is ignored.
+    /// True until the owner sets it to false, to ignore the program's further output.
     var wantsOutput = true
     /// True if the program has closed its standard output.
     private(set) var hasClosedOutput = false
@@ -33,7 +35,8 @@ final class RunningProgram {
     private var isKilled = false
     /// True if the program has printed anything.
     private(set) var hasPrinted = false
-    /// The offset in the node's log at which the standard error of this program begins.
+    /// The offset at which this program's standard error begins in its file. A restarted node
+    /// appends to the file of its previous program.
     let stderrStartOffset: Int64
 
     /// Starts a program for the node at `nodeIndex`. `command` is its path and arguments. Its
@@ -64,7 +67,7 @@ final class RunningProgram {
 
     // MARK: Input
 
-    /// Queues a line of input, or drops it if the queue is full.
+    /// Queues a line of input, or drops it if the queue is full or the program has ended.
     func write(_ line: [UInt8]) {
         guard termination == nil, queuedByteCount < Self.maxQueuedByteCount else { return }
         queue.append(line)
@@ -77,7 +80,7 @@ final class RunningProgram {
         while nextLineIndex < queue.count {
             let line = queue[nextLineIndex]
             guard let count = machine.write(line, from: offsetInLine, to: nodeIndex) else {
-                // The program will never read again.
+                // The program has closed its input, so it will never read again.
                 discardInput()
                 return
             }
@@ -100,12 +103,14 @@ final class RunningProgram {
         queuedByteCount = 0
     }
 
-    /// Removes the written lines if they are all lines, or so many that moving the rest pays.
+    /// Removes the written lines from the queue. That moves all remaining lines, so it is done only
+    /// if none remain, or if the written lines are many and outnumber them.
     private func removeWrittenLines() {
-        if nextLineIndex == queue.count {
+        let writtenLineCount = nextLineIndex
+        if writtenLineCount == queue.count {
             queue.removeAll(keepingCapacity: true)
             nextLineIndex = 0
-        } else if nextLineIndex > max(1_000, queue.count / 2) {
+        } else if writtenLineCount > max(1_000, queue.count / 2) {
             queue.removeSubrange(..<nextLineIndex)
             nextLineIndex = 0
         }
@@ -137,10 +142,10 @@ final class RunningProgram {
     /// line, unless the program was killed.
     func nextLine() -> PrintedLines.Line? { printed.next(atEnd: hasClosedOutput && !isKilled) }
 
-    /// The start of the unterminated line.
+    /// The start of the line of output whose line break has not arrived yet.
     var unfinishedLine: ArraySlice<UInt8> { printed.unfinishedLine.prefix(1_000) }
 
-    /// The length of that line so far, in bytes.
+    /// The length of the whole unfinished line so far, in bytes.
     var unfinishedLength: Int { printed.unfinishedLength }
 
     /// True if the output is open and not ignored.

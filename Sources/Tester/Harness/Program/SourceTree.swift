@@ -7,7 +7,7 @@ import Files
 /// the current folder or any folder that the command names. Hidden files, build output, stored runs
 /// and folders of dependencies, such as `node_modules`, are skipped.
 struct SourceTree: Sendable {
-    /// The maximum number of names to scan, breadth first.
+    /// The number of files and folders after which the breadth-first search for sources stops.
     private static let maxNameCount = 20_000
 
     private static let sourceExtensions = words(
@@ -24,15 +24,17 @@ struct SourceTree: Sendable {
     /// The folders in which tools keep dependencies and their own output.
     private static let skippedFolders = words(
         "node_modules _build CMakeFiles dist-newstyle zig-cache zig-out venv __pycache__")
-    /// The folders that hold output only beside a manifest with one of these endings, such as `obj`
-    /// beside `node.csproj`. Elsewhere they may be packages.
-    private static let outputFolders = [
+    /// The folders that hold build output only beside certain manifests, each with the endings of
+    /// those manifests' names. `obj` is skipped beside `node.csproj`, which ends in `proj`.
+    /// Elsewhere, a folder called `obj` may be a package with sources.
+    private static let manifestEndingsByOutputFolder = [
         "target": ["Cargo.toml", "pom.xml", ".sbt", "project.clj", "deps.edn"], "obj": ["proj"],
     ]
 
-    /// Returns true for the name of a run's folder, which is its time: `20261218T162140.250+0000`.
+    /// Returns true for the name of a folder in which the tester has stored a run. The name is the
+    /// run's time, such as `20261218T162140.250+0000`.
     static func isRunFolderName(_ name: String) -> Bool {
-        // In this pattern, `%` stands for a number.
+        // The name must begin with a number, `T` and a number: `%` stands for a number.
         FileKind(prefix: "%T%").matchesPrefix(Array(name.utf8))
     }
 
@@ -50,11 +52,13 @@ struct SourceTree: Sendable {
         folders = [root]
         for name in Self.possibleInputs(in: command) {
             let path = name.hasPrefix("/") ? String(name) : "\(root)/\(name)"
+            // Here, `ProgramFile` only serves to tell files from folders.
             switch ProgramFile(path: path) {
             case .missing: break
             case .directory: folders.append(path)
             case .executable, .notExecutable:
-                if !path.hasPrefix("/dev/") { namedFiles.append(path) }
+                let isDevice = path.hasPrefix("/dev/")  // As in `make < /dev/null`.
+                if !isDevice { namedFiles.append(path) }
             }
         }
     }
@@ -79,11 +83,14 @@ struct SourceTree: Sendable {
         var visited: Set<FileIdentity> = []
         var nameCount = 0
         while nameCount < Self.maxNameCount, let folder = queue.popFirst() {
-            guard visited.insert(FileIdentity(path: folder)).inserted else { continue }
+            // A folder that the command names may also be found below the root.
+            let isFirstVisit = visited.insert(FileIdentity(path: folder)).inserted
+            guard isFirstVisit else { continue }
+
             let entries = Self.entries(of: folder)
             nameCount += entries.count
 
-            // Editors' temporary files begin with a dot.
+            // Skip hidden names, which include the temporary files of editors.
             for (name, mayBeFolder) in entries where !name.hasPrefix(".") {
                 if Self.isSource(name) { sources.append("\(folder)/\(name)") }
                 if mayBeFolder && !Self.isSkippedFolder(name, beside: entries) {
@@ -94,6 +101,8 @@ struct SourceTree: Sendable {
         return sources
     }
 
+    /// A name in a folder. `mayBeFolder` is true for a folder, and if the file system does not
+    /// report the type.
     private typealias Entry = (name: String, mayBeFolder: Bool)
 
     /// Returns the names in a folder in ascending order; none if it cannot be read. Symbolic links
@@ -110,7 +119,7 @@ struct SourceTree: Sendable {
     /// Returns true for a folder such as `node_modules`, or `target` beside `Cargo.toml`.
     private static func isSkippedFolder(_ name: String, beside siblings: [Entry]) -> Bool {
         if skippedFolders.contains(name[...]) { return true }
-        guard let manifestEndings = outputFolders[name] else { return false }
+        guard let manifestEndings = manifestEndingsByOutputFolder[name] else { return false }
         return manifestEndings.contains { ending in
             siblings.contains { $0.name.hasSuffix(ending) }
         }

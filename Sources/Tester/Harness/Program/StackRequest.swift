@@ -2,12 +2,14 @@ import Engine
 import Files
 import Platform
 
-/// A request for one node's stack dump. The node is killed afterwards.
+/// Asks the program of one node where it is stuck, and then kills it.
 ///
-/// The `StackDump` has two parts, both of which are also appended to the node's log:
+/// The answer is a `StackDump`. It has two parts, both of which are also appended to the node's
+/// *log*, the file that receives its standard error:
 ///
 /// - The system calls in which threads are blocked, which a `ThreadSampler` gets from the kernel.
-/// - The stacks that Go, the JVM, and Python with the `PythonHook` print on SIGQUIT.
+/// - The stacks that Go, the JVM, and Python with our `PythonHook` print on SIGQUIT. The JVM prints
+///   them to standard output, and the others to standard error.
 final class StackRequest {
     /// A process that does the node's work, unlike a wrapper such as a shell or `go run`.
     struct Worker {
@@ -19,7 +21,7 @@ final class StackRequest {
     /// woke up.
     private static let sampleInterval = TimeSpan.milliseconds(50)
     /// The maximum number of bytes that are read of all dumps together.
-    private static let byteLimit = 8 << 20
+    private static let totalByteLimit = 8 << 20
 
     private let nodeIndex: Int
     /// The path of the node's log, which is its standard error.
@@ -27,7 +29,7 @@ final class StackRequest {
     private let workers: [Worker]
     /// The workers that got SIGQUIT.
     private var askedWorkers: [Worker] = []
-    /// The length of the log before the request.
+    /// The length of the log before the request, which is the offset at which the dump begins.
     private var logStart: Int64 = 0
     /// The bytes on standard output since the request, where the JVM prints its stacks.
     private var output: [UInt8] = []
@@ -40,7 +42,8 @@ final class StackRequest {
     /// Prepares a request to the node whose root process is `id`; nil on systems without `/proc`.
     init?(to id: pid_t, at nodeIndex: Int, errorPath: String) {
         let root = SystemProcess(id: id)
-        if root.name.isEmpty { return nil }
+        let isListedInProc = !root.name.isEmpty
+        guard isListedInProc else { return nil }
 
         self.nodeIndex = nodeIndex
         self.errorPath = errorPath
@@ -48,13 +51,19 @@ final class StackRequest {
         workers = candidates.filter { !StackRequest.isWrapper($0) }
     }
 
-    /// Returns true if the process has children, and is taken to leave the work to them.
+    /// Returns true if the process is taken to leave the work to its children.
     private static func isWrapper(_ candidate: Worker) -> Bool {
         if candidate.process.children.isEmpty { return false }
-        guard candidate.runtime == .python else { return true }
+
         // A node in Python may do a part of its work in other processes, so it is a wrapper only
         // if it waits for a child.
-        return candidate.process.sampleThreads().first?.systemCall == .waitForChild
+        if candidate.runtime == .python {
+            let mainThread = candidate.process.sampleThreads().first
+            return mainThread?.systemCall == .waitForChild
+        }
+
+        // Any other process with children is a wrapper.
+        return true
     }
 
     /// Dumps all nodes concurrently, kills them, and returns the dumps by node index.
@@ -75,7 +84,7 @@ final class StackRequest {
         // 3. Complete the logs, and read the stacks from them.
         var dumps: [Int: StackDump] = [:]
         for request in requests {
-            dumps[request.nodeIndex] = request.finish(byteLimit: byteLimit / requests.count)
+            dumps[request.nodeIndex] = request.finish(byteLimit: totalByteLimit / requests.count)
         }
         return dumps
     }
@@ -102,7 +111,8 @@ final class StackRequest {
         }
     }
 
-    /// Lets real time pass. Traced programs make progress only while the machine waits.
+    /// Lets real time pass. Sleeping would not do: programs that the machine traces with ptrace
+    /// make progress only during `machine.wait`.
     private static func wait(
         on machine: any Machine, atMost limit: TimeSpan, until isDone: () -> Bool
     ) {
@@ -114,6 +124,8 @@ final class StackRequest {
 
     // MARK: The stacks that runtimes print
 
+    /// Sends SIGQUIT to the workers that answer it with their stacks. Without a handler, the signal
+    /// would kill a worker instead.
     private func askForStacks() {
         logStart = NodeLogs.length(of: errorPath)
         NodeLogs.append(NodeLogs.stacksHeading.utf8, to: errorPath)
@@ -124,14 +136,16 @@ final class StackRequest {
         for worker in askedWorkers { kill(worker.process.id, SIGQUIT) }
     }
 
-    /// Reads standard output, so that no write to it blocks. None of it counts as a message.
+    /// Reads standard output, so that the program does not block on a full pipe. The bytes are kept
+    /// only if a JVM was asked, and are never delivered as messages.
     private func readOutput(on machine: any Machine, into buffer: inout [UInt8]) {
         let count = machine.read(from: nodeIndex, into: &buffer) ?? 0
         isOutputDrained = count == 0
         guard count > 0, askedWorkers.contains(where: { $0.runtime == .java }) else { return }
         output += buffer[..<count]
 
-        // The JVM prints this after its last thread. It may have begun in the previous read.
+        // The JVM prints these words after its last thread. They may be split between two reads, so
+        // the search includes the end of the previous read.
         let endOfThreads = "JNI global ref".utf8
         let overlap = 16
         if output.suffix(count + overlap).contains(endOfThreads) { hasJavaThreads = true }
@@ -161,12 +175,14 @@ final class StackRequest {
 
     /// Completes the log, and returns the dump with at most `byteLimit` bytes of text.
     private func finish(byteLimit: Int) -> StackDump {
-        // The JVM's stacks are among the node's messages, which begin with a brace.
+        // Copy the JVM's stacks from standard output to the log. The lines that begin with a brace
+        // are the node's JSON messages, and are left out.
         let newline = UInt8(ascii: "\n")
         let lines = output.split(separator: newline, omittingEmptySubsequences: false)
         let javaStacks = lines.filter { $0.first != UInt8(ascii: "{") }.joined(separator: [newline])
         NodeLogs.append(javaStacks, to: errorPath)
 
+        // The stacks of all runtimes are now in the log.
         if !askedWorkers.isEmpty {
             let newPart = FilePart(
                 of: errorPath, atMost: Int64(byteLimit), start: { _ in logStart })

@@ -35,6 +35,7 @@ struct SystemProcess {
 
     let id: pid_t
 
+    /// The IDs of the threads, which are the names of the folders in `/proc/4711/task`.
     private var threadIDs: ArraySlice<Int32> {
         var numbers = [Int32](repeating: 0, count: Self.threadLimit)
         let count = unsafe list_numbered_files("/proc/\(id)/task", &numbers, Int32(numbers.count))
@@ -53,17 +54,19 @@ struct SystemProcess {
     /// The name of its program.
     var name: String { words(in: "comm").joined(separator: " ") }
 
-    /// The runtime, recognized by the executable, such as `/usr/bin/python3.12`, or by a thread.
+    /// The runtime. Python and JavaScript are recognized by the executable's name, such as
+    /// `python3.12`, the JVM by one of its threads, and Go by the executable's content.
     var runtime: Runtime {
         let path = FileIdentity.resolved("/proc/\(id)/exe")
         let program = path.split(separator: "/").last ?? ""
         if program.hasPrefix("python") || program.hasPrefix("pypy") { return .python }
         if threadIDs.map(name(ofThread:)).contains("VM Thread") { return .java }
 
-        // Go's linker puts a note with the build ID near the start of the file. The compiler, which
-        // `go run` may be running, has that note too. Its type, 4, is followed by its name.
+        // Go's linker puts an ELF note with the build ID near the start of the executable. The note
+        // contains its type, 4, as four bytes, and then the name "Go".
         let goNote: [UInt8] = [4, 0, 0, 0] + "Go\0\0".utf8
         if bytes(in: "exe").contains(goNote) {
+            // `go run` and the compiler that it starts are written in Go too, but are not the node.
             let isGoTool = path.hasSuffix("/bin/go") || path.contains("/pkg/tool/")
             return isGoTool ? .other : .go
         }
@@ -73,7 +76,8 @@ struct SystemProcess {
 
     /// True if the process has a handler for SIGQUIT, which would otherwise dump its core.
     var catchesQuit: Bool {
-        // In 'SigCgt: 0000000000000004', the lowest bit stands for signal 1.
+        // The caught signals are a mask whose lowest bit stands for signal 1. So SIGQUIT, signal 3,
+        // is caught in 'SigCgt: 0000000000000004'.
         guard let digits = value(of: "SigCgt:", in: words(in: "status")),
             let caughtSignals = UInt64(digits, radix: 16)
         else { return false }
@@ -110,8 +114,9 @@ struct SystemProcess {
     }
 
     private func systemCall(ofThread thread: Int32) -> ThreadState.Activity? {
-        // The number of the call, and its arguments in hexadecimal: '202 0x7f10 0x80 0x2 0x0 …'.
-        // For a futex, the fourth argument is its time-out, or zero if it has none.
+        // The file has the number of the call, and its arguments: '202 0x7f10 0x80 0x2 0x0 …'. It
+        // has fewer words if the thread is in no call. The fourth argument matters for a futex, the
+        // kernel's wait for a lock: it is the time-out, or zero if there is none.
         let parts = words(in: "task/\(thread)/syscall")
         guard parts.count > 4, let number = Int(parts[0]),
             let fourthArgument = UInt64(parts[4].dropFirst("0x".count), radix: 16)
@@ -143,6 +148,7 @@ struct SystemProcess {
         return Array(bytes[..<count])
     }
 
+    /// Returns the words of one of the process's files, split at spaces and control characters.
     private func words(in name: String) -> [String] {
         bytes(in: name).split { $0 <= UInt8(ascii: " ") }.map {
             String(decoding: $0, as: UTF8.self)

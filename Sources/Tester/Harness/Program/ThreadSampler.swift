@@ -18,19 +18,21 @@ struct ThreadSampler {
         firstSamples = workers.map { $0.process.sampleThreads() }
     }
 
-    /// Takes the second sample, and returns the states of the threads that are not the runtime's.
+    /// Takes the second sample, and returns the states of the threads that a dump should list.
     func sampleAgain() -> [ThreadState] {
         var states: [ThreadState] = []
         for (worker, earlierThreads) in zip(workers, firstSamples) {
             // Go and the JVM print the states of their threads themselves, with their stacks.
-            guard worker.runtime != .go && worker.runtime != .java else { continue }
+            if worker.runtime == .go || worker.runtime == .java { continue }
 
             let programName = worker.process.name
             for thread in worker.process.sampleThreads() {
                 let isMain = thread.id == worker.process.id
+                // Skip the runtime's helpers: in JavaScript all threads but the main one, and in
+                // .NET those with a name such as `.NET Finalizer`.
                 let belongsToRuntime =
                     !isMain && (worker.runtime == .javaScript || thread.name.hasPrefix(".NET"))
-                guard !belongsToRuntime else { continue }
+                if belongsToRuntime { continue }
 
                 let earlier = earlierThreads.first { $0.id == thread.id }
                 guard var state = Self.state(of: thread, after: earlier) else { continue }
@@ -41,7 +43,8 @@ struct ThreadSampler {
         return states
     }
 
-    /// Returns the name by which a dump shows `thread`; nil if it only has that of its program.
+    /// Returns the name by which a dump shows `thread`; nil if the thread has no name of its own,
+    /// but has inherited `programName`.
     private func name(of thread: ThreadSample, isMain: Bool, programName: String) -> String? {
         // Among several processes, 'main' would be ambiguous.
         if workers.count > 1 { return thread.name }
@@ -49,10 +52,12 @@ struct ThreadSampler {
         return thread.name == programName ? nil : thread.name
     }
 
-    /// Returns the state of `thread`; nil if it is blocked, but in no known system call.
+    /// Returns the state of `thread`; nil if it is blocked, but in no known system call. `earlier`
+    /// is the same thread in the first sample; nil if the thread is new.
     private static func state(of thread: ThreadSample, after earlier: ThreadSample?) -> ThreadState?
     {
         let id = Int(thread.id)
+        // The kernel counts how often a thread has blocked. A *steady* one has not blocked anew.
         let isSteady = thread.blockCount == earlier?.blockCount
         guard thread.isRunnable else {
             return thread.systemCall.map { ThreadState(id: id, activity: $0, isSteady: isSteady) }

@@ -8,17 +8,17 @@ enum ZIPArchive {
 
     /// Returns the archive of a file called `name`.
     static func bytes(of content: [UInt8], named name: [UInt8]) -> [UInt8] {
-        let description = description(of: content, named: name)
+        let sharedFields = sharedFields(of: content, named: name)
 
         let file = [
             fourBytes(0x0403_4B50),  // The signature of a file's header.
-            description, name, content,
+            sharedFields, name, content,
         ].flatMap(\.self)
 
         let directory = [
             fourBytes(0x0201_4B50),  // The signature of an entry in the directory.
             twoBytes(version),  // The version that wrote the file.
-            description,
+            sharedFields,
             zeros(10),  // No comment, disk 0, and no attributes.
             fourBytes(0),  // The offset of the file.
             name,
@@ -38,19 +38,20 @@ enum ZIPArchive {
     }
 
     /// Returns the fields that the file's header and its entry in the directory share.
-    private static func description(of content: [UInt8], named name: [UInt8]) -> [UInt8] {
+    private static func sharedFields(of content: [UInt8], named name: [UInt8]) -> [UInt8] {
         [
             twoBytes(version),  // The version that is needed to read the file.
             zeros(6),  // No flags, no compression, and midnight.
-            twoBytes(0x21),  // 1 January 1980.
+            twoBytes(0x21),  // 1 January 1980, as an MS-DOS date.
             fourBytes(Int(crc32(of: content))),
             fourBytes(content.count),  // The compressed size.
-            fourBytes(content.count),
+            fourBytes(content.count),  // The original size.
             twoBytes(name.count),
             twoBytes(0),  // No extra field.
         ].flatMap(\.self)
     }
 
+    /// Returns the standard CRC-32 checksum, computed bit by bit.
     private static func crc32(of bytes: [UInt8]) -> UInt32 {
         let polynomial: UInt32 = 0xEDB8_8320
         var checksum = UInt32.max
