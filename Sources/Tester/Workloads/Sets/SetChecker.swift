@@ -5,25 +5,27 @@ import Text
 
 /// Maelstrom's checker of grow-only sets, with the rules of Jepsen's set-full.
 ///
-/// Clients add values and read the whole set. The checker sees only requests and replies, so a read
-/// may contain anything. It classifies each value that a client tried to add:
+/// Clients add values and read the whole set. The *history* lists their requests (*invocations*)
+/// and the outcomes, each as one *entry*. It comes from our own *live* clients, or from a file.
+/// The checker sees nothing else, so a read may contain anything. It classifies each value that a
+/// client tried to add, by the first rule that applies. "Last" means invoked last:
 ///
-/// - A value is *known* once its addition, or a read that contains it, has succeeded.
-/// - It is *stable* if the last read without it was invoked before the last read with it.
-/// - It is *lost* if the last read lacks it, and was invoked after the value was known.
-/// - Otherwise it was *never read*.
+/// 1. A value is *stable* if a read has it, and no later read lacks it.
+/// 2. It is *lost* if the last read without it was invoked after the value was *known*: after its
+///    addition, or a read that contains it, had succeeded.
+/// 3. Otherwise it was *never read*.
 ///
 /// A lost value makes the history invalid: `2 of 10 values were lost: 5 7`.
 ///
 /// Reads are large, so they are kept only until they are *settled*: folded into the `ValueState` of
 /// each value.
-///
-/// An *entry* of the history is an invocation or a completion, and its `index` is its position.
 struct SetChecker: HistoryChecker {
+    /// The time of an entry, and its position in the history: `index`.
     fileprivate typealias Moment = HistoryOperation.Moment
 
     /// An addition or a read, without its values.
     fileprivate struct Step: Sendable {
+        /// The number of the client in the history.
         let process: Int
         let begin: Moment
         let end: Moment
@@ -44,7 +46,8 @@ struct SetChecker: HistoryChecker {
         var lastPresent: Step?
     }
 
-    /// The bound between the two kinds of IDs that stand for values in sets:
+    /// A `ValueSet` is a compact set of `ValueID`s, which are small numbers (`index`). So each JSON
+    /// value needs an ID, and this limit separates the two kinds of IDs:
     ///
     ///     value                          ID
     ///     7                              7                    an integer below the limit
@@ -53,6 +56,7 @@ struct SetChecker: HistoryChecker {
     /// Live clients add 0, 1, 2 …, so they need only the first kind. The limit can grow until the
     /// first value is interned.
     private var directIDLimit = 1 << 17
+    /// Numbers the values of the second kind 0, 1, 2 …, in the order of their first appearance.
     private var interned = Interner()
 
     private var states: [ValueID: ValueState] = [:]
@@ -80,6 +84,7 @@ struct SetChecker: HistoryChecker {
     // MARK: Operations
 
     mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
+        // An operation that is still open when the history ends has no `end`.
         let step = Step(
             process: operation.process, begin: operation.begin,
             end: operation.end ?? operation.begin, outcome: operation.outcome)
@@ -99,7 +104,8 @@ struct SetChecker: HistoryChecker {
 
         let id = id(of: operation.request)
         states[id, default: ValueState()].addition = step
-        // A value counts from the latest request to add it, and settled reads are older.
+        // If a value is added again, only reads after the new request can miss it. The reads that
+        // are already settled came before that request.
         states[id]?.lastAbsent = nil
         _ = addedValues.insert(id)
         if operation.outcome == .ok { markKnown(id, at: step.end) }
@@ -109,8 +115,8 @@ struct SetChecker: HistoryChecker {
     /// else if it lists a value twice.
     private mutating func recordRead(_ operation: HistoryOperation, _ step: Step) -> ReplyMistake? {
         // A read may show a value whose addition is still open, and so not yet in `addedValues`.
-        // Live clients add 0, 1, 2 …, with an entry for each, so any number below the count of
-        // entries is plausible.
+        // Live clients add 0, 1, 2 …, with an entry for each. So after 40 entries, the numbers 0 to
+        // 39 are *plausible*: they may have been added.
         let entryCount = step.end.index
         let plausibleIDLimit = min(entryCount, directIDLimit)
 
@@ -128,10 +134,11 @@ struct SetChecker: HistoryChecker {
         var firstUnexpected: JSONValue?
         for element in elements {
             let id = id(of: element)
-            // A value may have been added if it is a plausible number that is its own ID, if its
-            // addition has ended, or if it is a plausible number that had to be interned.
+            let isPlausibleID = id.index < plausibleIDLimit
+            // The last test finds plausible numbers from `directIDLimit` on, whose IDs do not show
+            // their size.
             let mayHaveBeenAdded =
-                id.index < plausibleIDLimit || addedValues.contains(id)
+                isPlausibleID || addedValues.contains(id)
                 || (0..<entryCount).contains(element.integer ?? -1)
             if !mayHaveBeenAdded { firstUnexpected = firstUnexpected ?? element }
             if !values.insert(id) { firstRepeated = firstRepeated ?? element }
@@ -165,14 +172,15 @@ struct SetChecker: HistoryChecker {
 
     /// Folds old reads into the state of each value, and frees the reads.
     ///
-    /// Every operation invoked before the entry `index` has completed. Any further value is
-    /// therefore added after these reads, which need not contain it.
+    /// A read is old if it ended before the entry `index`. Every operation invoked before that
+    /// entry has completed, so additions that are still to come cannot be missing from an old read.
     mutating func settle(before index: Int) {
         let oldReads = unsettledReads.filter { $0.step.end.index < index }
         unsettledReads.removeAll { $0.step.end.index < index }
 
         // Each value needs only the last read without it and the last read with it. So visit the
-        // reads from last to first, and take a value out of each search at its first match.
+        // reads from last to first. A value leaves `seekingLastAbsent` at the first visited read
+        // that lacks it, and `seekingLastPresent` at the first that has it.
         var seekingLastAbsent = addedValues
         var seekingLastPresent = knownValues
         for read in oldReads.sorted(by: { $0.step.begin.index > $1.step.begin.index }) {
@@ -181,7 +189,7 @@ struct SetChecker: HistoryChecker {
                 guard let addition = states[id]?.addition else { return false }
                 return addition.begin.index < read.step.end.index
             }
-            for id in absent { states[id]?.lastAbsent.advance(to: read.step) }
+            for id in absent { states[id]?.lastAbsent.replace(ifOlderThan: read.step) }
             if !absent.isEmpty {
                 seekingLastAbsent = seekingLastAbsent.subtracting(ValueSet(absent))
             }
@@ -189,7 +197,7 @@ struct SetChecker: HistoryChecker {
             // Subtracting twice leaves the intersection with the read.
             let notInRead = seekingLastPresent.subtracting(read.values)
             let present = seekingLastPresent.subtracting(notInRead)
-            for id in present { states[id]?.lastPresent.advance(to: read.step) }
+            for id in present { states[id]?.lastPresent.replace(ifOlderThan: read.step) }
             seekingLastPresent = notInRead
         }
     }
@@ -198,6 +206,7 @@ struct SetChecker: HistoryChecker {
 
     /// The added values by their fate, in the order of their additions.
     private struct Classification {
+        /// The number of values that clients tried to add.
         var attemptCount = 0
         var lost: [ValueID] = []
         var neverRead: [ValueID] = []
@@ -255,6 +264,7 @@ struct SetChecker: HistoryChecker {
             .valid, reason: "no acknowledged value was lost", results: results(from: values))
         findings.stableLatencies = values.stableLatencies
 
+        let hasStableValue = !values.stableLatencies.isEmpty
         let knownButUnreadCount = values.neverRead.count { states[$0]?.knownSince != nil }
         if let firstLost = values.lost.first {
             let summary = summary(ofLost: values.lost, among: values.attemptCount)
@@ -262,13 +272,14 @@ struct SetChecker: HistoryChecker {
             findings.failureKind = "lost values"
             findings.reason = summary
             findings.firstLost = value(of: firstLost).integer
-            // There is no advice, because the fix depends on the messages between nodes.
+            // The anomaly is not certain, because a later read could still show the values. It has
+            // no advice, because the fix depends on the messages between nodes.
             findings.anomalies = [
                 Anomaly(
                     "lost", count: values.lost.count, summary: summary,
                     evidence: evidence(ofLost: firstLost), isCertain: false)
             ]
-        } else if values.stableLatencies.isEmpty {
+        } else if !hasStableValue {
             findings.validity = .unknown
             findings.failureKind = "no value in any read"
             findings.reason = "no read showed a value, so there is nothing to judge"
@@ -295,13 +306,14 @@ struct SetChecker: HistoryChecker {
             "lost": .array(values.lost.map(value(of:))),
             "never-read-count": JSONValue(values.neverRead.count),
             "never-read": .array(values.neverRead.map(value(of:))),
+            // A stable value is stale if a read lacked it after it was known.
             "stale-count": JSONValue(values.stableLatencies.count { $0 > 0 }),
             // Maelstrom does not notice duplicates, so they get only a note.
             "duplicated-count": 0,
         ]
         results.appendQuantiles(of: values.stableLatencies, as: "stable-latencies")
         results.appendQuantiles(of: values.lostLatencies, as: "lost-latencies")
-        // As in Maelstrom, a key follows the latencies, because scripts read them up to `},`.
+        // As in Maelstrom, the latencies are not the last member: scripts find their end by `},`.
         results.append("attempt-count", JSONValue(values.attemptCount))
         return results
     }
@@ -342,14 +354,15 @@ struct SetChecker: HistoryChecker {
 }
 
 extension SetChecker.Step? {
-    /// Replaces the step with `step` if that was invoked later.
-    fileprivate mutating func advance(to step: SetChecker.Step) {
+    /// Becomes `step`, if this is nil or was invoked before `step`.
+    fileprivate mutating func replace(ifOlderThan step: SetChecker.Step) {
         if (self?.begin.index ?? -1) < step.begin.index { self = step }
     }
 }
 
 extension JSONObject {
-    /// Adds the quantiles of sorted latencies, unless there are none.
+    /// Adds the quantiles of sorted latencies, unless there are none. Each is under its share of
+    /// the list, such as the median under `"0.5"`.
     fileprivate mutating func appendQuantiles(of latencies: [Int], as name: String) {
         let quantiles = Quantiles(sorted: latencies).entries
         if quantiles.isEmpty { return }

@@ -11,13 +11,17 @@ package import Maelstrom
 package struct TransactionWorkload: MaelstromWorkload {
     package let name: String
     package let replyFieldsByType: [String: [ReplyField]] = ["txn": [("txn", .steps)]]
+    /// The names that steps may have in a recorded history.
     package let transactionStepNames: Set<String>
+    /// This kind covers lists as well as registers.
     package let kind = WorkloadKind.register
-    /// The transaction was aborted, with or without a conflict.
+    /// The errors that correct nodes also return: 14 (`abort`) and 30 (`txn-conflict`).
     package let expectedErrorCodes: Set = [14, 30]
     /// The type of data under each key: a register or a list.
     private let dataType: TransactionChecker.Values
 
+    /// Both workloads take the options of `maelstrom test`. For registers, the user may also state
+    /// how the writes to a key are ordered, and the value before the first write.
     package var supportedOptions: Set<WorkloadOption> {
         let common = Set(WorkloadOption.testOptions)
         return dataType == .registers ? common.union([.keyOrder, .initialValue]) : common
@@ -37,6 +41,7 @@ package struct TransactionWorkload: MaelstromWorkload {
     }
 
     package func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker {
+        // The other case, "any initial value", is not among the `supportedOptions`.
         let initialValue: JSONValue =
             if case .known(let value) = options.initialValue { value } else { .null }
         return TransactionChecker(
@@ -44,7 +49,8 @@ package struct TransactionWorkload: MaelstromWorkload {
             order: options.keyOrder)
     }
 
-    /// Abbreviates each step: `["r", 7, 3]` becomes `r3`, and `["append", 7, 4]` becomes `+4`.
+    /// Returns the steps of a transaction as the dashboard shows them under their keys:
+    /// `["r", 7, 3]` becomes `r3`, and `["append", 7, 4]` becomes `+4`. Skips malformed steps.
     package func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
         var steps: [KeyStep] = []
         for case .array(let parts) in value.arrayOrEmpty where parts.count == 3 {
@@ -93,7 +99,8 @@ package struct TransactionWorkload: MaelstromWorkload {
         return nil
     }
 
-    /// Returns a step as text that is the same in a request and in its correct reply.
+    /// Returns a step as text that is the same in a request and in its correct reply. For that, a
+    /// read loses its value: `["r", 7, null]` and `["r", 7, 3]` have the same text.
     private static func textWithoutReadValue(of step: JSONValue) -> String {
         let parts = step.arrayOrEmpty
         return parts.first == "r" ? "\(parts.prefix(2))" : "\(step)"
@@ -109,6 +116,7 @@ package struct TransactionWorkload: MaelstromWorkload {
         let isRead = requested[0] == "r"
         if isSameName, isSameKey, isRead || requested[2] == answered[2] { return nil }
 
+        // The key 7 and the key "7" differ, but have the same `plainText`.
         let hasKeyChangedType =
             isSameName && !isSameKey && requested[1].plainText == answered[1].plainText
         let hint = hasKeyChangedType ? ": the key became a string" : ""
@@ -125,9 +133,11 @@ package struct TransactionWorkload: MaelstromWorkload {
 
 /// Clients that send transactions of random reads and writes.
 private struct TransactionClients: WorkloadClients {
+    /// A client keeps its name, such as `c3`, even after an operation with an unknown outcome.
     let keepsClientNames = true
     private let writeName: JSONValue
     private let maxStepCount: Int
+    /// The keys in use, each in a numbered slot. After some writes, a fresh key takes the slot.
     private var keys: KeyPool
     private var random: RandomStream
 
@@ -141,6 +151,7 @@ private struct TransactionClients: WorkloadClients {
     mutating func begin(_ turn: ClientTurn) -> OperationStart {
         let stepCount = 1 + random.integer(below: maxStepCount)
         let steps = (0..<stepCount).map { _ in drawStep() }
+        // The operation consists of this one request.
         return ClientRequest("txn", [("txn", .array(steps))]).invocation
     }
 

@@ -8,14 +8,17 @@ import Text
 ///     {"type": "generate"}   →   {"type": "generate_ok", "id": "n1-17"}
 package struct UniqueIDsWorkload: MaelstromWorkload {
     package let name = "unique-ids"
+    /// The nodes share no data.
     package let kind = WorkloadKind.independent
     package let replyFieldsByType: [String: [ReplyField]] = ["generate": [("id", .anything)]]
-    /// There is one kind of request, `generate`, and it needs no argument.
+    /// There is one kind of request, `generate`. The range is for a random argument, which this
+    /// request does not use.
     package let requestKinds: [RequestKind] = [.call(0...0)]
 
     package init() {}
 
     package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients {
+        // A client keeps its name, such as `c3`, even after an operation with an unknown outcome.
         StatelessClients(keepsClientNames: true) { _ in ClientRequest("generate") }
     }
 
@@ -46,13 +49,14 @@ private struct IdentifierChecker: HistoryChecker {
 
     private var attemptedCount = 0
     private var acknowledgedCount = 0
-    /// The occurrences of each `normalized` identifier.
+    /// The occurrences of each identifier. The keys are `normalized`: `1.0` and `1e0` are one key.
     private var occurrencesByID: [JSONValue: Occurrences] = [:]
     /// The lowest and the highest identifier; nil before the first.
     private var range: (lowest: JSONValue, highest: JSONValue)?
     /// The first two identifiers that could not be ordered; nil if there are none.
     private var incomparable: (JSONValue, JSONValue)?
 
+    /// Counts an operation. It returns no mistake, because one reply alone cannot be wrong.
     mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         attemptedCount += 1
         guard operation.outcome == .ok else { return nil }
@@ -72,6 +76,7 @@ private struct IdentifierChecker: HistoryChecker {
             range = (id, id)
             return
         }
+        // `a.compared(to: b)` is negative if a < b, and nil if the two cannot be ordered.
         guard let idToLowest = id.compared(to: lowest), let highestToID = highest.compared(to: id)
         else {
             incomparable = incomparable ?? (lowest, id)

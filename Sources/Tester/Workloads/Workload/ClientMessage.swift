@@ -3,17 +3,18 @@ package import Maelstrom
 
 /// The request or the reply that belongs to an event of a client.
 ///
-/// An event only says that an operation began or ended. The message adds the JSON that the
-/// history needs.
+/// An event of a run only says that an operation began or ended. The message adds the JSON, which
+/// the checkers need.
 package enum ClientMessage: Sendable {
-    /// The description of an operation that begins. `client` is nil for an extra broadcast
-    /// that `LiveCommand.broadcast` makes besides the workload's clients.
+    /// The request of an operation that begins, such as `{"type": "read"}`. `client` is the number
+    /// of the client; nil if a command such as `broadcast n4` made the request.
     case request(JSONObject, client: Int?)
     /// The reply, or the result of an operation with several requests. `from` is the node that
     /// replied, if it is known and is not the node that was asked.
     case reply(JSONObject, from: NodeID? = nil)
-    /// The reply to a read, with its list kept apart as a compact set. For `"messages": [0, 1]`,
-    /// the set has 0 and 1, `key` is `messages`, and the object has only a placeholder there.
+    /// The reply to a read, with its list of numbers kept apart as a compact set. For
+    /// `{"type": "read_ok", "messages": [0, 1]}`, the set has 0 and 1, and `key` is `messages`. The
+    /// object is the rest of the reply: its value under `key` is to be ignored.
     case values(ValueSet, key: String, in: JSONObject)
 
     /// The whole reply; nil for a request. O(number of values).
@@ -22,11 +23,12 @@ package enum ClientMessage: Sendable {
         case .request: return nil
         case .reply(let reply, _): return reply
         case .values(let values, let key, var reply):
+            // Put the list back. The `index` of a value is its number.
             reply[key] = .array(values.map { JSONValue($0.index) })
             return reply
         }
     }
 
-    /// The number of the client that makes the request; nil for a reply.
+    /// The number of the client that makes the request; nil for a reply or a command's request.
     package var client: Int? { if case .request(_, let client) = self { client } else { nil } }
 }

@@ -5,10 +5,15 @@ import Maelstrom
 /// Turns the events of a run into the operations of its history, for the `Judge`.
 ///
 /// The event `invoked` opens an operation, and `completed`, `timedOut` or `failed` ends it. Each of
-/// these events is one *entry* of the history.
+/// these events is one *entry* of the history. In the history, an operation's `function` is the
+/// type of its request, such as `read`.
 ///
-/// As in Jepsen, a client becomes a new *process* after an indeterminate outcome. Among 5 clients,
-/// client 2 is process 2, then process 7, then process 12.
+/// An outcome is *indeterminate* if the operation may or may not have taken effect. As in Jepsen,
+/// the client then becomes a new *process*. Among 5 clients, client 2 is process 2, then process 7,
+/// then process 12.
+///
+/// In some workloads, a run ends with a recovery period without faults, after which every client
+/// makes a *final read*.
 struct HistoryRecorder: Sendable {
     private struct PendingOperation: Sendable {
         var operation: HistoryOperation
@@ -54,6 +59,7 @@ struct HistoryRecorder: Sendable {
             let outcome: HistoryOperation.Outcome = isReadOnly ? .failed : .indeterminate
             return end(operation.number, as: outcome, error: "net-timeout", at: instant)
         case .failed(let operation, let failure):
+            // Only a refusal proves that the operation did not take effect.
             let outcome: HistoryOperation.Outcome = failure == .refused ? .failed : .indeterminate
             return end(operation.number, as: outcome, error: Self.error(in: message), at: instant)
         case .entered(.recovering):
@@ -78,7 +84,8 @@ struct HistoryRecorder: Sendable {
             request = reconstructedRequest(of: operation, at: instant)
         }
 
-        // If the message names no client, the node's index stands in for it.
+        // A request from a command such as `broadcast n4`, or from an old log, names no client.
+        // The node's index then stands in for the client's number.
         let client = message?.client ?? operation.node.index
         let process = client + replacementCounts[client, default: 0] * clientCount
 
@@ -91,8 +98,10 @@ struct HistoryRecorder: Sendable {
         return begun
     }
 
-    /// Returns the request that a client makes for an operation. Logs of version 0.4.0 have no
-    /// requests, and only stateless clients.
+    /// Returns the request of an operation from a log of version 0.4.0, which records no requests.
+    ///
+    /// That version has only clients whose request follows from the operation's `action` alone. So
+    /// client 0 of a default scenario makes the same request as the real client did.
     private func reconstructedRequest(
         of operation: ClientOperation, at instant: Instant
     ) -> JSONObject {
@@ -101,7 +110,8 @@ struct HistoryRecorder: Sendable {
         return clients.begin(turn).request
     }
 
-    /// Ends an operation and returns it; returns nothing if it is not pending.
+    /// Ends the operation with this number. Returns it as the only element; an empty list if it is
+    /// not pending.
     private mutating func end(
         _ number: Int, as outcome: HistoryOperation.Outcome, message: ClientMessage? = nil,
         error: JSONValue = .null, at instant: Instant
@@ -113,7 +123,8 @@ struct HistoryRecorder: Sendable {
         var operation = ended.operation
         var result = operation.request
         if case .values(let readValues, _, _)? = message, workload.spreadsValues {
-            // A read of a set keeps its values compact, because a full list grows with the run.
+            // The reply is to a read of a set, in a workload such as `broadcast`. Its values stay
+            // in their compact set in place of a result, because a JSON list grows with the run.
             operation.compactReadValues = readValues
         } else if outcome == .ok {
             result = workload.historyValue(of: message?.reply ?? JSONObject(), to: ended.request)
@@ -129,8 +140,11 @@ struct HistoryRecorder: Sendable {
         return HistoryOperation.Moment(index: entryCount, nanoseconds: instant.microseconds * 1_000)
     }
 
-    /// Returns the error that a client got, as Maelstrom writes it: the name of its code and its
-    /// text. Returns null if the client got no reply.
+    /// Returns the error of a failed operation, as Maelstrom writes it:
+    ///
+    ///     {"type": "error", "code": 14, "text": "later"}   →   ["abort", "later"]
+    ///     any other reply                                  →   "malformed-rpc-response"
+    ///     no reply                                         →   null
     private static func error(in message: ClientMessage?) -> JSONValue {
         guard let reply = message?.reply else { return .null }
         guard reply["type"] == "error" else { return "malformed-rpc-response" }

@@ -4,16 +4,20 @@ package import Engine
 /// Judges the operations of a run as Maelstrom does: by the workload's checker, and by the share of
 /// operations that succeeded.
 ///
-/// The operations come from a live run, from its log, or from a history recorded elsewhere. Events
-/// pass through a `HistoryRecorder`, which pairs requests with their outcomes:
+/// A *history* lists the requests of clients and their outcomes, each as one *entry*. It comes from
+/// a live run, from its log, or from a file recorded elsewhere. The events of a run pass through a
+/// `HistoryRecorder`, which pairs requests with their outcomes:
 ///
 ///     record(event) ─▶ HistoryRecorder ─▶ add(operation) ─▶ checker and counts ─▶ verdict()
 ///
 /// To save memory in a long run, the checker regularly *settles* old operations: it frees the state
 /// that it needs only while other operations overlap with them.
 ///
-/// This is the entry to the module `Workloads`. A workload from `Workloads.all` and the events or
-/// operations of a run go in, and a `Verdict` comes out. The module also has the clients of each
+/// In some workloads, every client makes a *final read* at the end of the run, after the nodes have
+/// had time to recover from faults.
+///
+/// This is the main type of the module `Workloads`. A workload from `Workloads.all` and the events
+/// or operations of a run go in, and a `Verdict` comes out. The module also has the clients of each
 /// workload, and the `Service`s that nodes may call. Small checkers are beside their clients, and
 /// the large checkers are in the module `Checkers`. Read `MaelstromWorkload.swift` next, and then
 /// `EchoWorkload.swift` as an example.
@@ -30,8 +34,8 @@ package struct Judge: Sendable {
     /// The checker of the workload.
     package private(set) var checker: any HistoryChecker
     private var recorder: HistoryRecorder
-    /// Each client's latest final read, in workloads where only that read counts. In old logs, a
-    /// client may have made an earlier final read.
+    /// Each client's latest final read of a counter; empty for other workloads. A client can have
+    /// several final reads in old logs.
     private var finalReads: [FinalRead] = []
     /// The entry count at which old operations are next settled.
     private var nextSettling = Judge.settlingInterval
@@ -56,9 +60,11 @@ package struct Judge: Sendable {
     ) -> (operations: [HistoryOperation], remark: ReplyMistake?) {
         let operations = recorder.record(event, at: instant, message)
 
+        // An operation that has only begun is `open`, and is judged when it ends.
         var remark: ReplyMistake?
         for operation in operations where operation.outcome != .open {
-            // A counter counts only each client's latest final read; sets count all reads.
+            // A counter is judged by only the latest final read of each client. The other checkers
+            // get every operation at once.
             if operation.isFinal && workload.kind == .counter {
                 replaceFinalRead(with: operation)
             } else {
@@ -78,7 +84,8 @@ package struct Judge: Sendable {
     private mutating func replaceFinalRead(with operation: HistoryOperation) {
         count(operation)
 
-        // A client may become several processes: among 5 clients, client 2 is process 2, 7, 12 ….
+        // The history names a client by a process number, which changes after an operation with an
+        // unknown outcome: among 5 clients, client 2 is process 2, then 7, then 12.
         let client = operation.process % recorder.clientCount
         finalReads.removeAll { $0.client == client }
         finalReads.append(FinalRead(client: client, operation: operation))
@@ -89,7 +96,7 @@ package struct Judge: Sendable {
     package mutating func settle(before index: Int) { checker.settle(before: index) }
 
     /// Adds an operation that has ended, or one that is still open at the end of its history.
-    /// Returns a remark if the reply shows a mistake of a live node.
+    /// Returns a remark if the reply alone shows a mistake of the node.
     @discardableResult
     package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         count(operation)
@@ -109,9 +116,10 @@ package struct Judge: Sendable {
     ///
     /// - Parameters:
     ///   - availability: The fraction of operations that must succeed; nil for no requirement.
-    ///   - isPartial: True for a partial run. Missing values may still have been in flight, so a
-    ///     workload with final reads is unknown.
-    ///   - obstacle: A reason, without a full stop, why there are no findings.
+    ///   - isPartial: True if the run was cut short. Missing values may still have been in flight,
+    ///     so the findings are "unknown" for a workload with final reads.
+    ///   - obstacle: A reason, without a full stop, why the history cannot be judged; nil if it
+    ///     can. With a reason, the checker is not asked, and the findings are "unknown".
     package func verdict(
         availability: Double? = nil, isPartial: Bool = false, obstacle: String? = nil
     ) -> Verdict {
@@ -122,15 +130,15 @@ package struct Judge: Sendable {
             requiredAvailability: availability)
     }
 
-    /// Returns the checker's findings, without the anomalies that missing final reads could have
-    /// disproved.
+    /// Returns the checker's findings. If the final reads are missing, it drops the anomalies that
+    /// are not *certain*: those that a later read could disprove, such as a lost value.
     private func findings(isPartial: Bool) -> Findings {
         var checker = checker
         for read in finalReads { checker.add(read.operation) }
         var findings = checker.findings()
 
         // The run has finished, but without its final reads. It keeps its validity, and the worst
-        // anomaly that is certain becomes the reason.
+        // remaining anomaly that makes it invalid becomes the reason.
         if recorder.hasEndedBeforeFinalReads {
             findings.anomalies.removeAll { !$0.isCertain }
             findings.reason = findings.worstForbiddenAnomaly?.summary ?? findings.reason

@@ -2,9 +2,9 @@ import Engine
 
 /// The keys that clients use at one time, for workloads with transactions or logs.
 ///
-/// Each key occupies a *slot*, and each slot is half as likely to be drawn as the next. After a
-/// number of writes, a key is retired and a fresh key takes its slot: of the keys 0, 1 and 2, the
-/// first to retire is replaced by key 3.
+/// Each key occupies a *slot*, and each slot is half as likely to be drawn as the next: three slots
+/// have the odds 1 : 2 : 4. After a number of writes, a key is retired and a fresh key takes its
+/// slot: of the keys 0, 1 and 2, the first to retire is replaced by key 3.
 struct KeyPool: Sendable {
     private struct Key: Sendable {
         var number: Int

@@ -6,7 +6,7 @@ package import Maelstrom
 ///
 /// In `broadcast`, for example, clients send `broadcast` and `read` requests to the nodes, and the
 /// checker verifies that no value is lost. The checker reads the *history* of the run, in Jepsen's
-/// form: each operation has a function, such as `read`, and one value, such as `[0, 1, 2]`.
+/// form: each operation has a *function*, such as `read`, and one *value*, such as `[0, 1, 2]`.
 ///
 /// Most requirements have defaults. `Workloads.all` lists the workloads.
 package protocol MaelstromWorkload: Sendable {
@@ -19,22 +19,25 @@ package protocol MaelstromWorkload: Sendable {
     var kind: WorkloadKind { get }
     /// The fields of the reply to each type of client request.
     var replyFieldsByType: [String: [ReplyField]] { get }
-    /// The names of operations in Jepsen's histories.
+    /// The functions that a history of this workload may have, such as `read` and `broadcast`.
     var operationNames: Set<String> { get }
-    /// The names of the steps of transactions in such histories.
+    /// The names that the steps of a transaction may have in a history, such as `r` and `w`.
     var transactionStepNames: Set<String> { get }
-    /// The kinds of requests from which the simulation draws uniformly. If the clients choose their
-    /// own requests, one kind is enough.
+    /// The kinds of requests from which the simulation draws uniformly: `read`, `broadcast` for a
+    /// request that adds the next of the values 0, 1, 2 …, and `call` for any other request, with
+    /// the range of its random argument. If the clients choose their own requests, one is enough.
     var requestKinds: [RequestKind] { get }
     /// The types of operations that change nothing, for which a time-out counts as a failure.
     var readOnlyTypes: Set<String> { get }
-    /// True if a node's error can mean that an operation did not take effect.
+    /// True if a node's error can prove that an operation did not take effect. If false, the
+    /// outcome after any error is unknown.
     var hasDefiniteErrors: Bool { get }
     /// The error codes that correct nodes also return.
     var expectedErrorCodes: Set<Int> { get }
     /// The options that apply to this workload.
     var supportedOptions: Set<WorkloadOption> { get }
-    /// The keys under which messages between nodes carry values.
+    /// The fields in which messages between nodes carry the values that clients added to a set,
+    /// such as `messages`; empty if the workload has no set.
     var valueKeys: Set<String> { get }
     /// The advice for nodes that need each other's data but exchange no messages.
     var replicationAdvice: String { get }
@@ -55,10 +58,10 @@ package protocol MaelstromWorkload: Sendable {
     /// Creates the clients of a run.
     func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients
 
-    /// Returns the value of a request in the form of Jepsen's histories.
+    /// Returns the value that the history records for a request.
     func historyValue(of request: JSONObject) -> JSONValue
 
-    /// Returns the value of a successful outcome in the form of Jepsen's histories.
+    /// Returns the value that the history records for a successful reply.
     func historyValue(of reply: JSONObject, to request: JSONObject) -> JSONValue
 
     /// Returns a remark if a well-formed reply does not match its request.
@@ -86,19 +89,21 @@ extension MaelstromWorkload {
         "Let one node own each key and ask it, or keep the data in lin-kv."
     }
 
-    /// True if nodes are told their neighbours.
+    /// True if nodes are told their neighbours, which is the only use of a setup request.
     package var hasTopology: Bool { setupRequest(neighbors: []) != nil }
 
     package func recognizes(_ operation: HistoryOperation) -> Bool {
         supportsRequest(of: operation)
     }
 
-    /// Returns true if the workload has such a request, whatever its outcome.
+    /// Returns true if the workload has the operation's function and, for a transaction, the name
+    /// of each step. The outcome does not matter.
     func supportsRequest(of operation: HistoryOperation) -> Bool {
         guard operationNames.contains(operation.function) else { return false }
         guard operation.function == "txn" else { return true }
 
-        // Each step of a transaction begins with its name: [["r", 7, null], ["w", 7, 3]].
+        // Each step of a transaction begins with its name: [["r", 7, null], ["w", 7, 3]]. A step
+        // without a name is malformed in any workload, so it does not rule this one out.
         return operation.request.arrayOrEmpty.allSatisfy { step in
             guard let name = step.arrayOrEmpty.first?.string else { return true }
             return transactionStepNames.contains(name)
@@ -116,8 +121,8 @@ extension MaelstromWorkload {
         request.members.first { $0.key != "type" }?.value ?? .null
     }
 
-    /// Returns the reply's first field in `replyFieldsByType`, or the value of the request if such
-    /// replies have no fields.
+    /// Returns the reply's first field in `replyFieldsByType`: `[0, 1]` for a `read_ok` with
+    /// `"messages": [0, 1]`. A reply without fields, such as `add_ok`, repeats the request's value.
     package func historyValue(of reply: JSONObject, to request: JSONObject) -> JSONValue {
         guard let field = replyFieldsByType[request.type]?.first else {
             return historyValue(of: request)
@@ -131,21 +136,21 @@ extension MaelstromWorkload {
 
     package func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer? { nil }
 
-    /// Returns the values that a reply shows, or that it acknowledges; empty if clients add none.
+    /// True for `broadcast` and `g-set`, whose nodes spread a set of values.
+    package var spreadsValues: Bool { !valueKeys.isEmpty }
+
+    /// Returns the values that a successful reply shows to be in the set: the added value for an
+    /// addition, and the listed values for a read. Empty if the workload has no set.
     package func values(
         shownBy reply: JSONObject, to action: ClientOperation.Action
     ) -> [JSONValue] {
-        if valueKeys.isEmpty { return [] }
+        guard spreadsValues else { return [] }
         if case .broadcast(let value) = action { return [JSONValue(value.index)] }
 
-        // Any other reply shows values only if it has the field that the reply to a read has.
+        // The only other request to a set is a read.
         let read: JSONObject = ["type": "read"]
         return historyValue(of: reply, to: read).arrayOrEmpty
     }
-
-    /// True for a workload such as `broadcast`, whose nodes spread a set of values. Only such a
-    /// workload has `valueKeys`.
-    package var spreadsValues: Bool { !valueKeys.isEmpty }
 }
 
 extension JSONValue {
@@ -161,7 +166,8 @@ extension JSONValue {
 }
 
 extension [JSONValue] {
-    /// Returns the IDs of the elements that are among the `count` values that clients have added.
+    /// Returns the elements that are among the `count` values 0, 1, 2 … that clients have added.
+    /// With a count of 3, `[0, 2, 7, "a"]` gives the IDs 0 and 2.
     package func valueIDs(below count: Int) -> [ValueID] {
         compactMap { element in
             guard let number = element.integer, (0..<count).contains(number) else { return nil }

@@ -19,7 +19,7 @@ extension MaelstromWorkload {
     /// fields of its type.
     package func check(_ reply: JSONObject, to type: String) -> ReplyCheck {
         if reply["type"] == "error" {
-            let code = reply["code"]?.integer ?? -1
+            guard let code = reply["code"]?.integer else { return .error(isDefinite: false) }
             return .error(isDefinite: definiteErrorCodes.contains(code))
         }
         let schema = ReplySchema(requestType: type, fields: replyFieldsByType[type] ?? [])
@@ -37,6 +37,7 @@ private struct ReplySchema {
     private static let commonNames = ["type", "in_reply_to", "msg_id"]
 
     let requestType: String
+    /// The other fields, each with its `name` and the `kind` of value that it must have.
     let fields: [MaelstromWorkload.ReplyField]
 
     private var replyType: String { "\(requestType)_ok" }
@@ -45,6 +46,7 @@ private struct ReplySchema {
     /// this order.
     func firstMistake(in reply: JSONObject) -> ReplyMistake? {
         guard reply["type"] == .string(replyType) else {
+            // A `summary` is a value in short form, such as `"read"`, `null` or `an array`.
             let found = (reply["type"] ?? .null).summary
             return ReplyMistake(
                 "answered \(requestType) with the type \(found)",
@@ -59,6 +61,7 @@ private struct ReplySchema {
         return extraField(in: reply)
     }
 
+    /// Looks for a missing field, a wrong element in it, and a value of the wrong kind.
     private func mistake(
         in field: MaelstromWorkload.ReplyField, of reply: JSONObject
     ) -> ReplyMistake? {
@@ -67,6 +70,8 @@ private struct ReplySchema {
                 "answered \(requestType) with a reply without '\(field.name)'",
                 advice: advice(on: field))
         }
+        // For the messages of a Kafka `poll`, two particular mistakes have remarks of their own.
+        // They come first, because the general check of elements would also find them.
         if case .messages = field.kind, let mistake = Self.missingOffsets(in: value) {
             return mistake
         }
@@ -106,9 +111,10 @@ private struct ReplySchema {
                 + "do not send the request's fields back.")
     }
 
-    /// Returns a remark if a key's list in the reply to Kafka's `poll` begins without integer
-    /// offsets; otherwise nil.
+    /// Returns a remark if a list in the reply to `poll` does not begin with a proper offset. Each
+    /// key must have a list of pairs `[offset, message]`:
     ///
+    ///     {"7": [[0, 3]]}       right, so the result is nil
     ///     {"7": [["0", 3]]}     the first offset is not a whole number
     ///     {"7": [3, 8]}         the first message is not in a pair
     private static func missingOffsets(in value: JSONValue) -> ReplyMistake? {
@@ -123,6 +129,7 @@ private struct ReplySchema {
                     advice: "Offsets must be whole numbers: {\(key): [[0, message], …]}.")
             }
 
+            // `arrayOrEmpty` is empty for a bare message such as 3, which is not a list.
             if let first = messages.first, first.arrayOrEmpty.isEmpty {
                 let ellipsis = messages.count > 1 ? ", …" : ""
                 return ReplyMistake(
@@ -133,103 +140,5 @@ private struct ReplySchema {
             }
         }
         return nil
-    }
-}
-
-/// A kind of value in a reply.
-package enum FieldKind: Sendable {
-    case anything
-    case integer
-    /// A list, or null for an empty list.
-    case list
-    /// The steps of a transaction: a list of lists with a name, a key and a value.
-    case steps
-    /// An object with a list of messages for each key, each with its offset before it.
-    case messages
-    /// An object with an integer for each key.
-    case offsets
-
-    /// The end of the sentence "The field must be …".
-    fileprivate var requirement: String {
-        switch self {
-        case .anything: "present"
-        case .integer: "a whole number"
-        case .list: "a list"
-        case .steps: "a list of steps such as [\"r\", 7, null]"
-        case .messages: "an object with lists such as {\"7\": [[offset, message]]}"
-        case .offsets: "an object with offsets such as {\"7\": 12}"
-        }
-    }
-
-    /// Returns true if the value is of this kind, apart from its elements.
-    fileprivate func accepts(_ value: JSONValue) -> Bool {
-        switch (self, value) {
-        case (.anything, _), (.list, .array), (.list, .null), (.steps, .array): true
-        case (.messages, .object), (.offsets, .object): true
-        case (.integer, _): value.isWholeNumber
-        default: false
-        }
-    }
-
-    /// An element of a list or an object that has the wrong form.
-    fileprivate struct WrongElement {
-        /// The element in a remark, such as `the step ["r",7]`.
-        let text: String
-        let advice: String
-    }
-
-    /// Returns the first wrong element of a list or an object; nil if there is none.
-    fileprivate func firstWrongElement(in value: JSONValue) -> WrongElement? {
-        switch (self, value) {
-        case (.steps, .array(let steps)): Self.firstWrongStep(in: steps)
-        case (.offsets, .object(let offsets)): Self.firstWrongOffset(in: offsets)
-        case (.messages, .object(let lists)): Self.firstWrongMessage(in: lists)
-        default: nil
-        }
-    }
-
-    /// Finds a step such as `["r", 7]`.
-    private static func firstWrongStep(in steps: [JSONValue]) -> WrongElement? {
-        guard let step = steps.first(where: { !$0.isTransactionStep }) else { return nil }
-        return WrongElement(
-            text: "the step \(step.excerpt)",
-            advice: "Each step is a list of its name, its key and its value: [\"r\", 7, null].")
-    }
-
-    /// Finds an offset such as that in `{"7": null}`.
-    private static func firstWrongOffset(in offsets: JSONObject) -> WrongElement? {
-        guard let offset = offsets.members.first(where: { !$0.value.isWholeNumber }) else {
-            return nil
-        }
-        return WrongElement(
-            text: "\(offset.value.summary) for the key \(JSONValue.string(offset.key).summary)",
-            advice: "Each offset must be a whole number. Leave out keys without an offset.")
-    }
-
-    /// Finds a message such as the second in `{"7": [[0, 3], [1]]}`, or a key without a list.
-    private static func firstWrongMessage(in lists: JSONObject) -> WrongElement? {
-        guard PolledMessages(.object(lists)) == nil else { return nil }
-
-        // Parse each list alone, and then each of its messages, to find the place that fails.
-        func isMalformed(list: JSONValue) -> Bool { PolledMessages(["": list]) == nil }
-        guard let list = lists.members.first(where: { isMalformed(list: $0.value) }) else {
-            return nil
-        }
-        let message = list.value.arrayOrEmpty.first { isMalformed(list: [$0]) }
-        let culprit = message ?? list.value
-        return WrongElement(
-            text: "\(culprit.excerpt) for the key \(JSONValue.string(list.key).summary)",
-            advice:
-                "Each key has a list of pairs [offset, message], whose offsets are whole numbers.")
-    }
-}
-
-extension JSONValue {
-    /// The JSON text, or its start if it is long.
-    fileprivate var excerpt: String {
-        let maxLength = 60
-        let text = description
-        guard text.utf8.count > maxLength else { return text }
-        return "\(String(text.unicodeScalars.prefix(maxLength))) …"
     }
 }

@@ -2,7 +2,8 @@ package import Checkers
 package import JSON
 import Text
 
-/// The verdict on a run, with its parts as in Maelstrom. The worst part decides:
+/// The verdict on a run: valid, invalid or unknown. It has three parts, as in the test tool
+/// Maelstrom, and the worst part decides:
 ///
 /// 1. The findings of the workload's checker, such as `2 of 10 values were lost: 5 7`.
 /// 2. Each type of request must succeed at least once: `no read ever succeeded`.
@@ -17,7 +18,7 @@ package struct Verdict: Sendable {
     /// The share of operations that must succeed; nil if there is no requirement.
     package let requiredAvailability: Double?
 
-    /// The share of operations that succeeded.
+    /// The share of operations that succeeded; 1 if there were none.
     package var okShare: Double { total.all == 0 ? 1 : Double(total.ok) / Double(total.all) }
 
     /// The types of requests that never succeeded. Any such type makes a run invalid.
@@ -36,7 +37,8 @@ package struct Verdict: Sendable {
         (typesWithoutSuccess.isEmpty && isAvailable) ? findings.validity : .invalid
     }
 
-    /// The reason for the verdict, in a sentence without its full stop.
+    /// The reason for the verdict, in a sentence without its full stop. The first of the three
+    /// parts that makes the run invalid gives it; if none does, the checker gives it.
     package var reason: String {
         if findings.validity == .invalid { return findings.reason }
         if let type = typesWithoutSuccess.first { return "no \(type) ever succeeded" }
@@ -54,6 +56,7 @@ package struct Verdict: Sendable {
             (type, JSONValue.object(counts.json(isValid: counts.hasSuccess(for: type))))
         }
         var stats = total.json(isValid: typesWithoutSuccess.isEmpty)
+        // Maelstrom calls the type of a request its function, or `f`.
         stats["by-f"] = JSONValue(members: statsByType)
 
         return [
@@ -70,7 +73,10 @@ package struct Verdict: Sendable {
 /// The number of operations with each outcome.
 package struct OperationCounts: Hashable, Sendable {
     package internal(set) var ok = 0
+    /// The operations that certainly did not take effect.
     package internal(set) var failed = 0
+    /// The operations that may or may not have taken effect, including those that never ended.
+    /// Maelstrom calls this outcome `info`.
     package internal(set) var indeterminate = 0
 
     /// All operations.

@@ -8,23 +8,27 @@ package import Maelstrom
 ///
 /// An operation is a series of `ClientStep`s. `begin` returns the first, and `receive` the next
 /// after each reply. Most operations are one request: `.send(request)`, then `.succeed(reply)`.
+/// An operation is *indeterminate* if it may or may not have taken effect, as after a time-out.
+///
+/// The *final phase* ends some runs: after the nodes have had time to recover from faults, the
+/// clients read what the nodes hold.
 package protocol WorkloadClients: Sendable {
     /// The time that a client waits for each reply.
     var timeout: TimeSpan { get }
     /// True if a random idle client runs the next operation; false for round robin.
     var picksClientsAtRandom: Bool { get }
-    /// True if a client keeps its name, such as `c3`, after an operation with an unknown outcome.
+    /// True if a client keeps its name, such as `c3`, after an indeterminate operation.
     /// Otherwise, its next request comes from a new name.
     var keepsClientNames: Bool { get }
 
     /// Begins an operation.
     mutating func begin(_ turn: ClientTurn) -> OperationStart
 
-    /// Returns the next step of an operation after a well-formed reply to `call`.
+    /// Returns the next step of an operation after a well-formed reply to its request `call`.
     mutating func receive(_ reply: JSONObject, to call: ClientRequest, by client: Int) -> ClientStep
 
-    /// Ends an *indeterminate* operation, whose outcome is unknown. As in Jepsen, a new process
-    /// replaces the client.
+    /// Resets a client after an indeterminate operation. As in the test tool Jepsen, the client
+    /// continues as if it were a newly started process.
     mutating func replaceProcess(_ client: Int)
 
     /// Returns the delay before the client's next operation of the final phase; nil if it is done.
@@ -47,12 +51,13 @@ extension WorkloadClients {
     ) -> TimeSpan? { nil }
 }
 
-/// Clients without state: each request depends only on its kind.
+/// Clients without state: each request depends only on the action that the simulation drew.
 struct StatelessClients: WorkloadClients {
     var keepsClientNames = false
     let makeRequest: @Sendable (ClientOperation.Action) -> ClientRequest
 
     mutating func begin(_ turn: ClientTurn) -> OperationStart {
+        // The operation consists of this one request.
         makeRequest(turn.action).invocation
     }
 }
@@ -61,9 +66,10 @@ struct StatelessClients: WorkloadClients {
 package struct ClientTurn: Sendable {
     /// The number of the client.
     package let client: Int
-    /// The kind of operation that the simulation drew from `MaelstromWorkload.requestKinds`.
+    /// The operation that the simulation drew from `MaelstromWorkload.requestKinds`, such as a read
+    /// or the broadcast of value 2.
     package let action: ClientOperation.Action
-    /// True in the final phase, after the recovery period.
+    /// True in the final phase.
     package let isFinal: Bool
     package let startTime: Instant
 
@@ -92,7 +98,7 @@ package enum ClientStep: Sendable {
     case endIndeterminate
 }
 
-/// The inputs of a run's clients and its judge.
+/// The settings from which a workload creates the clients of a run.
 package struct WorkloadSetup: Sendable {
     package let nodeCount: Int
     package let clientCount: Int
@@ -102,13 +108,14 @@ package struct WorkloadSetup: Sendable {
     package let random: RandomStream
     package let options: WorkloadOptions
 
-    /// Creates the setup of a run of `scenario`.
+    /// Creates the setup of a run of `scenario`. By default, there is one client for each node.
     package init(_ scenario: Scenario, _ options: WorkloadOptions = WorkloadOptions()) {
         self.options = options
         nodeCount = scenario.nodeCount
         clientCount = scenario.workload.clientCount ?? scenario.nodeCount
         latency = .milliseconds(Int64(scenario.network.latency.meanMilliseconds))
-        // The simulation draws its times from stream 0.
+        // The clients get a stream of their own: the simulation draws the times of their operations
+        // from the stream with index 0.
         random = RandomStream(seed: scenario.seed, purpose: .workload, index: 1)
     }
 }
@@ -132,6 +139,6 @@ package struct ClientRequest: Sendable {
     /// The body of the request without `msg_id`.
     package var body: JSONObject { JSONObject([("type", .string(type))] + fields) }
 
-    /// The invocation of an operation that consists of this request alone.
+    /// The beginning of an operation that consists of this request alone.
     var invocation: OperationStart { (body, .send(self)) }
 }

@@ -1,4 +1,8 @@
 /// The data type that a workload's nodes implement, which decides how it is run and diagnosed.
+///
+/// A *workload* is a test, such as `broadcast`: the requests of clients and the check of the
+/// replies. Some workloads end with *final reads*: the faults stop, the nodes get time to recover,
+/// and then every client reads what its node holds.
 package enum WorkloadKind: Sendable {
     /// No shared data, so each node can reply on its own: `echo` and `unique-ids`.
     case independent
@@ -13,12 +17,12 @@ package enum WorkloadKind: Sendable {
 }
 
 extension MaelstromWorkload {
-    /// True if every client reads once more after the recovery period.
+    /// True if the run ends with final reads.
     package var hasFinalReads: Bool { kind == .set || kind == .counter || kind == .log }
     /// True if the final reads may be repeated: each returns its node's whole state, and a client's
     /// latest read counts.
     package var canRepeatFinalReads: Bool { kind == .set || kind == .counter }
-    /// True if operations have keys.
+    /// True if each log, register or list has a key, by which requests name it.
     package var hasKeys: Bool { kind == .log || kind == .register }
     /// True if nodes need each other's data to reply correctly.
     package var needsReplication: Bool { kind != .independent }

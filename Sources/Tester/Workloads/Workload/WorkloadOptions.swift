@@ -2,33 +2,40 @@ package import Checkers
 import Engine
 import JSON
 
-/// An option that only some workloads have, such as `--key-count`. For the `testOptions`, the raw
-/// value is the name in Maelstrom.
+/// The name of a command-line option that only some workloads have, such as `--key-count`.
+/// `WorkloadOptions`, below, holds the values and explains them.
 package enum WorkloadOption: String, Sendable {
+    // The options of the test tool Maelstrom. Each raw value is the name that it has there.
     case consistencyModels = "consistency-models"
     case keyCount = "key-count"
     case maxTransactionLength = "max-txn-length"
     case maxWritesPerKey = "max-writes-per-key"
-    case keyOrder, initialValue, anyInitialValue
 
-    /// The options of `maelstrom test`. The others are only for the command `gossip-lab judge`.
+    // The options that only the command `gossip-lab judge` has, for recorded histories.
+    case keyOrder, initialValue
+    /// `--initial-value any`, which lets each register start with any value.
+    case anyInitialValue
+
+    /// The options of `maelstrom test`.
     package static let testOptions = [
         consistencyModels, keyCount, maxTransactionLength, maxWritesPerKey,
     ]
 }
 
-/// The options of transactions and logs, with Maelstrom's defaults.
+/// The options of workloads whose data is under keys, with Maelstrom's defaults.
 package struct WorkloadOptions: Sendable {
-    /// The models that transactions must satisfy.
+    /// The models that transactions must satisfy. The default is the one model named here; the
+    /// lookup returns nil only for an unknown name.
     package var consistencyModels =
         ConsistencyModel(named: "strict-serializable").map { [$0] } ?? []
     /// The number of keys in use at a time; 1 or more.
     package var keyCount = 10
     /// The largest number of reads and writes in a transaction; 1 or more.
     package var maxTransactionLength = 4
-    /// The number of writes after which a key is retired; 1 or more.
+    /// The number of writes after which clients replace a key with a fresh one; 1 or more.
     package var maxWritesPerKey = 16
-    /// The assumption about the version order of each register in `txn-rw-register`.
+    /// The assumption from which the checker of `txn-rw-register` infers the order of a register's
+    /// values. By default, only a transaction that reads a key and then writes it shows an order.
     package var keyOrder = KeyOrder.ofTransactions
     /// The value of each register before the first write.
     package var initialValue = InitialValue.known(.null)
