@@ -1,22 +1,25 @@
 package import GossipTUI
 package import Harness
 
-/// Runs the program `gossip-tui`, with the tester.
+/// Runs the terminal dashboard `gossip-tui`, with the ability to test the user's own programs.
 package func runGossipTUIWithTester() { runGossipTUI(tester: TestOptions.self) }
 
 /// Lets the dashboard test real nodes with the options of `gossip-lab test`, and replay such tests.
 ///
-/// A *paced* run follows the dashboard's playback speed, for which it needs virtual time.
+/// A *paced* run follows the dashboard's playback speed. For that it needs *virtual time*, in which
+/// the tester controls the nodes' clocks.
 ///
 /// This is the entry to the module `HarnessUI`, which puts `Harness` behind the dashboard's `test`
 /// and `--replay`. Options or the path of a recorded test go in, and a `RealRun` comes out. The
 /// dashboard only declares `NodeTester` and `RealRun`, so it builds without the tester. Read
 /// `WatchedTest.swift` next. The tests are in `HarnessTests`.
 extension TestOptions: NodeTester {
+    /// Throws if the options do not describe a test that can be run.
     package func check() throws { _ = try plan() }
 
     package func start(storingIn store: String, inRealTime: Bool) throws -> any RealRun {
         var plan = try plan()
+        // A protocol file is a protocol written in Python. Its time-outs rule out virtual time.
         plan.usesVirtualTime = !inRealTime && !plan.runsProtocolFile
         plan.isPaced = plan.usesVirtualTime
         return WatchedTest(plan, storingIn: store)

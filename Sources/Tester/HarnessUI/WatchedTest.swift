@@ -8,11 +8,11 @@ import Maelstrom
 import Search
 import Workloads
 
-/// A test of real nodes as the dashboard sees it, live or recorded.
+/// A test of real nodes (the user's programs) as the dashboard sees it, live or recorded.
 ///
 /// A running test is a growing recording of the same events as a simulation. `RecordedCluster`
 /// plays it, so rewinding, stepping and slow motion work for both. The screen controls the nodes'
-/// virtual time, and the nodes wait while it shows their past.
+/// clocks (*virtual time*), and the nodes wait while the screen shows their past.
 ///
 /// A live test runs on the thread of a `BackgroundTest`. `takeUpdates()` polls its `status`, and
 /// appends the new events to `recording`. A recorded test is read from its log at once.
@@ -20,6 +20,9 @@ import Workloads
 /// *Paced* nodes follow the playback speed. This needs *tracing* (`ptrace`), by which the tester
 /// controls their clocks. If a traced run fails in a way that tracing may have caused, a *rerun* in
 /// real time replaces it.
+///
+/// A *mistake* is wrong behaviour that the tester has found in a node. A *counterexample* is a set
+/// of client operations that proves a result wrong.
 ///
 /// The members that are not private implement `RealRun`, the dashboard's interface to the tester.
 struct WatchedTest: RealRun {
@@ -128,7 +131,8 @@ struct WatchedTest: RealRun {
     /// True if the latest poll found that the nodes had just paused at a mistake.
     var hasJustPausedAtMistake: Bool { status.hasPausedAtMistake }
 
-    /// True if the latest step ended at its event, and false if at its time limit; nil until then.
+    /// The outcome of the latest `beginStep`: true if the awaited event occurred, false if the time
+    /// limit came first, and nil while the step is under way.
     var hasReachedStepEvent: Bool? { status.hasReachedStepEvent }
 
     /// The reason why the nodes need real time; nil if their speed can be chosen.
@@ -139,13 +143,17 @@ struct WatchedTest: RealRun {
         return isRerun ? "the machine was busy" : "--real-time asks for it"
     }
 
-    var isRunning: Bool { live != nil && !recording.isClosed }
+    /// True if the nodes were started here, even if they have ended; false for a recorded test.
+    private var isLive: Bool { live != nil }
 
-    var isPaced: Bool { live != nil && realTimeReason == nil }
+    var isRunning: Bool { isLive && !recording.isClosed }
+
+    var isPaced: Bool { isLive && realTimeReason == nil }
 
     /// True if the nodes can be started again.
-    var canBeRebuilt: Bool { live != nil }
+    var canBeRebuilt: Bool { isLive }
 
+    /// The times of all mistakes, and of the counterexample.
     var mistakeTimes: [Instant] {
         var times = status.mistakes.map(\.at)
         if let counterexample = status.judgement?.counterexample ?? status.counterexample {
@@ -154,11 +162,14 @@ struct WatchedTest: RealRun {
         return times
     }
 
+    /// The times that values took to appear in all reads; nil before the end.
     var stableLatencies: LatencyHistogram? { status.judgement?.stableLatencies }
 
     /// The final verdict, or the failure of a run that could not start; nil before either.
     private var verdict: Judgement? {
         if let judgement = status.judgement { return judgement }
+
+        // A failure before the run has a folder means that the run could not start.
         guard store == nil, let startFailure = status.failure else { return nil }
         return Judgement.failure(startFailure)
     }
@@ -167,7 +178,7 @@ struct WatchedTest: RealRun {
 
     /// Polls the nodes. Returns the notices about changed mistakes; nil unless the nodes run.
     mutating func takeUpdates() -> [String]? {
-        // A pause counts for one poll, even if the run has ended and no new status replaces it.
+        // Report each pause only once. After the run's end, no new status would clear the flag.
         status.hasPausedAtMistake = false
         guard isRunning, let live else { return nil }
 
@@ -180,7 +191,7 @@ struct WatchedTest: RealRun {
         return Self.notices(forChangeFrom: knownMistakes, to: status.mistakes)
     }
 
-    /// Returns a line for each new mistake, and then for each mistake that was withdrawn.
+    /// Returns a line for each new mistake, and then for each that the tester has withdrawn.
     private static func notices(forChangeFrom old: [Mistake], to new: [Mistake]) -> [String] {
         if new == old { return [] }
 
@@ -193,17 +204,20 @@ struct WatchedTest: RealRun {
         return announcements + withdrawals
     }
 
+    /// Frees the memory of the first `eventCount` events.
     mutating func forget(before eventCount: Int) { recording.forget(before: eventCount) }
 
     // MARK: Controlling the nodes
 
     func apply(_ command: LiveCommand) { live?.run.apply(command) }
 
+    /// Sets the nodes' speed, in thousandths of real time. 0 pauses them.
     func run(atThousandths speed: Int, stopAtMistake: Bool) {
         live?.run.setPausesAtMistake(stopAtMistake)
         live?.run.setSpeed(thousandths: speed)
     }
 
+    /// Lets the nodes run until `rest` after an event that `isEnd` accepts, or at most to `limit`.
     mutating func beginStep(
         until limit: Instant, rest: TimeSpan, isEnd: @escaping @Sendable (RunEvent) -> Bool
     ) {
@@ -215,6 +229,7 @@ struct WatchedTest: RealRun {
 
     // MARK: Further runs
 
+    /// Returns a new run of `scenario`. A recorded test cannot be restarted, and returns itself.
     func restarted(as scenario: Scenario) -> any RealRun {
         guard let live else { return self }
         // Two runs at a time would slow each other down.
@@ -241,6 +256,7 @@ struct WatchedTest: RealRun {
     }
 
     /// Searches for a minimal run that fails in the same way, and opens its recording.
+    /// `shouldContinue` gets the number of runs so far, or nil while the log is being read.
     func shrunk(while shouldContinue: @escaping @Sendable (_ runCount: Int?) -> Bool)
         throws(NoMinimalRun) -> (nodes: any RealRun, run: MinimalRun)
     {
@@ -266,8 +282,10 @@ struct WatchedTest: RealRun {
 
     // MARK: The screen
 
-    /// Returns what the screen shows at `now`, which `isLatest` unless the user has rewound. That
-    /// includes up to `errorRows` lines of the standard error of `node`; nil for a brief excerpt.
+    /// Returns what the screen shows at `now`. `isLatest` is false if the user has rewound.
+    ///
+    /// The result has the last `errorRows` lines of the standard error of `node`. If `errorRows` is
+    /// nil, it has the node's last error or, without one, its last three lines.
     func facts(
         at now: Instant, isLatest: Bool, node: NodeID?, errorRows: Int?
     ) -> RealNodes {
@@ -275,7 +293,7 @@ struct WatchedTest: RealRun {
         let testName = plan.challengeName.map { "challenge \($0)" } ?? plan.workload.name
         var facts = RealNodes(
             title: [testName, programName], hasTopology: recording.hasTopology,
-            isRecording: live == nil)
+            isRecording: !isLive)
         facts.names = plan.nodeNames
 
         facts.mistakes = shownMistakes(at: now, isLatest: isLatest)
@@ -294,7 +312,8 @@ struct WatchedTest: RealRun {
         let isRerunStarting = isRerun && facts.isStarting
         facts.realTimeReason = isRunning && !isRerunStarting ? realTimeReason : nil
 
-        // Without a folder, the run could not start, and its failure is already the verdict.
+        // `flaw` says why the log is incomplete. A run without a folder could not start, and its
+        // failure is already shown as the verdict.
         facts.flaw = store == nil ? nil : status.failure
 
         if let node, let store {
@@ -309,7 +328,7 @@ struct WatchedTest: RealRun {
 
     /// Returns the mistakes up to `now`. At the latest moment, returns all of them.
     private func shownMistakes(at now: Instant, isLatest: Bool) -> [RealNodes.Mistake] {
-        // The screen has room for only one mistake, so the cause comes first.
+        // The screen has room for only one mistake, so the cause of the verdict comes first.
         let cause = isLatest ? status.judgement?.cause : nil
         var mistakes = status.mistakes.filter { ($0.at <= now || isLatest) && $0 != cause }
         if let cause { mistakes.insert(cause, at: 0) }
@@ -321,15 +340,16 @@ struct WatchedTest: RealRun {
         }
     }
 
-    /// Returns the advice in one line. For a missed limit, it returns the command that prints the
-    /// advice instead: a pane may cut the text, and following only a part can lose values.
+    /// Returns the advice in one line. If the nodes are only too slow or send too many messages, it
+    /// returns the command that prints the advice instead. A pane may cut that advice short, and
+    /// a program that follows only a part of it can lose values.
     private func advice(on mistake: Mistake) -> String {
         guard mistake.kind.isMissedLimit, !mistake.advice.isEmpty else { return mistake.adviceLine }
         return "Run 'gossip-lab report \(store ?? "FILE")' to read the advice."
     }
 
-    /// Returns the counterexample of the judgement or, before the end, of the first anomaly; nil if
-    /// there is none, or if the user has rewound to a moment before it.
+    /// Returns the counterexample of the final judgement or, before the end, the first one found;
+    /// nil if there is none, or if the user has rewound to a moment before it.
     private func shownCounterexample(at now: Instant, isLatest: Bool) -> RealNodes.Counterexample? {
         var counterexample = status.counterexample
         if let judgement = status.judgement { counterexample = judgement.counterexample }

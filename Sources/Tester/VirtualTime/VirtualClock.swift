@@ -1,6 +1,6 @@
 package import CProgramTime
 
-/// Virtual time, shared by traced programs and the thread that started them.
+/// Virtual time, shared by the programs under test and the thread that starts and traces them.
 ///
 /// It passes as usual while any program is running, and skips to the next wake-up when all sleep.
 /// The programs' clocks, sleeps and time-outs stay consistent, by means of ptrace, a seccomp filter
@@ -12,10 +12,11 @@ package import CProgramTime
 /// deinitialized.
 ///
 /// This is the only type of the module `VirtualTime`, and wraps the C code in `CProgramTime`.
-/// `LocalMachine` starts programs with its `handle`, waits for their output with `wait`, and reads
-/// the time from `microseconds`. Read `calls.c` next.
+/// That code reports times in nanoseconds. `LocalMachine` starts programs with the clock's
+/// `handle`, waits for their output with `wait`, and reads the time from `microseconds`. Read
+/// `calls.c` next.
 @safe package final class VirtualClock {
-    /// The handle to pass to `program_start`.
+    /// The handle to pass to the C function `program_start`, which starts a program on this clock.
     @unsafe package let handle: OpaquePointer
 
     /// The reason why this system does not support virtual time; nil if it does.
@@ -43,15 +44,16 @@ package import CProgramTime
     ///
     /// If the clock will ever be slowed down, call this before the first program starts.
     package func setSpeed(thousandths: Int?) {
-        unsafe program_time_set_speed(handle, thousandths.map { Int64($0) } ?? -1)
+        let skipsIdleTime: Int64 = -1
+        unsafe program_time_set_speed(handle, thousandths.map { Int64($0) } ?? skipsIdleTime)
     }
 
     /// Lets the programs react to input or a signal while time is held back. Must be called before
     /// sending either.
     package func release() { unsafe program_time_release(handle) }
 
-    /// Prepares stalls of threads, which are drawn from `seed`. Must be called before the first
-    /// program starts.
+    /// Prepares *stalls*, which hold up a program's threads to provoke data races. Their lengths
+    /// and places are drawn from `seed`. Must be called before the first program starts.
     package func allowStalls(seed: UInt64) { unsafe program_time_allow_stalls(handle, seed) }
 
     /// Turns random thread stalls on or off. Has no effect without `allowStalls`.
@@ -67,7 +69,7 @@ package import CProgramTime
         unsafe program_time_obstacle(handle).map { unsafe String(cString: $0) }
     }
 
-    /// The first operation that tracing denied to a program; nil if there is none.
+    /// The first thing that a program asked for and did not get because it is traced; nil if none.
     package var tracingRefusal: String? {
         unsafe program_time_refusal(handle).map { unsafe String(cString: $0) }
     }

@@ -7,8 +7,9 @@ package import Search
 import Text
 import Workloads
 
-/// Minimal runs of real nodes: the description of a run that `TestShrinker` has found, and its
-/// repetition after the user has changed the program.
+/// Minimal runs of real nodes, which run the user's program. A *minimal run* is the smallest
+/// failing test that `TestShrinker` has found. This file describes it for the report, and repeats
+/// it after the user has changed the program.
 ///
 /// Real programs are not deterministic, so a minimal run stands for several runs with the same
 /// options and seed, of which perhaps only some failed: an *intermittent* failure.
@@ -20,7 +21,10 @@ extension MinimalRun {
     private static let validRunsForFix = 3
 
     /// Describes the first of the `failed` runs, out of `count` with the same options and seed; nil
-    /// if none failed. The run is to be repeated with the full `recovery` period.
+    /// if none failed.
+    ///
+    /// `recovery` is the original test's pause before the final reads. The search may have used a
+    /// shorter pause, but the printed command has the original one.
     init?(_ failed: [TestPool.Outcome], of count: Int, recovery: TimeSpan) throws {
         guard let shown = failed.first else { return nil }
         let (record, timeline) = try RunTimeline.read(Self.logLines(ofRunIn: shown.path))
@@ -28,18 +32,20 @@ extension MinimalRun {
         var plan = record.plan
         plan.scenario.recovery = recovery
 
+        // A run with a disturbed schedule may have hit a race that virtual time would hide.
         let usesVirtualTime = !record.isStressedInRealTime
         let arguments = (usesVirtualTime ? [] : ["--real-time"]) + plan.commandLine
 
         // If Maelstrom accepts the run, only the tester objects to it, for example to a deadlock.
         // Such a run counts as failed only with `--must-pass`.
-        let mustPass = record.exitStatus == 0
+        let isAcceptedByMaelstrom = record.exitStatus == 0
         let command = Self.testCommand(
-            arguments, isIntermittent: failed.count < count, mustPass: mustPass)
+            arguments, isIntermittent: failed.count < count, mustPass: isAcceptedByMaelstrom)
 
+        // Without a time limit, the clients operate until the run ends.
+        let operationTime = plan.scenario.workload.timeLimit ?? record.end.sinceStart
         self.init(
-            scenario: plan.scenario,
-            operationTime: plan.scenario.workload.timeLimit ?? record.end.sinceStart,
+            scenario: plan.scenario, operationTime: operationTime,
             timelineEntries: timeline.abridgedEntries, verdictReason: "\(judgement.reason).",
             command: command)
 
@@ -55,7 +61,7 @@ extension MinimalRun {
         failureKind = shown.failure ?? ""
         runCount = count
         failureCount = failed.count
-        self.failsOnlyUnderMustPass = mustPass
+        failsOnlyUnderMustPass = isAcceptedByMaelstrom
         self.usesVirtualTime = usesVirtualTime
         setEvidenceAndAdvice(from: judgement, of: record)
     }
@@ -79,7 +85,8 @@ extension MinimalRun {
     }
 
     /// Takes the evidence and the advice from the checker's counterexample, or else from the
-    /// diagnosed cause. If there is neither evidence nor a cause, observations are the evidence.
+    /// diagnosed cause. If there is neither evidence nor a cause, the evidence is the first two
+    /// *observations*: things that the tester has noticed about the run.
     private mutating func setEvidenceAndAdvice(from judgement: Judgement, of record: TestRecord) {
         if let counterexample = judgement.counterexample {
             // The timeline already shows how a lost value spread.
@@ -96,29 +103,34 @@ extension MinimalRun {
         }
     }
 
-    /// Repeats this run, which was shrunk from `plan`, with the current program. Returns the new
-    /// run if it fails; nil otherwise.
+    /// Repeats this run, which was shrunk from `fullPlan`, with the current program. Returns the
+    /// new run if it fails; nil otherwise.
     ///
     /// `isProof` is true if the failure proves the program wrong. Otherwise the small size of the
-    /// run may have caused it, and the program may still pass the full `plan`.
+    /// run may have caused it, and the program may still pass `fullPlan`.
     package func reproduceFailure(
-        _ plan: TestPlan, storingIn store: String,
+        _ fullPlan: TestPlan, storingIn store: String,
         while shouldContinue: @escaping @Sendable () -> Bool
     ) throws -> (run: MinimalRun, isProof: Bool)? {
-        let plan = planOfThisRun(shrunkFrom: plan)
+        let plan = planOfThisRun(shrunkFrom: fullPlan)
         let isIntermittent = failureCount < runCount
         let plans = Array(repeating: plan, count: isIntermittent ? Self.validRunsForFix : 1)
         let pool = TestPool(storingIn: store, mustPass: failsOnlyUnderMustPass)
+        // Runs that were stopped have no outcome.
         let outcomes = pool.run(plans, while: shouldContinue).outcomes.compactMap(\.self)
         if let obstacle = pool.obstacle { throw InputFailure("\(obstacle).") }
 
         let failed = outcomes.filter { $0.failure != nil }
         guard var newRun = try MinimalRun(failed, of: outcomes.count, recovery: scenario.recovery)
         else { return nil }
+
+        // There was no new search, so the facts about the search carry over.
         newRun.wasShrunk = wasShrunk
         newRun.wasCutShort = wasCutShort
         newRun.hypotheses = hypotheses
-        // A reproducible failure was repeated only once, so it keeps the counts of its many runs.
+
+        // A failure that occurred in each of several runs has now been repeated only once. It keeps
+        // the counts of those earlier runs.
         if isReproducible {
             newRun.runCount = runCount
             newRun.failureCount = failureCount
@@ -128,8 +140,8 @@ extension MinimalRun {
 
     /// Returns the plan with the program of `fullPlan` and the scenario of this run.
     private func planOfThisRun(shrunkFrom fullPlan: TestPlan) -> TestPlan {
-        // `changed(to:)` adapts the node names to the number of nodes. Of the new workload, it
-        // takes only the rate and the time limit, so the scenario is then set as a whole.
+        // `changed(to:)` is needed to adapt the node names to the number of nodes. It copies only a
+        // part of `scenario.workload`, so the next line sets the whole scenario.
         var plan = fullPlan.changed(to: scenario)
         plan.scenario = scenario
         plan.usesVirtualTime = usesVirtualTime

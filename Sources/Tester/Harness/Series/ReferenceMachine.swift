@@ -4,9 +4,12 @@ import Maelstrom
 
 /// A machine whose nodes are correct by construction: they share their data, and reply at once.
 ///
-/// It starts no process: one `SequentialModel` answers the requests to all nodes. A run that these
-/// nodes do not pass has too few requests to be judged, such as a broadcast run without a
-/// broadcast, or a run in which no `cas` expects the right value.
+/// A `Machine` runs the nodes' programs for the tester, and carries their input and output. This
+/// one starts no process, and only simulates time.
+///
+/// One `SequentialModel` answers the requests to all nodes. A run that these nodes do not pass has
+/// too few requests to be judged, such as a broadcast run without a broadcast, or a run in which no
+/// compare-and-set expects the right value.
 final class ReferenceMachine: Machine {
     /// The stand-in for a node's process.
     private struct Program {
@@ -15,6 +18,7 @@ final class ReferenceMachine: Machine {
         /// The replies that have not been read yet, as lines of text.
         var output: [UInt8] = []
         var isPaused = false
+        /// The way in which the process ended; nil while it is alive.
         var termination: Termination?
 
         var isRunning: Bool { !isPaused && termination == nil }
@@ -36,19 +40,24 @@ final class ReferenceMachine: Machine {
         programs[nodeIndex] = Program()
     }
 
+    /// Queues the request in `line`. Returns the number of bytes taken: all from `start` on.
     func write(_ line: [UInt8], from start: Int, to nodeIndex: Int) -> Int? {
-        if let message = try? PrintedMessage(parsing: line.dropLast()) {
+        let withoutNewline = line.dropLast()
+        if let message = try? PrintedMessage(parsing: withoutNewline) {
             programs[nodeIndex].input.append(message)
         }
         return line.count - start
     }
 
+    /// Lets the nodes in `readers` answer, and advances the time. Returns the nodes with output.
+    /// `writers` is ignored, because a write never blocks here.
     func wait(forOutputOf readers: [Int], writableAt writers: [Int], atMost limit: TimeSpan)
         -> [Int]
     {
         for index in readers where programs[index].isRunning { answerRequests(at: index) }
 
         let readersWithOutput = readers.filter { !programs[$0].output.isEmpty }
+        // Without output, the whole `limit` passes. Time advances even if `limit` is zero.
         let waitingTime =
             readersWithOutput.isEmpty ? max(limit, .microseconds(1)) : Self.responseTime
         time = time + waitingTime
@@ -64,6 +73,7 @@ final class ReferenceMachine: Machine {
         programs[nodeIndex].input = []
     }
 
+    /// Moves a node's output into `buffer`. Returns the number of bytes; nil if there are none yet.
     func read(from nodeIndex: Int, into buffer: inout [UInt8]) -> Int? {
         let count = min(buffer.count, programs[nodeIndex].output.count)
         buffer.replaceSubrange(..<count, with: programs[nodeIndex].output[..<count])
@@ -74,11 +84,15 @@ final class ReferenceMachine: Machine {
     func send(_ signal: ProgramSignal, to nodeIndex: Int) {
         let sigkill = 9
         if signal == .kill { programs[nodeIndex].termination = .killed(signal: sigkill) }
-        programs[nodeIndex].isPaused = signal == .pause
+
+        // Any other signal ends a pause.
+        programs[nodeIndex].isPaused = (signal == .pause)
     }
 
     func reap(at nodeIndex: Int, waits: Bool) -> Termination? { programs[nodeIndex].termination }
     func hasUnreadInput(_ nodeIndex: Int) -> Bool { !programs[nodeIndex].input.isEmpty }
+
+    // Without processes, nothing waits for a CPU, and there are no stacks to dump.
     func starvedCPUWait(of nodeIndex: Int) -> TimeSpan { .zero }
     func takeStacks(of nodeIndices: [Int]) -> [Int: StackDump] { [:] }
 }

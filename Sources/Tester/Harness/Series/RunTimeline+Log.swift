@@ -6,7 +6,8 @@ import Workloads
 
 /// The timeline of a run of real nodes, which a minimal run shows as one event per line.
 ///
-/// It is built from the run's log, and leaves out reads that would only distract.
+/// It is built from the run's log. A test of a set or a counter ends with a *recovery period* and
+/// then the final reads. The timeline leaves out *early* reads, which begin before that period.
 extension RunTimeline {
     /// The lines of a log that a timeline may show.
     private struct LogContents {
@@ -14,12 +15,14 @@ extension RunTimeline {
         var steps: [Step] = []
         /// The programs that have exited on their own.
         var exits: [TimelineEntry] = []
-        /// The requests, other than reads, that a node has passed on in its client's name.
+        /// The requests, other than reads, that a node has passed on to another address with the
+        /// client still named as the sender.
         var forwards: [TimelineEntry] = []
     }
 
     /// Reads the record and the timeline of a run of real nodes from the lines of its log.
     static func read(_ lines: [JSONValue]) throws -> (record: TestRecord, timeline: RunTimeline) {
+        // The first line has the test's options.
         var reader = try TestRecord.Reader(lines.first ?? .null)
         let contents = try readContents(of: lines.dropFirst(), with: &reader)
         let record = reader.record
@@ -31,15 +34,16 @@ extension RunTimeline {
         let steps = hidesReads ? withoutEarlyReads(contents.steps) : contents.steps
 
         // If a value was lost, the timeline is about that value, and omits forwarded requests.
+        // Clients number their values from 0, so a negative value gets the ordinary timeline.
         var lostValue: ValueID?
         if let lost = record.verdict.findings.firstLost, lost >= 0 { lostValue = ValueID(lost) }
         let extraEntries = lostValue == nil ? contents.forwards + contents.exits : contents.exits
 
+        let explainingMistake = record.likelyCause.map { (node: $0.node, at: $0.at) }
         let timeline = RunTimeline(
             steps, about: lostValue,
             names: (nodes: record.plan.nodeNames, services: Services.addresses),
-            extraEntries: extraEntries,
-            mistake: record.likelyCause.map { (node: $0.node, at: $0.at) })
+            extraEntries: extraEntries, mistake: explainingMistake)
         return (record, timeline)
     }
 
@@ -51,10 +55,11 @@ extension RunTimeline {
         for line in lines {
             switch try reader.read(line) {
             case .event(let event, text: _, let clientMessage)?:
-                // The body is that of a reply to a client, or else the one in the line, if any.
+                // Show the reply if a client got one; otherwise the line's own message, if any.
                 let body = clientMessage?.reply ?? line.value(at: "body")?.object
                 contents.steps.append(Step(entry: event, body: body.map(Body.init)))
             case .mistake(let mistake)? where mistake.kind == .ended:
+                // A node's program has exited.
                 contents.exits.append(TimelineEntry(mistake.at, mistake.clause))
             case .forwarded(let message)? where message.body.type != "read":
                 // For example: n1 passes it on to n0: write "n" 3
@@ -72,13 +77,14 @@ extension RunTimeline {
         return operation.action != .read
     }
 
+    /// The kind of a client's request that has not ended yet.
     private enum OpenRequest {
         case earlyRead
         case other
     }
 
-    /// Returns the steps without *early* reads, which begin before the recovery period, and without
-    /// the messages of nodes that are serving only such reads.
+    /// Returns the steps without early reads, and without the messages of nodes that are serving
+    /// only early reads.
     private static func withoutEarlyReads(_ steps: [Step]) -> [Step] {
         var isBeforeRecovery = true
         // The open requests of each node, by the operation's number.
@@ -99,7 +105,8 @@ extension RunTimeline {
                 let request = openRequests[operation.node]?.removeValue(forKey: operation.number)
                 isHidden = request == .earlyRead
             case .sent(let message):
-                // If the sender has had no requests, like a service, the receiver decides.
+                // Look at the sender's open requests. If the sender has never had a client, as with
+                // a service such as `lin-kv`, look at the receiver's.
                 let requests =
                     openRequests[message.source] ?? openRequests[message.destination] ?? [:]
                 isHidden = !requests.isEmpty && requests.values.allSatisfy { $0 == .earlyRead }

@@ -13,7 +13,7 @@ struct SequentialModel {
     private static let preconditionFailed = 22
 
     private let workload: any MaelstromWorkload
-    /// The sum of a counter, or the latest identifier.
+    /// The sum of a counter, or the latest unique ID that a `generate` request got.
     private var number = 0
     /// The elements of a set.
     private var elements: [JSONValue] = []
@@ -33,13 +33,15 @@ struct SequentialModel {
 
         reply["type"] = .string("\(request.type)_ok")
         let result = execute(request)
+        // A reply has at most one field for a result, such as `value` in a `read_ok`.
         if let field = workload.replyFieldsByType[request.type]?.first {
             reply[field.name] = result
         }
         return reply
     }
 
-    /// Returns the error for a missing register, or for a `cas` that expects another value.
+    /// Returns the error for a missing register, or for a compare-and-set (`cas`) that expects
+    /// another value; nil if the request can be executed.
     private func errorCode(for request: JSONObject) -> Int? {
         // The read of a set or a counter has no key, and never fails.
         guard ["read", "cas"].contains(request.type), let key = request["key"] else { return nil }
@@ -61,7 +63,9 @@ struct SequentialModel {
 
         // Sets and counters.
         case (.set, "read"): return .array(elements)
-        case (.set, "broadcast"), (.set, "add"): elements.append(workload.historyValue(of: request))
+        case (.set, "broadcast"), (.set, "add"):
+            let element = workload.historyValue(of: request)
+            elements.append(element)
         case (.counter, "read"): return JSONValue(number)
         case (.counter, "add"): number += field("delta").integer ?? 0
 
@@ -71,6 +75,7 @@ struct SequentialModel {
             append([offset, field("msg")], to: field("key"))
             return offset
         case (_, "poll"): return messages(from: field("offsets"))
+        // Commits are not stored, so there are none to list.
         case (_, "list_committed_offsets"): return .object(JSONObject())
 
         // Registers and transactions.
@@ -80,12 +85,14 @@ struct SequentialModel {
         case (_, "txn"):
             return .array(field("txn").arrayOrEmpty.map { execute(step: $0.arrayOrEmpty) })
 
+        // Requests such as `init`, `topology` and `commit_offsets` only need an acknowledgement.
         default: break
         }
         return .null
     }
 
-    /// Returns the messages of each log in `offsets`, such as `{"9": 2}`, from its offset on.
+    /// Answers a poll. For the `offsets` `{"9": 2}`, it returns log "9" from offset 2 on, such as
+    /// `{"9": [[2, 40], [3, 41]]}`.
     private func messages(from offsets: JSONValue) -> JSONValue {
         let requested = offsets.object?.members ?? []
         return JSONValue(
@@ -104,7 +111,7 @@ struct SequentialModel {
         switch function {
         case "r": return [function, key, values[key] ?? .null]
         case "append": append(step[2], to: key)
-        default: values[key] = step[2]
+        default: values[key] = step[2]  // A write: ["w", 7, 3]
         }
         return .array(step)
     }

@@ -1,7 +1,8 @@
 import Engine
 import Workloads
 
-/// Variants of a test for challenges that require network partitions.
+/// Variants of a test for *challenges* (the Gossip Glomers exercises) that require network
+/// partitions. A scenario's `faults` are scheduled, and its `nemesis` injects random faults.
 ///
 /// The seed decides when random partitions begin and end, and a run with too little separation
 /// proves nothing. There are two searches for a suitable seed:
@@ -24,8 +25,9 @@ extension TestPlan {
         return plan
     }
 
-    /// The first seed, from this plan's own, with which random partitions separate nodes for as
-    /// long as the challenge requires; nil if it requires none, or if no seed is found.
+    /// The first seed, counting up from this plan's seed, with which random partitions separate
+    /// nodes for `minSeparation`. It is nil if the challenge requires no partitions, if the test
+    /// has no random partitions or is too short for that separation, or if no seed is found.
     var seedThatCanBeJudged: UInt64? {
         guard requiresPartitions, scenario.nemesis.families.contains(.partition),
             let limit = scenario.workload.timeLimit, limit > ChallengeRules.minSeparation
@@ -45,7 +47,7 @@ extension TestPlan {
     }
 
     /// The same test with partitions as its only faults, and a seed with which they separate nodes
-    /// until the clients stop; nil unless `requiresPartitions`.
+    /// until the clients stop; nil if the challenge requires no partitions, or no seed is found.
     package var partitioned: TestPlan? {
         guard requiresPartitions else { return nil }
         var plan = withoutFaults
@@ -58,9 +60,10 @@ extension TestPlan {
         for offset in 0..<Self.seedCountForFinalSeparation {
             probe.scenario.seed = scenario.seed &+ offset
 
-            // Run the test with correct nodes, and see if it has such a separation.
+            // Run the test with correct, built-in nodes, to see which partitions this seed gives.
             guard let record = probe.referenceRecord else { continue }
-            if record.lacksPartitions { continue }
+            let hasLongFinalSeparation = !record.lacksPartitions
+            guard hasLongFinalSeparation else { continue }
 
             plan.scenario.seed = probe.scenario.seed
             return plan

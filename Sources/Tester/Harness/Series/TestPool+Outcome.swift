@@ -1,13 +1,16 @@
 package import Engine
 
-/// The results that a pool keeps of its runs.
+/// The results that a pool of concurrent test runs keeps of each run.
 ///
 /// A run is *valid* if Maelstrom would accept it. It *passes* only if there is also no `Objection`
 /// to it, such as a deadlock. With `--must-pass`, a valid run with an objection counts as failed.
+///
+/// A run may be judged in a *challenge*: an exercise, such as `3d`, that prescribes the test's
+/// conditions and may limit messages and latency.
 extension TestPool {
     /// A proven mistake or an exceeded limit, which Maelstrom's verdict need not show.
     package struct Objection: Hashable, Sendable {
-        /// The kind for exceeded limits.
+        /// The `kind` of the objection that a run exceeds the limits of a challenge.
         static let exceededLimitsKind = "too costly or slow"
 
         /// The kind in a few words, such as `deadlock`. It is equal for runs with the same mistake.
@@ -22,18 +25,19 @@ extension TestPool {
     /// The result of one run.
     package struct Outcome: Hashable, Sendable {
         package let seed: UInt64
-        /// The exit status that the run alone would have had.
+        /// The exit status that a command with only this run would have had; 0 for success.
         package let exitStatus: Int32
         /// The kinds of failure in a few words, the most important first; empty for a valid run,
         /// unless it must pass and does not.
         package let failures: [String]
         /// The folder of the run.
         package let path: String
-        /// The idle time that virtual time skipped.
+        /// The idle time that was skipped. In *virtual time*, the clock jumps while nodes sleep.
         package var skippedTime = TimeSpan.zero
         /// The reason for falling back from virtual to real time; nil if there was no fallback.
         package var virtualTimeObstacle: String?
-        /// True if the run was under stress, and must be repeated in real time.
+        /// True if the run had a deliberately disturbed schedule, and took real time. Repetitions
+        /// then need real time too, because virtual time may hide a race condition.
         package var isStressedInRealTime = false
         /// A line from the standard error of a node that never got ready, or else the reason why
         /// the run could not start or continue, such as a request that got no reply.
@@ -44,14 +48,14 @@ extension TestPool {
         package var faultFamilies: [Nemesis.Family] = []
         /// True if the challenge requires partitions, and the run has not had them.
         package var lacksPartitions = false
-        /// The result in the challenge that was named; nil for none.
+        /// The result in the challenge that the user named; nil if the user named none.
         package var challengeResult: ChallengeResult?
         /// The reasons why the run is not judged in its challenge.
         package var reasonsNotJudged: [ChallengeVerdict.Gap] = []
-        /// True if the replies prove the nodes wrong, whatever size of test they are meant for.
+        /// True if the replies are wrong in a way that no short run or small cluster excuses.
         var hasConclusiveAnomaly = false
 
-        /// The most important kind of failure; nil for a valid run.
+        /// The most important kind of failure; nil if the run has not failed.
         package var failure: String? { failures.first }
 
         /// True if the run is valid, has no objection, and has passed its challenge if it has one.
@@ -62,8 +66,8 @@ extension TestPool {
         /// False if the program did not even start.
         package var hasStarted: Bool { failure != TestRecord.neverReadyKind }
 
-        /// False if the program did not start, or if the run only exceeds limits, which do not
-        /// apply to smaller runs.
+        /// True if a search for a smaller failing run makes sense. It does not if the program did
+        /// not start, or if the run only exceeds limits, which do not apply to smaller runs.
         package var canBeShrunk: Bool {
             hasStarted && objection?.kind != Objection.exceededLimitsKind
         }
@@ -76,17 +80,20 @@ extension TestPool.Outcome {
     package init(_ run: TestRun, mustPass: Bool) {
         let record = run.record
         let path = run.store.path
-        let errorLine = Self.startupErrorLine(of: record, in: path) ?? record.failure
+        let reasonForAbort = record.failure
+        let errorLine = Self.startupErrorLine(of: record, in: path) ?? reasonForAbort
         let objection = record.objection
         let judgement = record.judgement
 
         let exitStatus: Int32
         let failures: [String]
-        if mustPass, record.exitStatus == 0, let objection {
+        let maelstromStatus = record.exitStatus
+        let isValid = maelstromStatus == 0
+        if mustPass, isValid, let objection {
             exitStatus = 1
             failures = [objection.failure]
         } else {
-            exitStatus = record.exitStatus
+            exitStatus = maelstromStatus
             failures = record.failureKinds
         }
 
@@ -105,7 +112,8 @@ extension TestPool.Outcome {
     /// Returns a line from the standard error of the first node that has one, if the nodes never
     /// got ready; nil otherwise.
     private static func startupErrorLine(of record: TestRecord, in folder: String) -> String? {
-        let neverGotReady = record.failure != nil && record.eventCount == 0
+        let wasAborted = record.failure != nil
+        let neverGotReady = wasAborted && record.eventCount == 0
         guard neverGotReady else { return nil }
 
         for node in record.plan.nodeNames {

@@ -4,10 +4,11 @@ import Files
 import Platform
 import Synchronization
 
-/// Concurrent runs of real nodes, each on its own thread.
+/// Runs tests of the user's program concurrently. A *plan* has the options of one run, and a
+/// *batch* is the plans of one call to `run`.
 ///
-/// In virtual time a run is CPU-bound, so there is one run per CPU. In real time, runs mostly
-/// sleep, so all run at once.
+/// In *virtual time*, the clock jumps ahead while the nodes sleep. Such a run is CPU-bound, so
+/// there is one run per CPU. In real time, runs mostly sleep, so all run at once.
 ///
 /// Virtual time relies on *tracing* the nodes' system calls, which does not work for every program.
 /// The pool learns that from its runs:
@@ -17,7 +18,7 @@ import Synchronization
 /// * Once the nodes have got ready only without tracing, later runs start untraced
 ///   (`reasonForRealTime`).
 ///
-/// In a *low-priority* run, which shrinking may ask for, the nodes have a low scheduling priority.
+/// In a *low-priority* run, the nodes have a low scheduling priority.
 package final class TestPool: Sendable {
     /// The state that the threads share.
     private struct SharedState {
@@ -94,8 +95,8 @@ package final class TestPool: Sendable {
     /// Runs all `plans` concurrently. Stops early when `shouldContinue`, which is called on several
     /// threads, returns false.
     ///
-    /// Returns the outcomes in the order of the plans, with nil for unfinished runs, and the p99
-    /// lateness of the machine's timers.
+    /// Returns the outcomes in the order of the plans, with nil for unfinished runs. `lateness`
+    /// shows how busy the machine was: it is the 99th percentile of the delay of its timers.
     package func run(
         _ plans: [TestPlan], while shouldContinue: @escaping @Sendable () -> Bool
     ) -> (outcomes: [Outcome?], lateness: Duration) {
@@ -122,8 +123,8 @@ package final class TestPool: Sendable {
         while batch.shouldContinue(), obstacle == nil, let index = batch.takeNextIndex() {
             let plan = batch.plans[index]
             if isVirtualTime && !plan.usesVirtualTime {
-                // A real-time run mostly sleeps, so it gets its own thread. Such runs do not all
-                // start at once, because the workers stop for each virtual-time plan between them.
+                // This batch has only one worker per CPU. A real-time run mostly sleeps, so it gets
+                // its own thread, and the worker goes on to the next plan.
                 batch.startThread(named: "run \(index) in real time") {
                     self.perform(plan, at: index, of: batch)
                 }
@@ -133,8 +134,8 @@ package final class TestPool: Sendable {
         }
     }
 
-    /// Runs a plan, and stores its outcome in the batch. If the result cannot be trusted, starts a
-    /// rerun in its place.
+    /// Runs a plan, and stores its outcome in the batch. If tracing or a busy machine may have
+    /// spoiled the result, starts a *rerun* in its place.
     private func perform(_ plan: TestPlan, at index: Int, of batch: Batch) {
         var plan = plan
         if let reason = reasonForRealTime { plan = plan.untraced(because: reason) }
@@ -146,10 +147,10 @@ package final class TestPool: Sendable {
             return
         }
 
-        // A rerun is due either to tracing, and its plan then gives the reason, or to a busy
-        // machine. In the second case, a low-priority run is discarded instead.
-        let isRerunForLoad = rerun.plan.reasonForRealTime == nil
-        if plan.isLowPriority && isRerunForLoad {
+        // A low-priority run that a busy machine has spoiled is discarded, not repeated. Only a
+        // rerun that is due to tracing has a `reasonForRealTime`.
+        let wasMachineBusy = rerun.plan.reasonForRealTime == nil
+        if plan.isLowPriority && wasMachineBusy {
             shared.withLock { $0.wasBusy = true }
             return
         }
@@ -177,7 +178,7 @@ package final class TestPool: Sendable {
         return max(.zero, overruns[overruns.count * 99 / 100])
     }
 
-    /// Runs `plan` to its end; nil if the run could not start, or was stopped.
+    /// Runs `plan` to its end; nil if the run could not start, was stopped, or could not be stored.
     private func finishedRun(of plan: TestPlan, while shouldContinue: () -> Bool) -> TestRun? {
         do {
             let run = try TestRun(plan, storingIn: store)
@@ -189,10 +190,12 @@ package final class TestPool: Sendable {
             }
             if run.record.isPartial || run.store.failure != nil { return nil }
 
-            if run.record.virtualTimeObstacle != nil { shared.withLock { $0.hasFallenBack = true } }
+            let hasFallenBack = run.record.virtualTimeObstacle != nil
+            if hasFallenBack { shared.withLock { $0.hasFallenBack = true } }
 
             // If the nodes got ready in an untraced rerun, later runs skip the traced attempt.
-            if let reason = plan.reasonForRealTime, run.record.failure == nil {
+            let wasAborted = run.record.failure != nil
+            if let reason = plan.reasonForRealTime, !wasAborted {
                 shared.withLock { $0.reasonForRealTime = reason }
             }
             return run

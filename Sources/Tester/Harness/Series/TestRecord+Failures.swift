@@ -3,23 +3,32 @@ import Engine
 import Formats
 import Workloads
 
-/// The ways in which runs fail, by which they are counted and shrunk.
+/// The ways in which test runs fail. Failed runs are counted by them, and *shrinking* searches for
+/// a smaller run that fails in the same way.
 ///
 /// A *kind* of failure is a few words without the details of one run, such as `a wrong sum` or
 /// `no answer to any read`. Two runs fail in the same way if they share a kind.
+///
+/// An *anomaly* is a wrong result that the checker finds in the clients' replies. A *mistake* is
+/// wrong behaviour that the tester finds in a node, such as a deadlock.
 extension TestRecord {
     /// The kind of failure of a program that does not even start.
     static let neverReadyKind = "nodes did not get ready"
 
+    private var isAcceptedByMaelstrom: Bool { exitStatus == 0 }
+
+    /// True if the run could not start or continue.
+    private var wasAborted: Bool { failure != nil }
+
     /// The kinds of failure, the most important first; empty for a valid run.
     var failureKinds: [String] {
-        if exitStatus == 0 { return [] }
+        if isAcceptedByMaelstrom { return [] }
 
-        // `failure` says why the run could not start or continue.
-        if failure != nil {
+        if wasAborted {
+            if eventCount == 0 { return [Self.neverReadyKind] }
+
             // Only a storm of messages aborts a run midway and still leaves a complete log.
-            let wasAbortedMidway = eventCount > 0
-            return [wasAbortedMidway ? "a message storm" : Self.neverReadyKind]
+            return ["a message storm"]
         }
         if !nodeExits.isEmpty { return ["a node ended by itself"] }
 
@@ -29,11 +38,15 @@ extension TestRecord {
         if !verdict.isAvailable { kinds.append("too many failed requests") }
 
         if verdict.validity == .invalid { return kinds }
+
+        // The run is neither valid nor invalid: the checker could not decide.
         return kinds.isEmpty ? ["no clear verdict"] : kinds.map { "\($0), no clear verdict" }
     }
 
-    /// Returns the checker's own kind of failure, preceded by a variant with the likely cause if
-    /// there is one. If the checker names no kind, returns the types of the forbidden anomalies.
+    /// Returns the checker's own kind of failure. For two likely causes, a more specific kind comes
+    /// first: `["a wrong sum (a change was written over)", "a wrong sum"]`.
+    ///
+    /// If the checker names no kind, returns the types of the anomalies that make the run invalid.
     private func failureKinds(foundByChecker findings: Findings) -> [String] {
         guard let kind = findings.failureKind else {
             return findings.anomalies.filter(\.isForbidden).map(\.type)
@@ -47,14 +60,14 @@ extension TestRecord {
 
     /// The reason why the run does not pass, whatever Maelstrom's verdict is; nil if there is none.
     ///
-    /// It is the `defect`, a clause that proves the nodes broken. In a valid run without one, it is
-    /// an exceeded limit of a challenge, such as on latency.
+    /// 1. The run has a `defect`: a clause that describes a proven fault of the program.
+    /// 2. The run is valid, but exceeds a limit, such as on latency, of a *challenge* (exercise).
     var objection: TestPool.Objection? {
         if let defect { return TestPool.Objection(kind: kind(ofDefect: defect), text: defect) }
 
-        guard exitStatus == 0, !judgement.exceededLimits.isEmpty else { return nil }
+        guard isAcceptedByMaelstrom, !judgement.exceededLimits.isEmpty else { return nil }
 
-        // The decisive results are those of the challenges of which the run must pass one.
+        // Name the run's own challenge or, if it has none, all whose limits are meant for it.
         let challengeNames = judgement.decisiveResults.map(\.name).joined(separator: " and ")
         return TestPool.Objection(
             kind: TestPool.Objection.exceededLimitsKind,
@@ -75,8 +88,8 @@ extension TestRecord {
     /// True if the replies have an anomaly that neither a short run nor a small cluster excuses.
     ///
     /// A crash or a time-out is no proof: a node may rely on the size of its challenge's cluster.
-    /// An anomaly that later operations could disprove (not `isCertain`) counts only in a run
-    /// without time-outs, and without mistakes other than those that a rule has inferred.
+    /// An anomaly that later operations could disprove (not `isCertain`) counts only if the run
+    /// went smoothly: no request timed out, and any mistakes were only inferred, not observed.
     var hasConclusiveAnomaly: Bool {
         guard isJudged else { return false }
 
@@ -94,20 +107,24 @@ extension TestRecord {
     /// This concerns `lin-kv` and transactions. The other workloads with shared data are judged by
     /// final reads, which follow a recovery period.
     var mayFailForLackOfTime: Bool {
-        guard plan.workload.kind == .register, isJudged else { return false }
-        guard verdict.findings.worstForbiddenAnomaly == nil else { return false }
+        let isLinKVOrTransactions = plan.workload.kind == .register
+        guard isLinKVOrTransactions, isJudged else { return false }
+
+        // More time would not excuse a wrong reply.
+        let hasWrongReply = verdict.findings.worstForbiddenAnomaly != nil
+        if hasWrongReply { return false }
 
         let hasUnansweredType = !verdict.typesWithoutSuccess.isEmpty
         return hasUnansweredType || mistakesToReport.first?.kind == .noReplication
     }
 
     /// True if the run had a disturbed schedule (*stress*) and took real time, although its program
-    /// could have run in virtual time. It may have hit a race condition that virtual time hides, so
-    /// it is repeated in real time.
+    /// could have run in virtual time, which skips idle periods. The run may have hit a race
+    /// condition that virtual time hides, so it is repeated in real time.
     var isStressedInRealTime: Bool {
         let tookRealTime = skippedTime == .zero
         let wasForcedIntoRealTime = virtualTimeObstacle != nil
-        return plan.isStressed && tookRealTime && !wasForcedIntoRealTime && failure == nil
+        return plan.isStressed && tookRealTime && !wasForcedIntoRealTime && !wasAborted
     }
 
     /// True if the log that was read lacks its last line.

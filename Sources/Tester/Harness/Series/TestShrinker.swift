@@ -14,6 +14,9 @@ import Workloads
 /// candidate is run with several seeds.
 ///
 /// Only runs that a correct node passes are tried, so that a minimal run can confirm a fix.
+///
+/// A scenario's *recovery period* is the pause after the clients' requests, in which the nodes can
+/// catch up before the last reads.
 package struct TestShrinker: Sendable {
     /// A scenario with its seed, and a run of it that failed in the same way.
     private struct Reproduction {
@@ -27,9 +30,10 @@ package struct TestShrinker: Sendable {
     private static let seedsPerRound: UInt64 = 100
     /// The number of runs that confirm a single failure, since real programs are not deterministic.
     private static let confirmationRunCount = 3
-    /// The maximum number of such confirmations for one list of candidates.
+    /// The maximum number of failures that are confirmed for one list of candidates.
     private static let maxConfirmations = 2
-    /// The maximum number of seeds with which the final runs are tried.
+    /// The maximum number of seeds for the *final runs*, which measure how often the smallest
+    /// scenario fails.
     private static let finalSeedCount = 3
     /// The number of final runs for each of these seeds.
     private static let finalRunCount = 10
@@ -37,6 +41,7 @@ package struct TestShrinker: Sendable {
     private static let maxPrograms = 40
     /// The shortened recovery period that is used while shrinking.
     private static let quickRecovery = TimeSpan.seconds(4)
+    /// The real time after which the search begins no new attempt.
     private static let timeout = Duration.seconds(80)
 
     /// The plan of the recorded run, with the options for all new runs.
@@ -53,7 +58,8 @@ package struct TestShrinker: Sendable {
     /// The reason why nothing can be run; nil if it can.
     package var reasonForNoRuns: String? { pool.obstacle }
 
-    /// The reason why the nodes are no longer traced; nil while they are.
+    /// The reason why new runs cannot use *virtual time*, which skips idle periods by tracing the
+    /// nodes; nil while the nodes are traced.
     package var reasonForRealTime: String? { pool.reasonForRealTime }
 
     /// The reason why a search that was not stopped has found no minimal run, as a clause.
@@ -62,8 +68,8 @@ package struct TestShrinker: Sendable {
         return pool.wasBusy ? "the machine was too busy" : "no new run failed in the same way"
     }
 
-    /// Creates a shrinker for `record`; nil if that run is valid and has no defect, or if its
-    /// program is unknown. New runs are stored in `store`.
+    /// Creates a shrinker for `record`; nil if that run has no failure to reproduce, or if its
+    /// program is unknown. New runs are stored in the folder `store`.
     package init?(_ record: TestRecord, storingIn store: String, isLowPriority: Bool = false) {
         // A run that Maelstrom calls valid is shrunk if it has a *defect*: a proven mistake. New
         // runs are then judged as with `--must-pass`, and fail as in `not passed (deadlock)`.
@@ -76,10 +82,13 @@ package struct TestShrinker: Sendable {
         // A small run has less evidence against a wrong diagnosis, so it may suggest only the
         // mistakes of the recorded run.
         plan.allowedHypotheses = Set(record.mistakes.map(\.kind))
+
+        // A run with a disturbed schedule may have hit a race that virtual time would hide.
         plan.usesVirtualTime = !record.isStressedInRealTime
         plan.isLowPriority = isLowPriority
-        // A run may stop at its first anomaly, unless later operations, such as the final reads,
-        // can disprove the anomaly that is sought.
+
+        // A run may stop at its first wrong result (anomaly), unless later operations can disprove
+        // the anomaly that is sought. If none is sought, as after a crash, it may stop early too.
         let soughtAnomaly = record.verdict.findings.worstForbiddenAnomaly
         plan.failsFast = soughtAnomaly?.isCertain ?? true
 
@@ -89,7 +98,7 @@ package struct TestShrinker: Sendable {
         pool = TestPool(storingIn: store, mustPass: isValidWithDefect)
     }
 
-    /// Puts all new runs under stress, even if the recorded run was not.
+    /// Disturbs the schedule of all new runs to provoke races, even if the recorded run was calm.
     package mutating func addStress() { plan.isStressed = true }
 
     /// Returns the minimal run; nil if no new run failed. If the search is stopped, returns the
@@ -156,8 +165,10 @@ package struct TestShrinker: Sendable {
         smallest.recovery = min(smallest.recovery, Self.quickRecovery)
         var latestFailure: TestPool.Outcome?
 
-        // Failures that are rare need more seeds.
-        for round in 0..<Self.maxRounds where isInTime() && (round == 0 || isLong(smallest)) {
+        for round in 0..<Self.maxRounds where isInTime() {
+            // A rare failure needs more seeds, so try further rounds while the run is still long.
+            guard round == 0 || isLong(smallest) else { continue }
+
             smallest = smallest.shrunk(while: isInTime) { candidates in
                 guard let found = firstFailing(of: candidates, round: round, while: shouldContinue)
                 else { return nil }
@@ -177,6 +188,7 @@ package struct TestShrinker: Sendable {
         of candidates: [Scenario], round: UInt64,
         while shouldContinue: @escaping @Sendable () -> Bool
     ) -> Reproduction? {
+        // All candidates get the same number of seeds. Later rounds get twice as many.
         let seedCountOfFirstRound = candidates.map(Self.seedCount).min() ?? 1
         let seedCount = round == 0 ? seedCountOfFirstRound : 2 * seedCountOfFirstRound
 
@@ -210,7 +222,8 @@ package struct TestShrinker: Sendable {
         of candidates: [Scenario], round: UInt64, seedCount: Int,
         while shouldContinue: @escaping @Sendable () -> Bool
     ) -> [[Reproduction]] {
-        // Each candidate contributes `seedCount` consecutive trials, or none.
+        // A trial is a candidate with one seed. Each candidate has `seedCount` trials or none, so
+        // with 3 seeds, outcomes 0 to 2 belong to one candidate, and 3 to 5 to the next.
         let trials = candidates.flatMap { makeTrials(of: $0, round: round, seedCount: seedCount) }
         let outcomes = run(trials, while: shouldContinue)
 
@@ -226,18 +239,19 @@ package struct TestShrinker: Sendable {
         return failuresByCandidate
     }
 
-    /// Returns the number of seeds to try for a candidate. Short runs get more seeds.
+    /// Returns the number of seeds to try for a candidate. A run gets more seeds if it is short,
+    /// and its workload does not end with reads after the recovery period.
     private static func seedCount(for scenario: Scenario) -> Int {
         let length = (scenario.workload.timeLimit ?? .zero) + scenario.recovery
         let isShort = !scenario.workload.hasFinalReads && length <= .seconds(12)
         return isShort ? 9 : 3
     }
 
-    /// Returns the *trials* of `candidate`: its copies with `seedCount` seeds of this round. There
-    /// are none if correct nodes pass it with too few seeds.
+    /// Returns `seedCount` copies of `candidate`, each with another seed of this round. Returns
+    /// none if it cannot find that many seeds with which correct nodes pass.
     private func makeTrials(of candidate: Scenario, round: UInt64, seedCount: Int) -> [Scenario] {
         let firstSeed = candidate.seed &+ round * Self.seedsPerRound
-        let trials = passable(candidate.seeded(firstSeed), count: seedCount)
+        let trials = passableCopies(of: candidate.seeded(firstSeed), count: seedCount)
         return trials.count == seedCount ? trials : []
     }
 
@@ -264,7 +278,8 @@ package struct TestShrinker: Sendable {
 
         // The search may have picked a seed that seldom fails.
         var best: [TestPool.Outcome] = []
-        for seeded in passable(scenario, count: Self.finalSeedCount) where shouldContinue() {
+        let seededCopies = passableCopies(of: scenario, count: Self.finalSeedCount)
+        for seeded in seededCopies where shouldContinue() {
             let outcomes = finalRuns(of: seeded, while: shouldContinue)
             let failsMoreOften = outcomes.count(where: failsAlike) > best.count(where: failsAlike)
             if best.isEmpty || failsMoreOften { best = outcomes }
@@ -285,9 +300,9 @@ package struct TestShrinker: Sendable {
 
     // MARK: Runs
 
-    /// Returns `scenario` with up to `count` seeds, from its own seed on, with which correct nodes
-    /// pass it. There are none if it changes a time limit that must be kept.
-    private func passable(_ scenario: Scenario, count: Int) -> [Scenario] {
+    /// Returns up to `count` copies of `scenario` that correct nodes pass, with seeds from its own
+    /// seed on. Returns none if `scenario` changes a time limit that must be kept.
+    private func passableCopies(of scenario: Scenario, count: Int) -> [Scenario] {
         let hasOtherTimeLimit = scenario.workload.timeLimit != plan.scenario.workload.timeLimit
         if keepsTimeLimit && hasOtherTimeLimit { return [] }
 
@@ -295,7 +310,8 @@ package struct TestShrinker: Sendable {
         var found: [Scenario] = []
         for offset in 0..<maxAttempts where found.count < count {
             let seeded = scenario.seeded(scenario.seed &+ offset)
-            if plan.changed(to: seeded).reasonWhyCorrectNodesFail == nil { found.append(seeded) }
+            let correctNodesPass = plan.changed(to: seeded).reasonWhyCorrectNodesFail == nil
+            if correctNodesPass { found.append(seeded) }
         }
         return found
     }
@@ -324,8 +340,8 @@ package struct TestShrinker: Sendable {
 // MARK: Reading the recorded run
 
 extension TestShrinker {
-    /// Creates a shrinker for the run in the folder `path`. Also returns nil if `shouldContinue`
-    /// returns false before the log is read.
+    /// Creates a shrinker for the run in the folder `path`; nil if the run has no failure to
+    /// reproduce, its program is unknown, or `shouldContinue` returns false while the log is read.
     package init?(
         likeRunIn path: String, storingIn store: String, isLowPriority: Bool = false,
         while shouldContinue: () -> Bool
@@ -353,7 +369,8 @@ extension TestShrinker {
 }
 
 extension Scenario {
-    /// Returns true if shrinking `other` to this scenario has changed its size or its conditions.
+    /// Returns true if shrinking `other` to this scenario has changed its size, its scheduled
+    /// `faults`, its random faults (`nemesis`) or its network.
     fileprivate func isReduced(from other: Scenario) -> Bool {
         nodeCount < other.nodeCount || workload.rate < other.workload.rate
             || workload.timeLimit != other.workload.timeLimit || faults != other.faults

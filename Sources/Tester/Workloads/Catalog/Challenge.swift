@@ -16,7 +16,7 @@ package struct Challenge: Sendable {
     var rate = 1_000.0
     /// The mean latency between nodes, in milliseconds.
     var latencyMilliseconds = 0
-    /// True if the nemesis partitions the network.
+    /// True if Maelstrom's *nemesis*, which injects random faults, partitions the network.
     var hasPartitions = false
     /// The limits on messages and latency; nil if there are none.
     package var limits: ChallengeLimits?
@@ -51,7 +51,7 @@ package struct Challenge: Sendable {
         Challenge(name: "5b", workload: KafkaWorkload(), nodeCount: 2, clientsPerNode: 2),
         Challenge(name: "5c", workload: KafkaWorkload(), nodeCount: 2, clientsPerNode: 2),
         transactions("6a", nodeCount: 1, model: "read-uncommitted"),
-        // The page has two commands. This is the second, which adds requirements to the first.
+        // The page of 6b has two commands. This is the second, which requires more than the first.
         transactions("6b", nodeCount: 2, model: "read-uncommitted", hasPartitions: true),
         transactions("6c", nodeCount: 2, model: "read-committed", hasPartitions: true),
     ]
@@ -68,7 +68,8 @@ package struct Challenge: Sendable {
     /// Returns the challenge called `name`; nil if there is none.
     package static func named(_ name: String) -> Challenge? { all.first { $0.name == name } }
 
-    /// True if nodes must pass a run with partitions.
+    /// True if nodes must pass a run with partitions. The command of 3d has no partitions, but that
+    /// challenge asks for a second run with them.
     package var requiresPartitions: Bool {
         let needsSecondRunWithPartitions = limits?.needsSecondRun ?? false
         return hasPartitions || needsSecondRunWithPartitions
@@ -81,7 +82,7 @@ package struct Challenge: Sendable {
         return ChallengeRules(required, limits: limits)
     }
 
-    /// The scenario of the challenge.
+    /// The cluster, load, network and faults that the challenge's command describes.
     package var scenario: Scenario {
         var scenario = Scenario.maelstromDefault
         scenario.nodeCount = nodeCount

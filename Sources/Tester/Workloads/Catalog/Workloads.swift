@@ -1,6 +1,9 @@
-/// The workloads that can be judged.
+/// The workloads that the tester can run and judge.
+///
+/// As in the Maelstrom test suite, a *workload*, such as `broadcast`, defines the requests that
+/// clients send to the nodes, and the rules by which the replies are checked.
 package enum Workloads {
-    /// All workloads, in the order of the challenges that use them.
+    /// All workloads, in the order of the Gossip Glomers challenges that use them.
     package static let all: [any MaelstromWorkload] = [
         EchoWorkload(), UniqueIDsWorkload(), BroadcastWorkload(), GSetWorkload(),
         CounterWorkload.growOnly, CounterWorkload.positiveNegative, KafkaWorkload(),

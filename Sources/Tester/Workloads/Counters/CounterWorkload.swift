@@ -11,8 +11,11 @@ package struct CounterWorkload: MaelstromWorkload {
     package let replyFieldsByType: [String: [ReplyField]] = [
         "read": [("value", .integer)], "add": [],
     ]
+    /// The kinds from which each request is drawn uniformly. `.call(0...4)` is an `add` whose delta
+    /// is drawn from that range.
     package let requestKinds: [RequestKind]
     package let kind = WorkloadKind.counter
+    /// An error reply does not prove that an addition had no effect.
     package let hasDefiniteErrors = false
     package let replicationAdvice =
         "Tell the other nodes, or keep the sum in a service such as lin-kv."
@@ -26,7 +29,8 @@ package struct CounterWorkload: MaelstromWorkload {
     package static let growOnly = CounterWorkload(
         name: "g-counter", requestKinds: [.read, .read, .call(0...4)])
 
-    /// Returns true if a history with `operation` may be of this workload.
+    /// Returns true if `operation` fits this workload. This serves to guess the workload of a
+    /// *history*, which is the list of a run's operations.
     package func recognizes(_ operation: HistoryOperation) -> Bool {
         guard supportsRequest(of: operation) else { return false }
 
@@ -50,8 +54,8 @@ package struct CounterWorkload: MaelstromWorkload {
     }
 }
 
-/// Maelstrom's counter checker. Only final reads count: each must be the sum of all successful
-/// additions, plus any subset of the indeterminate additions.
+/// Maelstrom's counter checker. Only the *final* reads, which end a run, count: each must be the
+/// sum of all successful additions, plus any subset of the indeterminate additions.
 ///
 /// An addition is *indeterminate* if the client did not learn its outcome. After a successful +3
 /// and an indeterminate +2, a final read may return 3 or 5.
@@ -68,13 +72,14 @@ private struct CounterChecker: HistoryChecker {
     /// The final reads, whose values may be too large for an `Int`.
     var finalReads: [HistoryOperation] = []
 
+    /// Records an operation. It returns no mistake, because reads are judged only at the end.
     mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         let delta = operation.function == "add" ? (operation.request.integer ?? 0) : 0
         switch operation.outcome {
         case .ok:
             certainSum += delta
             if operation.function == "read", operation.isFinal { finalReads.append(operation) }
-        case .indeterminate, .open:
+        case .indeterminate, .open:  // An open operation has not ended.
             if delta != 0 { indeterminateDeltas.append(delta) }
         case .failed:
             break
@@ -98,6 +103,7 @@ private struct CounterChecker: HistoryChecker {
             return !acceptable.contains { range in range.contains(sum) }
         }
 
+        // These are the fields of Maelstrom's own results.
         let results: JSONObject = [
             "errors": wrongReads.isEmpty ? .null : .array(wrongReads.map(\.result)),
             "final-reads": .array(finalReads.map(\.result)),
@@ -125,6 +131,7 @@ private struct CounterChecker: HistoryChecker {
         let evidence = finalReads.prefix(4).map {
             $0.evidence("read \($0.result) in its final read")
         }
+        // `isCertain: false` means that later operations could still disprove the anomaly.
         let anomaly = Anomaly(
             workloadName, summary: reason, evidence: evidence.inHistoryOrder, isCertain: false)
         return Findings(

@@ -8,20 +8,23 @@ import Text
 ///     {"type": "echo", "echo": "Please echo 35"}  →  {"type": "echo_ok", "echo": "Please echo 35"}
 package struct EchoWorkload: MaelstromWorkload {
     package let name = "echo"
+    /// The nodes share no data.
     package let kind = WorkloadKind.independent
     package let replyFieldsByType: [String: [ReplyField]] = ["echo": [("echo", .anything)]]
-    /// Each request has a random number from this range in its string.
+    /// There is one kind of request: a `.call` with a random number for its string.
     package let requestKinds: [RequestKind] = [.call(0...127)]
 
     package init() {}
 
     package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients {
         StatelessClients { action in
+            // Every action is a `.call`, so the 0 is only a fallback.
             let number = if case .call(let number) = action { number } else { 0 as Int32 }
             return ClientRequest("echo", [("echo", .string("Please echo \(number)"))])
         }
     }
 
+    /// Returns the result that the *history*, the list of all operations, keeps: the whole reply.
     package func historyValue(of reply: JSONObject, to request: JSONObject) -> JSONValue {
         .object(reply)
     }
@@ -36,6 +39,7 @@ private struct EchoChecker: HistoryChecker {
     /// The requests that were refused, or got a wrong echo.
     private var errors: [HistoryOperation] = []
 
+    /// Records an operation, and returns the node's mistake if it echoed something else.
     mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         switch operation.outcome {
         case .ok:
@@ -49,6 +53,7 @@ private struct EchoChecker: HistoryChecker {
             errors.append(operation)
             return nil
         case .indeterminate, .open:
+            // The client has not learned the outcome, so there is nothing to compare.
             return nil
         }
     }
@@ -62,6 +67,7 @@ private struct EchoChecker: HistoryChecker {
         let reason = "\(errors.count.withNoun("echo")) did not come back as sent"
         let evidence = errors.prefix(4).map(Self.evidence)
         let anomaly = Anomaly("echo", summary: reason, evidence: evidence, advice: Self.advice)
+        // Each error is listed in the form of Maelstrom's own results.
         let errorResults = errors.map { error -> JSONValue in
             ["Expected a message with :echo", error.request, "But received", error.result]
         }

@@ -10,6 +10,10 @@ import Maelstrom
 ///     poll      reads from the client's positions on, and then commits the offsets that it read
 ///     assign    chooses the keys that the client polls
 ///     crash     makes the client start anew, without keys or positions
+///
+/// `begin` returns an operation's description for the test's log, and its first step. `receive`
+/// returns the next step after each reply: `.send` a further request, or `.succeed` with a result.
+/// In the *final phase*, at the end of a run, each client tries to read every log to its end.
 struct KafkaClients: WorkloadClients {
     private struct Client {
         /// The next offset to poll of each assigned key.
@@ -30,7 +34,7 @@ struct KafkaClients: WorkloadClients {
 
     /// A send or a poll that has been drawn at random.
     private struct DrawnOperation {
-        /// The slot of its key in `keys`.
+        /// The index of its key in `keys`, the pool of the keys in use.
         let slot: Int
         let isSend: Bool
     }
@@ -41,16 +45,18 @@ struct KafkaClients: WorkloadClients {
     private var clients: [Client]
     /// The keys in use. Each is in a *slot*, where a fresh key replaces it after some sends.
     private var keys: KeyPool
+    /// The highest offsets that any client has sent and polled.
     private var progress = KafkaProgress()
     private var random: RandomStream
     /// A send or a poll that comes after the assignment of its key.
     private var postponed: DrawnOperation?
+    /// The time from which the next operation, of any client, is a crash.
     private var nextCrash = Instant.zero
     /// The upper bound of the uniformly distributed time between client crashes.
     private let maxCrashInterval: TimeSpan
-    /// The steps of clients that have begun the final phase.
+    /// The latest step of each client that has begun the final phase.
     private var finalSteps: [Int: FinalStep] = [:]
-    /// The end of the final phase; nil before it.
+    /// The deadline of the final phase; nil until that phase begins.
     private var finalPhaseEnd: Instant?
 
     init(_ setup: WorkloadSetup) {
@@ -92,7 +98,8 @@ struct KafkaClients: WorkloadClients {
         let key = String(keys[slot])
         clients[client].sendKey = key
         let message = JSONValue(keys.takeNextValue(at: slot))
-        return ClientRequest("send", [("key", .string(key)), ("msg", message)]).invocation
+        let call = ClientRequest("send", [("key", .string(key)), ("msg", message)])
+        return (request: call.body, step: .send(call))
     }
 
     private func poll(by client: Int) -> OperationStart {
@@ -113,7 +120,8 @@ struct KafkaClients: WorkloadClients {
         clients[client].pendingPositions = Dictionary(
             uniqueKeysWithValues: assigned.map { ($0, previous[$0] ?? 0) })
 
-        // As in Maelstrom, the offsets in the reply are ignored.
+        // An assignment asks the node for the committed offsets. As in Maelstrom, the client then
+        // ignores the offsets in the reply.
         let names = Self.json(keys: assigned)
         let call = ClientRequest("list_committed_offsets", [("keys", names)])
         return (request: ["type": "assign", "keys": names], step: .send(call))
@@ -156,7 +164,7 @@ struct KafkaClients: WorkloadClients {
         guard !highest.isEmpty else { return .succeed(reply) }
 
         for (key, offset) in highest {
-            // Avoids an overflow at the highest offset.
+            // A node may reply with any offset, and `Int.max + 1` would overflow.
             let next = offset == .max ? offset : offset + 1
             clients[client].positions[key] = max(clients[client].positions[key] ?? 0, next)
         }
@@ -173,6 +181,7 @@ struct KafkaClients: WorkloadClients {
         return .succeed(poll.reply)
     }
 
+    /// Makes a client start anew after a crash, or another operation with an unknown outcome.
     mutating func replaceProcess(_ client: Int) { clients[client] = Client() }
 
     // MARK: The final phase
@@ -193,7 +202,8 @@ struct KafkaClients: WorkloadClients {
     private mutating func beginFinalPhase(_ turn: ClientTurn) -> OperationStart {
         if finalPhaseEnd == nil { finalPhaseEnd = turn.startTime + Self.finalPhaseTimeout }
 
-        switch finalSteps[turn.client] {
+        let previousStep = finalSteps[turn.client]
+        switch previousStep {
         case nil:
             finalSteps[turn.client] = .crash
             return Self.crash
@@ -201,7 +211,9 @@ struct KafkaClients: WorkloadClients {
             finalSteps[turn.client] = .assignment
             let keys = progress.allKeys
             clients[turn.client].positions = Dictionary(uniqueKeysWithValues: keys.map { ($0, 0) })
-            return (["type": "assign", "keys": Self.json(keys: keys)], .succeed(JSONObject()))
+            // This assignment succeeds at once, without a request to the node.
+            let request: JSONObject = ["type": "assign", "keys": Self.json(keys: keys)]
+            return (request: request, step: .succeed(JSONObject()))
         case .assignment, .poll:
             finalSteps[turn.client] = .poll
             return poll(by: turn.client)
@@ -211,6 +223,7 @@ struct KafkaClients: WorkloadClients {
     /// Returns the delay before the client's next step; nil if it has read everything, or if the
     /// time is up.
     mutating func delay(afterFinalOperationOf client: Int, at now: Instant) -> TimeSpan? {
+        // Only polls are followed by a pause.
         guard finalSteps[client] == .poll else { return .zero }
 
         let delay = random.span(below: Self.maxPollInterval)
@@ -229,6 +242,7 @@ private struct KafkaProgress: Sendable {
         var polled = KafkaProgress.noOffset
     }
 
+    /// A placeholder that is lower than the first offset, 0.
     static var noOffset: Int { -1 }
 
     private var offsetsByKey: [String: Offsets] = [:]

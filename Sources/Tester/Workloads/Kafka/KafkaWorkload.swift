@@ -4,8 +4,11 @@ package import Maelstrom
 
 /// Clients send messages to logs and poll them. No message may be lost, duplicated or reordered.
 ///
-/// A *key* names a log, and an *offset* is the position of a message in it. In a history, an
-/// operation's value is a transaction with one step. Here, message 1 gets offset 0 of key "9":
+/// A *key* names a log, and an *offset* is the position of a message in it. An `assign`
+/// chooses the keys that a client polls.
+///
+/// The checker reads a *history*: the list of all operations. There, the value of a send or a poll
+/// is a transaction with one step. Here, message 1 gets offset 0 of key "9":
 ///
 ///             request               result
 ///     send    [["send", "9", 1]]    [["send", "9", [0, 1]]]
@@ -21,6 +24,8 @@ package struct KafkaWorkload: MaelstromWorkload {
         "send", "poll", "txn", "assign", "subscribe", "crash", "debug-topic-partitions",
     ]
     package let transactionStepNames: Set = ["send", "poll"]
+    /// The operations that change nothing, so that a time-out counts as a failure. A poll is not
+    /// among them: it also commits the offsets that it has read.
     package let readOnlyTypes: Set = ["assign"]
     package let kind = WorkloadKind.log
     package let supportedOptions: Set<WorkloadOption> = [.keyCount, .maxWritesPerKey]
@@ -29,6 +34,7 @@ package struct KafkaWorkload: MaelstromWorkload {
 
     package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients { KafkaClients(setup) }
 
+    /// Returns the value in the column "request" above.
     package func historyValue(of request: JSONObject) -> JSONValue {
         switch request["type"] {
         case "send": [["send", request["key"] ?? .null, request["msg"] ?? .null]]
@@ -38,6 +44,7 @@ package struct KafkaWorkload: MaelstromWorkload {
         }
     }
 
+    /// Returns the value in the column "result" above. Other operations repeat their request.
     package func historyValue(of reply: JSONObject, to request: JSONObject) -> JSONValue {
         switch request["type"] {
         case "send":
@@ -53,13 +60,14 @@ package struct KafkaWorkload: MaelstromWorkload {
     package func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker { KafkaChecker() }
 
     /// Returns the messages that the dashboard shows for the result of a `send` or a `poll`.
+    /// `function` is the operation's name, and `value` its result in the history.
     package func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
         guard let step = value.arrayOrEmpty.first?.arrayOrEmpty, step.first == .string(function)
         else { return nil }
 
         // ["send", "9", [0, 1]]
         if function == "send", step.count == 3, let key = Int(step[1].plainText) {
-            guard let sent = Self.sighting(step[2], key: key, isNew: true) else { return nil }
+            guard let sent = Self.sighting(step[2], key: key, wasJustSent: true) else { return nil }
             return .messages([sent])
         }
 
@@ -69,19 +77,18 @@ package struct KafkaWorkload: MaelstromWorkload {
         for log in logs.members {
             guard let key = Int(log.key) else { continue }
             polled += log.value.arrayOrEmpty.compactMap { pair in
-                Self.sighting(pair, key: key, isNew: false)
+                Self.sighting(pair, key: key, wasJustSent: false)
             }
         }
         return .messages(polled)
     }
 
-    /// Returns the message in an `[offset, message]` pair; nil unless both are integers. `isNew` is
-    /// true if a `send` has just got this offset, and false if the message was polled.
-    private static func sighting(_ pair: JSONValue, key: Int, isNew: Bool) -> LogSighting? {
+    /// Returns the message in an `[offset, message]` pair; nil unless both are integers.
+    private static func sighting(_ pair: JSONValue, key: Int, wasJustSent: Bool) -> LogSighting? {
         let pair = pair.arrayOrEmpty
         guard pair.count == 2, let offset = pair[0].integer, let message = pair[1].integer else {
             return nil
         }
-        return LogSighting(key: key, offset: offset, message: message, isNew: isNew)
+        return LogSighting(key: key, offset: offset, message: message, isNew: wasJustSent)
     }
 }

@@ -15,15 +15,17 @@ package struct LinKVWorkload: MaelstromWorkload {
     ]
     package let readOnlyTypes: Set = ["read"]
     package let kind = WorkloadKind.register
-    /// The key is missing, or its value is not what a `cas` expects.
+    /// The errors that correct nodes also return: 20 if the key is missing, and 22 if its value is
+    /// not what a `cas` expects.
     package let expectedErrorCodes: Set = [20, 22]
     package let supportedOptions: Set<WorkloadOption> = [.initialValue, .anyInitialValue]
 
     package init() {}
 
+    /// Returns the reason why the clients cannot start; nil if they can.
     package func setupProblem(in setup: WorkloadSetup) -> String? {
-        // Clients share a key in groups of 2 per node. Each counts as one of the at most 20
-        // processes that may use the key, so a larger group does not fit.
+        // The clients form groups that each share a key, with 2 clients at every node. A key may
+        // have at most 20 users, so a group fits only up to 10 nodes.
         let groupSize = LinKVClients.clientsPerNode * setup.nodeCount
         if groupSize > LinKVClients.maxProcessesPerKey {
             return "lin-kv needs 10 nodes or fewer: with more, Maelstrom never starts"
@@ -37,7 +39,8 @@ package struct LinKVWorkload: MaelstromWorkload {
 
     package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients { LinKVClients(setup) }
 
-    /// Returns `[key, value]`, or `[key, [from, to]]` for a cas.
+    /// Returns a request as the checker sees it: `[key, value]` for a write, `[key, null]` for a
+    /// read, and `[key, [from, to]]` for a cas.
     package func historyValue(of request: JSONObject) -> JSONValue {
         let key = request["key"] ?? .null
         if request["type"] == "cas" {
@@ -46,6 +49,7 @@ package struct LinKVWorkload: MaelstromWorkload {
         return [key, request["value"] ?? .null]
     }
 
+    /// Returns a result in the same form. Only a read's differs from its request: it has the value.
     package func historyValue(of reply: JSONObject, to request: JSONObject) -> JSONValue {
         guard request["type"] == "read" else { return historyValue(of: request) }
         return [request["key"] ?? .null, reply["value"] ?? .null]
@@ -55,8 +59,8 @@ package struct LinKVWorkload: MaelstromWorkload {
         RegisterChecker(initialValue: options.initialValue)
     }
 
-    /// Turns the value `[7, 3]` of a read or a write into `r3` or `w3`, and the value `[7, [1, 2]]`
-    /// of a cas into `1→2`.
+    /// Returns the dashboard's label for a successful operation, which `function` names. Under the
+    /// key 7, `[7, 3]` is `r3` for a read and `w3` for a write, and the cas `[7, [1, 2]]` is `1→2`.
     package func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
         let pair = value.arrayOrEmpty
         guard pair.count == 2, let key = pair[0].integer else { return nil }
@@ -72,13 +76,14 @@ package struct LinKVWorkload: MaelstromWorkload {
     }
 }
 
-/// The clients of `lin-kv`. Each group, of two clients per node, shares a key, and moves to a fresh
-/// key after `maxProcessesPerKey` processes have used it.
+/// The clients of `lin-kv`.
 ///
 /// As in Jepsen, a client becomes a new *process* after each operation whose outcome is unknown.
+/// Each *group*, of two clients per node, shares a key, and moves to a fresh key after
+/// `maxProcessesPerKey` processes have used it.
 ///
-/// As in a recorded Maelstrom run, each node's first client reads; the others write or cas. Thus
-/// only the first group has readers.
+/// As in a recorded Maelstrom run, each node's first client reads; the others write or cas. With 3
+/// nodes and 12 clients, the groups are clients 0 to 5 and 6 to 11, and only clients 0 to 2 read.
 private struct LinKVClients: WorkloadClients {
     /// The number of clients that a group has at each node.
     static let clientsPerNode = 2
@@ -89,14 +94,16 @@ private struct LinKVClients: WorkloadClients {
 
     private struct Group {
         var key: Int
-        /// The clients that have used the key since they were last replaced.
+        /// The clients whose current process has used the key.
         var clients: Set<Int> = []
         /// The number of processes that have used the key.
         var processCount = 0
     }
 
+    /// The time that a client waits for a reply.
     let timeout: TimeSpan
     let picksClientsAtRandom = true
+    /// A client keeps its address, such as `c3`, when it becomes a new process.
     let keepsClientNames = true
     private let nodeCount: Int
     private let groupSize: Int
@@ -112,6 +119,7 @@ private struct LinKVClients: WorkloadClients {
         random = setup.random
     }
 
+    /// Begins an operation, which consists of a single request.
     mutating func begin(_ turn: ClientTurn) -> OperationStart {
         let key = claimKey(for: turn.client)
         return drawRequest(of: turn.client, key: JSONValue(key)).invocation

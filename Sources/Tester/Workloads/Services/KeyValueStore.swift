@@ -26,11 +26,12 @@ struct KeyValueStore: Service {
         case "write":
             values[key] = request["value"] ?? .null
             return ["type": "write_ok"]
-        default:
+        default:  // "cas", the only other supported type.
             return compareAndSet(key, request)
         }
     }
 
+    /// Sets the key to `to` if its value is `from`, or if it is missing and may be created.
     private mutating func compareAndSet(_ key: JSONValue, _ request: JSONObject) -> JSONObject {
         if let value = values[key] {
             let expected = request["from"] ?? .null
@@ -39,7 +40,7 @@ struct KeyValueStore: Service {
                 return ["type": "error", "code": 22, "text": .string(text)]
             }
         } else {
-            // As in Clojure, everything but null and false is true.
+            // As in Maelstrom, which is written in Clojure, all but null and false count as true.
             let option = request["create_if_not_exists"] ?? .null
             let mayCreate = option != .null && option != .bool(false)
             guard mayCreate else { return Self.missingKeyError }

@@ -4,6 +4,8 @@ import Maelstrom
 
 /// `lww-kv`: a last-write-wins store with two replicas that merge at random times. If both were
 /// written, the value with the later clock wins, so acknowledged writes may be lost.
+///
+/// It serves `read`, `write` and `cas` (compare-and-set), each on a randomly chosen replica.
 struct LastWriteWinsStore: Service {
     static let supportedRequestTypes = KeyValueStore.supportedRequestTypes
 
@@ -35,6 +37,7 @@ struct LastWriteWinsStore: Service {
     }
 
     mutating func reply(to request: JSONObject, from client: String) -> JSONObject {
+        // Before half of the requests, one replica is merged into the other.
         let source = random.integer(below: replicas.count)
         let destination = random.integer(below: replicas.count)
         if source != destination { merge(source, into: destination) }
@@ -44,7 +47,7 @@ struct LastWriteWinsStore: Service {
         var request = request
         request["create_if_not_exists"] = Optional.none
 
-        // Execute the request on the value that a random replica has.
+        // Execute the request in a scratch store that has only a random replica's value of the key.
         let replica = random.integer(below: replicas.count)
         let key = request["key"] ?? .null
         var store = KeyValueStore()

@@ -5,8 +5,8 @@ import Maelstrom
 /// `seq-kv`: a sequentially consistent store, whose clients may read stale states.
 ///
 /// It keeps the latest 32 states. A request that changes nothing is served from a random state no
-/// older than the client's last. A request that changes something is applied to the newest state,
-/// and brings the client up to date.
+/// older than the last one that its client saw. A request that changes something is applied to the
+/// newest state, and brings the client up to date.
 ///
 /// States are numbered: *version* n is the state after n changes. Only the newest state is stored;
 /// older states are found by undoing changes.
@@ -21,8 +21,9 @@ struct SequentialStore: Service {
     }
 
     private var random: RandomStream
-    /// True if a client that is far behind continues at the oldest state. If false, its version
-    /// wraps around as in Maelstrom (see `value(of:inVersion:)`), so it may go back in time.
+    /// True if clients are served only from versions that are still kept. If false, as in
+    /// Maelstrom, a client that is far behind may draw a dropped version. An arbitrary kept state
+    /// then stands in for it, so the client's reads may go back in time.
     private let isMonotonic: Bool
     private var newest = KeyValueStore()
     private var newestVersion = 0
@@ -50,15 +51,16 @@ struct SequentialStore: Service {
             return trialReply
         }
 
-        // It does, so execute it on the newest state instead.
+        // The request changes something, so execute it on the newest state instead.
         changes.append(Change(key: key, previous: newest.values[key]))
+        // 32 states have 31 changes between them.
         if changes.count == Self.maxStateCount { changes.removeFirst() }
         newestVersion += 1
         versionsByClient[client] = newestVersion
         return newest.reply(to: request, from: client)
     }
 
-    /// Returns a random version from the client's last up to the newest.
+    /// Returns a random version from the last one that the client saw up to the newest.
     private mutating func drawVersion(for client: String) -> Int {
         var earliest = versionsByClient[client] ?? 0
         if isMonotonic {
@@ -74,7 +76,7 @@ struct SequentialStore: Service {
         let keptCount = changes.count + 1
         let age = (newestVersion - version) % keptCount
 
-        // The first later change of the key has saved the value that it replaced.
+        // If the key has changed since then, the first of those changes has saved the old value.
         let laterChanges = changes.suffix(age)
         if let change = laterChanges.first(where: { $0.key == key }) { return change.previous }
         return newest.values[key]

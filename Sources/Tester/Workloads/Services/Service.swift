@@ -10,7 +10,7 @@ package import Maelstrom
 protocol Service: Sendable {
     static var supportedRequestTypes: [String] { get }
 
-    /// Executes a request of `client`, and returns the fields of the reply.
+    /// Executes a request of `client`, which is the calling node, and returns the reply's fields.
     mutating func reply(to request: JSONObject, from client: String) -> JSONObject
 }
 
@@ -27,6 +27,7 @@ package struct Services: Sendable {
     /// If `isSequential` is true, clients of `seq-kv` never see it go back in time. In Maelstrom
     /// they do if they are more than 32 changes behind.
     package init(seed: UInt64, isSequential: Bool) {
+        // The two random stores get separate streams of random numbers, told apart by `index`.
         services = [
             KeyValueStore(),
             SequentialStore(
