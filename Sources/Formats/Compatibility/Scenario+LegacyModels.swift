@@ -1,13 +1,14 @@
 package import Engine
 
-/// Putting a scenario and its commands under `LegacyModel`s, the ways in which earlier releases
-/// ran it, and taking it out again.
+/// Runs a scenario as an earlier release did, so that old files still give the same run.
+///
+/// A `LegacyModel` is one difference from today's behaviour. Most models are a value of a *flag*,
+/// a setting that is on or off. For example, memberlist as in 0.6.0 is `--legacy-memberlist`, and
+/// the failure detector as in 0.5.0 is `--no-probes`. A run *selects* a model if it has the model's
+/// effect, such as that value of the flag.
 ///
 /// A model is *flawed* if it has a known mistake, as memberlist had up to 0.6.0. Reports warn of
 /// such models, and offer the same run without them.
-///
-/// A model *is selected* in a run that has its effect, such as its `--legacy-…` flag. It *affects*
-/// a run to which it would make a difference, whether it is selected or not.
 ///
 /// A scenario's *script* is its timed commands, such as `kill n3@2`. A `PlannedRun` is a scenario
 /// together with all its commands.
@@ -25,9 +26,11 @@ extension Scenario {
     /// result is nil if the script has kept no source text, or if parsing it fails.
     package var withoutLegacyModels: Scenario? {
         if let script, script.text.isEmpty { return nil }
-        let flawedModels = PlannedRun(self).flawedLegacyModels
-        // Adopting a model with the opposite value of its flag undoes the model.
-        return try? adopting(flawedModels.map(\.withInvertedFlag))
+
+        // Each flawed model is a flag, so the opposite value, such as `--no-legacy-memberlist`,
+        // leads back to today's behaviour.
+        let oppositeModels = PlannedRun(self).flawedLegacyModels.map(\.withInvertedFlag)
+        return try? adopting(oppositeModels)
     }
 
     /// Returns the scenario with `models`. They also change its script's commands, unless
@@ -35,44 +38,54 @@ extension Scenario {
     func adopting(_ models: [LegacyModel], keepsCommands: Bool = false) throws -> Scenario {
         guard !models.isEmpty else { return self }
 
-        var start = PlannedRun(self).scenarioWithoutScript
-        for model in models { model.apply(to: &start) }
+        var changed = PlannedRun(self).scenarioWithoutScript
+        for model in models { model.apply(to: &changed) }
 
         // Parse the script again, on top of the changed settings.
-        guard let script else { return start }
-        return try start.withScript(script.text, with: keepsCommands ? [] : models)
+        guard let script else { return changed }
+        let modelsForCommands = keepsCommands ? [] : models
+        return try changed.withScript(script.text, with: modelsForCommands)
     }
 }
 
 extension PlannedRun {
-    /// The flawed models that the run uses, of which its report warns.
+    /// The flawed models that the run selects and that make a difference to it (`affects`). The
+    /// run's report warns of them.
     package var flawedLegacyModels: [LegacyModel] {
         LegacyModel.all.filter { $0.flaw != nil && $0.affects(self) && $0.isSelected(in: self) }
     }
 }
 
+/// The effects of models on commands, while a script or a stored session is being parsed.
 extension [LegacyModel] {
-    /// Returns what `command` means under these models, in a cluster that runs `scenario`: a switch
-    /// to another protocol gets the models' flags, and any other command stays as it is.
+    /// Returns what `command` means under these models, in a cluster that runs `scenario`.
+    ///
+    /// A switch to another protocol gets the models' flags, so that the new protocol behaves as in
+    /// the earlier release too. Models without a flag have no effect here, and any other command
+    /// stays as it is.
     func reinterpreting(command: LiveCommand, in scenario: Scenario) -> LiveCommand {
         guard case .change(.broadcastProtocol(let next)) = command else { return command }
 
+        // A model can only be applied to a whole scenario, so the protocol is put into a copy.
         var switched = scenario
         switched.broadcastProtocol = next
         for model in self where model.flag != nil { model.apply(to: &switched) }
         return .change(.broadcastProtocol(switched.broadcastProtocol))
     }
 
-    /// Returns the names of the settings that count as typed in a command under these models: those
-    /// in `typed`, and the flags that the models turn on. A flag that a model turns off is removed.
+    /// Returns the settings to name when a command is written back as text. `typed` are those that
+    /// the user named. The flags that the models turn on are added, and those that they turn off
+    /// are removed:
     ///
-    /// For example, under the model of `--legacy-memberlist`, `["probes"]` becomes
-    /// `["probes", "legacy-memberlist"]`.
+    ///     model                  typed       result
+    ///     --legacy-memberlist    [probes]    [probes, legacy-memberlist]
+    ///     --no-probes            [probes]    []
     func settingNames(typedAs typed: [String]) -> [String] {
         let flags = compactMap(\.flag)
         let flagNames = flags.map(\.setting.name)
-        let otherNames = typed.filter { !flagNames.contains($0) }
-        return otherNames + flags.filter(\.isSet).map(\.setting.name)
+        let otherTypedNames = typed.filter { !flagNames.contains($0) }
+        let enabledFlagNames = flags.filter(\.isSet).map(\.setting.name)
+        return otherTypedNames + enabledFlagNames
     }
 
     /// Returns the node that gets a run's first broadcast under these models: the middle node if a
@@ -81,8 +94,10 @@ extension [LegacyModel] {
         let beginsInTheMiddle = contains { model in
             if case .firstBroadcastInTheMiddle = model.effect { true } else { false }
         }
-        guard beginsInTheMiddle, case .broadcast(let node)? = scenario.broadcastAtMiddleNode
-        else { return nil }
-        return node
+        guard beginsInTheMiddle else { return nil }
+
+        // `broadcastAtMiddleNode` is a command; it is nil if the run begins with no broadcast.
+        guard case .broadcast(let middleNode)? = scenario.broadcastAtMiddleNode else { return nil }
+        return middleNode
     }
 }

@@ -290,7 +290,8 @@ struct MarkupGraph {
 }
 
 extension String {
-    /// The value of `true`, `false`, `1` or `0`, in any letter case; nil for any other text.
+    /// The value of `true`, `false`, `1` or `0`, in any letter case; nil for any other text. Spaces
+    /// around the word are ignored, but a text of 20 bytes or more is not examined.
     var booleanValue: Bool? {
         let lengthLimit = 20
         guard utf8.count < lengthLimit else { return nil }
@@ -303,7 +304,8 @@ extension String {
     }
 
     /// True if the text names a coordinate reference system (CRS) of longitudes and latitudes, such
-    /// as `epsg:4326`, which the street-map library osmnx writes.
+    /// as `epsg:4326`, which the street-map library osmnx writes. A text of 200 bytes or more is
+    /// not examined.
     var isGeographicCRS: Bool {
         let lengthLimit = 200
         guard utf8.count < lengthLimit else { return false }

@@ -1,9 +1,10 @@
 /// One node with its neighbours in a graph file: a line, or a member of a dictionary.
 ///
 /// In `a: b, c`, the *key* is `a`, the *sign* is the colon, and the *items* are the three tokens
-/// after it. The items are not yet divided into neighbours. A sign may also be `=` or an arrow;
-/// the scanner calls all of them relation symbols. A token's `depth` is the number of brackets
-/// around it.
+/// after it: `b`, the comma and `c`. `KeyedLists` later divides the items into neighbours. A sign
+/// may also be `=` or an arrow; the scanner calls all of them relation symbols. A token's `depth`
+/// is the number of brackets around it. While a bracket is open, a *line* continues across line
+/// breaks.
 ///
 /// A *block* is a line such as `a:` with its items on indented lines below it, as in YAML. A
 /// *title* is a line above the first node, such as `Adjacency list:`.
@@ -35,13 +36,15 @@ struct KeyedEntry {
 
     // MARK: Reading
 
-    /// Returns the entries of a file in one of two forms; nil as soon as a line shows that it has
-    /// neither.
+    /// Returns the entries of a file in one of two forms:
     ///
     ///     {a: [b], b: [a]}    a dictionary that ends the file, perhaps below a title:
     ///                         an entry for each member
     ///     a: b                any other lists: an entry for each line
     ///     b: a
+    ///
+    /// Returns nil as soon as a line shows that the file has another form, such as a matrix. Throws
+    /// if the file is clearly meant to have one of these forms, but has a mistake.
     static func entries(in bytes: [UInt8]) throws(GraphFileError) -> [KeyedEntry]? {
         var scanner = ListScanner(bytes)
         var entries: [KeyedEntry] = []
@@ -49,15 +52,17 @@ struct KeyedEntry {
         while let line = scanner.nextLine() {
             let isNearTop = entries.count < RowFileParser.maximumTitleRowCount
 
-            // A dictionary near the top is the whole graph if no line follows it.
+            // 1. A dictionary near the top is the whole graph if no line follows it.
             if isNearTop, let members = members(ofDictionary: line[...]),
                 mayBeWholeGraph(line[...], below: entries)
             {
                 var lookahead = scanner
                 guard let nextLine = lookahead.nextLine() else { return members }
 
-                // Nothing may follow `{a: [b]}`. But `a = {b: 3}` may be the first of many lists.
-                if line[0].kind == .openingBracket {
+                // A line follows. That is an error after a bare `{a: [b]}`. But `a = {b: 3}` may be
+                // the first of many lists, and is read below like any other line.
+                let isBareDictionary = line[0].kind == .openingBracket
+                if isBareDictionary {
                     throw GraphFileError(
                         "expected nothing after the dictionary", line: nextLine[0].line)
                 }
@@ -66,17 +71,19 @@ struct KeyedEntry {
             let isYAMLDocumentStart = line.count == 1 && line[0].text == "---"
             if isYAMLDocumentStart { continue }
 
+            // 2. The file has ended inside a bracket. That is an error in `a: [b, c` and in
+            // `{0: [1`. Any other such line may belong to another form.
             let entry = entry(ofLine: line[...])
             if scanner.bracketDepth > 0 {
-                // An open bracket is an error in `a: [b, c` and in `{0: [1`. Any other line with
-                // one may belong to another form.
-                guard entry.sign == ":" || line[0].text == "{" else { return nil }
+                let isListOrDictionary = entry.sign == ":" || line[0].text == "{"
+                guard isListOrDictionary else { return nil }
                 throw GraphFileError("a bracket is not closed", line: entry.line)
             }
 
             if entry.opensBlock { hasBlock = true }
 
-            // A line without a key must be a title, an item of a block, or a node without a list.
+            // 3. A line without a key must be a title (near the top), an item of a block (`- b`
+            // below `a:`), or a node without neighbours (`c` below `a: b`).
             if entry.key == nil {
                 let isLoneNode = line.count == 1 && entries.last?.key != nil
                 guard isNearTop || hasBlock || isLoneNode else { return nil }
@@ -88,10 +95,11 @@ struct KeyedEntry {
 
     /// Returns the members of a line such as `{0: [1, 2], 1: [0]}`; nil if it is no dictionary.
     private static func members(ofDictionary line: ArraySlice<Token>) -> [KeyedEntry]? {
+        // Take the tokens within the outer brackets, which may follow a name: `graph = {…}`.
         guard let tokens = line.collectionLiteralContents else { return nil }
 
-        // Each sign directly within the braces must be `:`, `=` or `=>`, and have a word of its own
-        // before it, which is its key.
+        // Each sign directly within the brackets must be a *member sign*: `:`, `=` or `=>`. The
+        // token before it must be a word, which is its key. The first key must be the first token.
         var keyIndices: [Int] = []
         var earliestKeyIndex = tokens.startIndex
         for index in tokens.indices
@@ -114,25 +122,29 @@ struct KeyedEntry {
         }
     }
 
-    /// Returns true if `line`, a dictionary, may be a whole graph below a title or other code.
-    /// Returns false if it is one more list like those `above`, as `b = {a: 3}` is below
-    /// `a = {b: 3}`.
+    /// Returns true if `line`, a dictionary, may be the whole graph, so that the lines `above` are
+    /// only titles or other code. Returns false if `line` is the list of one more node.
+    ///
+    ///     above         line                result
+    ///     n = 5         graph = {a: [b]}    true: there are no neighbours above
+    ///     0 = {2: 3}    1 = {0: 3}          false: a number is a node, not a variable
+    ///     a = {b: 3}    b = {a: 3}          false: each neighbour has a line of its own
+    ///     x = [p, q]    graph = {a: [b]}    true: `p`, `q` and `a` have no lines
     private static func mayBeWholeGraph(
         _ line: ArraySlice<Token>, below above: [KeyedEntry]
     ) -> Bool {
         if above.isEmpty { return true }
 
-        // Without lists above that have the same sign and some neighbours, it continues nothing.
         let entry = entry(ofLine: line)
-        let lists = above.filter { $0.sign == entry.sign }
-        let neighborsAbove = lists.flatMap(\.bracketedNames)
+        let listsAbove = above.filter { $0.sign == entry.sign }
+        let neighborsAbove = listsAbove.flatMap(\.bracketedNames)
+        // The list of a node needs a key, and earlier lists with the same sign.
         guard let key = entry.key, !neighborsAbove.isEmpty else { return true }
 
-        // In `1 = {0: 3}`, the key is a node, since no variable is named by a number.
-        if Int(key) != nil { return false }
+        let isKeyNumber = Int(key) != nil
+        if isKeyNumber { return false }
 
-        // The line is a list too if every neighbour so far has a line of its own.
-        let keys = Set(lists.compactMap(\.key) + [key])
+        let keys = Set(listsAbove.compactMap(\.key) + [key])
         let areAllNeighborsKeys =
             keys.isSuperset(of: neighborsAbove) && keys.isSuperset(of: entry.bracketedNames)
         return !areAllNeighborsKeys
@@ -156,6 +168,7 @@ struct KeyedEntry {
         let indent = hasBullet ? first.column + 1 : first.column
         var entry = KeyedEntry(items: Array(tokens), line: first.line, indent: indent)
 
+        // The words at the start are the key if a sign or a list in brackets follows them.
         let words = tokens.prefix { $0.kind == .word }
         guard !words.isEmpty else { return entry }
         let rest = tokens[words.endIndex...]
@@ -170,6 +183,7 @@ struct KeyedEntry {
             entry.key = key(of: words)
             entry.items = Array(rest)
         } else {
+            // `a:b,c`, or a line without a key
             entry.splitAtTightColon()
         }
         return entry
@@ -187,8 +201,8 @@ struct KeyedEntry {
             && tokens.last?.kind != .word
     }
 
-    /// Takes the key from the first word of `a:b,c`, which the scanner leaves whole. A colon in a
-    /// later word, as in `host:80 host:81`, rules that out.
+    /// Splits the first word of `a:b,c`, which is `a:b`, into the key and the first item. Does
+    /// nothing if a later item has a colon too, as in `host:80 host:81`.
     private mutating func splitAtTightColon() {
         let halves = items[0].text.utf8.split(separator: UInt8(ascii: ":"))
         guard halves.count == 2, !items.dropFirst().contains(where: { $0.text.contains(":") })
@@ -215,11 +229,13 @@ struct KeyedEntry {
         let isNeighbor = rest.contains { entry in entry.items.contains { $0.text == key } }
         if isNeighbor { return false }
 
-        // The lines must be indented by two or more, because a bullet alone adds 1 to `indent`.
+        // Rule 3, as for `peers:` above an indented `a: b`. The first line below needs a key, and
+        // all must be indented by two or more, because a bullet alone adds 1 to `indent`.
         let enclosesRest =
             items.isEmpty && rest.first?.key != nil && rest.allSatisfy { $0.indent > indent + 1 }
         if enclosesRest { return true }
 
+        // Rule 4.
         let ownWords = Self.words(in: key).subtracting(Self.words(in: rest.last?.key ?? ""))
         return !ownWords.isDisjoint(with: Self.titleWords)
     }
@@ -244,6 +260,7 @@ struct KeyedEntry {
                 continue
             }
 
+            // Outside a block, a line without a key must be a single word, and not the first line.
             if entry.key == nil {
                 guard !joined.isEmpty, let name = entry.singleName else { return nil }
                 entry.key = name
@@ -269,7 +286,8 @@ struct KeyedEntry {
         return name.utf8.count <= GraphBuilder.maximumNameLength ? name : nil
     }
 
-    /// The entry as it would be written within one line: `b,` or `b: 3,`.
+    /// A line of a block as items of the line that opens the block: `b,` for `- b`, and `b: 3,` for
+    /// `b: 3`.
     private var tokensInBlock: [Token] {
         func token(_ kind: Token.Kind, _ text: String) -> Token {
             Token(kind: kind, text: text, line: line, column: 0, depth: 0)
