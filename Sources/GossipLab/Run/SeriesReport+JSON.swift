@@ -74,8 +74,8 @@ extension SeriesReport {
 extension MeanEstimate {
     /// The mean, the ends of its interval, and the size of the sample; null for missing values.
     ///
-    /// The same type may hold an estimate of a median, whose interval is unbounded if some values
-    /// never arrive.
+    /// An infinite end is null too. The interval of a median, which this type may also hold, can
+    /// have such an end if some values never arrive.
     var json: JSONValue {
         [
             "mean": JSONValue(mean), "low": JSONValue(interval?.lowerBound),

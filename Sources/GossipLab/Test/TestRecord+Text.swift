@@ -28,11 +28,12 @@ extension TestRecord {
 /// - An *observation* is something that was seen in the run, such as requests without a reply.
 /// - A *mistake* is an error of the nodes. It is either proven, or a *hypothesis* that a rule has
 ///   inferred.
-/// - A *missed limit* is the mistake of correct nodes that are too slow or too costly for their
+/// - A *missed limit* is the hypothesis on why correct nodes are too slow or too costly for their
 ///   *challenge*, an exercise such as 3d.
 ///
-/// The *main mistake* is the mistake that the verdict is about. If it is proven, it is in the
-/// `headline`. A hypothesis is usually *postponed* until after the observations.
+/// The *reason* is the text after `VALID` or `INVALID`. The *main mistake* is the mistake that the
+/// verdict is about. If it is proven, it is in the `headline`. A hypothesis is usually *postponed*,
+/// so that the facts come first: it is printed as the `cause`, after the observations.
 private struct ResultText {
     private static let maxOtherMistakes = 3
     private static let maxListedNodes = 5
@@ -72,17 +73,19 @@ private struct ResultText {
     /// False if the run is invalid, or has no verdict.
     private var isValid: Bool { judgement.isValid ?? false }
 
-    /// The mistake that the verdict is about; nil if there is none.
+    /// The judgement's cause, or else the first mistake that the reason states; nil if there is
+    /// neither.
     private var mainMistake: Mistake? {
         judgement.cause ?? judgement.mistakes.first(where: isInReason)
     }
 
-    /// The observation that the headline is about; nil if there is none.
+    /// The first observation that the reason states; nil if there is none.
     private var mainObservation: Observation? {
         run.observations.first { judgement.reason.contains($0.text) }
     }
 
-    /// Returns true if the reason for the verdict already states the mistake.
+    /// Returns true if the reason states the mistake, whose `finding` is its text without the name
+    /// of the node.
     private func isInReason(_ mistake: Mistake) -> Bool {
         judgement.reason.contains(mistake.finding)
     }
@@ -95,42 +98,47 @@ private struct ResultText {
         return !staysInHeadline
     }
 
-    /// The verdict and its reason, followed by:
-    ///
-    /// - Without a main mistake: the evidence of the main observation, and the checker's result.
-    /// - With a postponed main mistake: nothing, since `postponedCause` prints the mistake.
-    /// - With any other main mistake: its evidence, its advice, and the checker's result.
+    /// The first lines of the report: the verdict, and the evidence for its reason.
     private var headline: [String] {
-        let verdictLines = Fact(judgement.verdictWord, judgement.reason).lines()
-        // `checkerFinding` is set only if the reason names a mistake in its place.
-        let resultLines = judgement.checkerFinding.map { Fact("result", $0).lines() } ?? []
-
         guard let mistake = mainMistake else {
-            return verdictLines + indented(mainObservation?.evidence ?? []) + resultLines
+            let evidence = indented(mainObservation?.evidence ?? [])
+            return verdictLines + evidence + checkerResultLines
         }
-
-        if isPostponed(mistake) {
-            // The reason would state the hypothesis too early, so show the checker's finding.
-            if !isValid, let finding = judgement.checkerFinding {
-                return Fact(judgement.verdictWord, finding).lines()
-            }
-            return verdictLines
-        }
+        if isPostponed(mistake) { return verdictLinesBeforeHypothesis }
 
         var lines = verdictLines
         if !isInReason(mistake) { lines += Fact("", mistake.sentence).lines() }
         lines += details(of: mistake)
-        lines += resultLines
+        lines += checkerResultLines
         return lines
     }
 
+    /// The verdict with its reason, such as `INVALID      2 of 3 values were lost: 70 90`.
+    private var verdictLines: [String] { Fact(judgement.verdictWord, judgement.reason).lines() }
+
+    /// The checker's finding, such as `result       2 of 3 values were lost: 70 90`. It is empty
+    /// unless the reason states a mistake in place of that finding.
+    private var checkerResultLines: [String] {
+        judgement.checkerFinding.map { Fact("result", $0).lines() } ?? []
+    }
+
+    /// The whole headline if the main mistake is postponed.
+    ///
+    /// The reason of an invalid run would state the hypothesis too early, so the checker's finding
+    /// takes its place. Any run without such a finding, and any valid run, keeps its reason.
+    private var verdictLinesBeforeHypothesis: [String] {
+        guard !isValid, let finding = judgement.checkerFinding else { return verdictLines }
+        return Fact(judgement.verdictWord, finding).lines()
+    }
+
+    /// The warning that a busy machine may have added to the failure.
     private var caution: [String] {
         judgement.busyMachineWarning.map { Fact("caution", $0).lines() } ?? []
     }
 
     // MARK: Evidence and causes
 
-    /// The counterexample of the first anomaly, and the rule that it breaks.
+    /// The counterexample of the worst anomaly, and the rule that it breaks.
     private var counterexample: [String] {
         // The observations explain lost values better than the clients' history does.
         if run.observations.contains(where: { $0.kind == .missingValues }) { return [] }
@@ -141,8 +149,9 @@ private struct ResultText {
 
     /// The observations that the headline does not show, each with its evidence.
     private var observations: [String] {
-        // Once messages are classified, as useful or redundant for example, the causes of missed
-        // limits say more about the traffic than the observation that summarizes it.
+        // An observation on the traffic without evidence is only a summary. It is left out if the
+        // causes of missed limits say more, which they do once each message has an *outcome*, such
+        // as useful or redundant.
         let areMessagesClassified = run.trafficFindings?.outcomes != nil
         let isTrafficExplained = !missedLimits.isEmpty && areMessagesClassified
 
@@ -177,15 +186,16 @@ private struct ResultText {
         return indented(mistake.shownEvidence) + advice
     }
 
-    /// The names and counts of all anomalies.
+    /// The names and counts of all anomalies, and the consistency models by which they are judged.
     private var anomalies: [String] {
         let isDefault = run.plan.options.consistencyModels.map(\.name) == ["strict-serializable"]
-        let source = isDefault ? "the default; --consistency-models names others" : nil
+        let modelSource = isDefault ? "the default; --consistency-models names others" : nil
         return verdict.findings.anomalyLines(
-            in: run.plan.workload, run.plan.options, modelSource: source)
+            in: run.plan.workload, run.plan.options, modelSource: modelSource)
     }
 
-    /// The mistakes that do not explain the verdict, the worst first.
+    /// The mistakes that do not explain the verdict, the worst first. Missed limits are left to
+    /// `postponedCause`, and missing replies to the observation on open requests, if there is one.
     private var otherMistakes: [String] {
         let hasOpenRequests = run.observations.contains { $0.kind == .openRequests }
         let others = judgement.mistakes.filter { mistake in
@@ -198,7 +208,7 @@ private struct ResultText {
         }
     }
 
-    /// The results in the challenges, and the hint if partitions are untested.
+    /// The results in the challenges, and a hint if the run has not tested network partitions.
     private var challengeLines: [String] {
         // A run is not judged if it was ended early, or if a node has exited or never got ready.
         guard run.isJudged else { return [] }
@@ -209,7 +219,7 @@ private struct ResultText {
             + run.plan.linesOnUntestedPartitions(after: resultsThatCount)
     }
 
-    /// Sentences about mistakes that do not change the verdict.
+    /// The checker's notes on mistakes that do not change the verdict.
     private var notes: [Fact] {
         // A decisive mistake, which explains a wrong result, is more informative than these notes.
         if judgement.mistakes.contains(where: \.kind.isDecisive) { return [] }
@@ -252,8 +262,8 @@ private struct ResultText {
         return path.hasSuffix(logSuffix) ? String(path.dropLast(logSuffix.count)) : path
     }
 
-    /// The first key in the counterexample of the first anomaly, which is `7` in `key 7: …`; nil if
-    /// there is none.
+    /// The first key that the worst anomaly mentions, which is `7` in `key 7: …`; nil if there is
+    /// none.
     private var anomalousKey: String? {
         guard let anomaly = verdict.findings.worstForbiddenAnomaly else { return nil }
 
