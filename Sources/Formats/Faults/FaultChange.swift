@@ -89,6 +89,7 @@ extension FaultCommand {
 
         var bounds = FaultBounds(
             nodeCount: nodeCount, timeLimit: nil, nodeNames: resolver.nodeNames)
+        // In `cut 4%|n3`, one side is drawn at random, so it may be empty or equal to the other.
         bounds.hasPercentageEnd = nodeShare != nil
         try bounds.check(change, of: line)
         return try change.scriptCommand(share: nodeShare)

@@ -6,6 +6,7 @@ package import Engine
 /// A session's `entries` are the commands of one run, such as "kill n2, n5 and n7". A `Script` is a
 /// part of the scenario, and may leave the choice of nodes to each run, as in `kill 30%@1`.
 ///
+/// The session's `end` is the moment at which its run stopped, if it has one.
 /// `scriptAsTyped` is the script that the user gave in `--do`, if any. `hasActivity` is false if
 /// nothing has happened in the session, which then needs no script.
 extension Session {
@@ -36,22 +37,24 @@ extension Session {
 
         var script = (try? scenarioWithCommandsAsScript())?.script ?? scriptWithoutText
         script.end = end?.instant
+        // The run may have stopped between two events of the same instant.
         script.eventCountAtEnd = end?.eventCount
-
-        // Faults count as permanent once no later command can heal them. The replay must agree with
-        // the stored run on that time:
-        // - If the scenario had a script of its own, that script has the time.
-        // - A run of the dashboard never has permanent faults, since another command may come.
-        // - Otherwise, the time in the new script is right.
-        if let ownScript = scenario.script {
-            script.faultsPermanentAfter = ownScript.faultsPermanentAfter
-        } else if !hasPermanentFaults {
-            script.faultsPermanentAfter = nil
-        }
+        script.faultsPermanentAfter = startOfPermanentFaults(whenReplaying: script)
 
         var replayed = scenario
         replayed.script = script
         return replayed
+    }
+
+    /// Returns the time from which a replay stops waiting for faults to end, as the stored run did;
+    /// nil if it keeps waiting.
+    ///
+    /// After `--do 'kill n3@2s'`, no later command can restart n3. From 2 s on, the run thus treats
+    /// the fault as *permanent*, and the session records that in `hasPermanentFaults`. A run in the
+    /// dashboard keeps waiting, since the user may give another command.
+    private func startOfPermanentFaults(whenReplaying newScript: Script) -> Instant? {
+        if let ownScript = scenario.script { return ownScript.faultsPermanentAfter }
+        return hasPermanentFaults ? newScript.faultsPermanentAfter : nil
     }
 
     /// The steps of the scenario's own script, if it has one, merged with the `entries`. The
@@ -69,17 +72,18 @@ extension Session {
     func recordedScript(endingAt end: Instant?, joinsNodes: Bool = true) -> Script? {
         var remaining = entries[...]
 
-        // A run without a time limit usually opens with an automatic broadcast. The writer adds it
-        // itself, so that entry is dropped, and only its node is passed on if it is unusual. No
-        // script can repeat entries that lack this broadcast, as the runs in lessons do.
+        // A run without a time limit usually opens with an automatic broadcast. `ScriptWriter` adds
+        // that broadcast itself, and needs only its node, the `origin`, if that is not the default.
         var origin: NodeID?
         if scenario.firstBroadcast != nil {
+            // No script can repeat a run that lacks the broadcast, such as a run in a lesson.
             guard let first = remaining.popFirst(), first.moment.instant == .zero,
                 case .broadcast(let node) = first.liveCommand
             else { return nil }
             if node != scenario.defaultOrigin { origin = node }
         }
 
+        // A `.fixed` command is the same with every seed.
         var writer = ScriptWriter(scenario, origin: origin)
         while let entry = remaining.first {
             if joinsNodes, let joined = commandForAllNodes(startingWith: remaining) {
@@ -101,7 +105,7 @@ extension Session {
     ) -> ScriptCommand? {
         guard let first = entries.first else { return nil }
 
-        // Such a series begins with `n0`. There is no `share`, which would be a percentage.
+        // The series must begin with `n0`. A `share` would limit the command to a percentage.
         let command: ScriptCommand
         switch first.liveCommand {
         case .restart(NodeID(0)): command = .restart(.everyone, share: nil)
@@ -110,7 +114,8 @@ extension Session {
         }
 
         let simultaneous = entries.prefix { $0.moment.instant == first.moment.instant }
-        let isForAll = simultaneous.map(\.liveCommand).starts(with: command.resolved(in: scenario))
+        let commandsPerNode = command.resolved(in: scenario)
+        let isForAll = simultaneous.map(\.liveCommand).starts(with: commandsPerNode)
         return isForAll ? command : nil
     }
 
@@ -130,7 +135,8 @@ extension Session {
         return scripted
     }
 
-    /// Throws a `ValidationError` if the session would run for ever.
+    /// Throws a `ValidationError` if the session would run for ever: `the session has no end: add
+    /// one, such as end@20 after the commands, or '--time-limit 20'.`
     private func checkEnd() throws {
         guard end == nil, scenario.plannedDuration == nil else { return }
 
@@ -139,20 +145,26 @@ extension Session {
         let suggestedEnd = lastSecond < usualSeconds ? usualSeconds : lastSecond + usualSeconds
 
         var advice = "add one, such as end@\(suggestedEnd) after the commands"
-        // With `end@…`, the commands may look like a line that an earlier release has printed, and
-        // would run as in that release. A first word such as `version=0.14.0` prevents that.
-        // `linePrefixWords` returns that word only if it is needed.
-        if let versionWord = plannedRun.linePrefixWords(hasEnd: true, isEndless: false).first {
-            advice += " with \(versionWord) before them"
+        if let versionWordNeededWithEnd {
+            advice += " with \(versionWordNeededWithEnd) before them"
         }
         throw ValidationError(
             "the session has no end: \(advice), or '--time-limit \(suggestedEnd)'.")
     }
+
+    /// A word such as `version=0.14.0`, which must precede the commands if they get an end.
+    ///
+    /// Without a version, `kill n3@2 end@20` may be taken for text that an earlier release has
+    /// printed, and would run as in that release. The word is nil if that makes no difference.
+    private var versionWordNeededWithEnd: String? {
+        plannedRun.linePrefixWords(hasEnd: true, isEndless: false).first
+    }
 }
 
 extension Scenario {
-    /// The scenario in a form that is equal for scripts with the same effect, such as `restart` and
-    /// a `restart` of each node. A script that depends on the seed stays as it is.
+    /// The scenario with its script in a normal form, so that scripts with the same effect compare
+    /// equal: `restart` becomes a `restart` of each node. The script stays as it is if the seed
+    /// chooses its nodes, or the node of the first broadcast (the origin).
     package var withComparableScript: Scenario {
         guard let script, !script.dependsOnSeed, !hasRandomOrigin else { return self }
         return (try? session(scriptText: script.text).scenarioWithExplicitNodes()) ?? self
@@ -166,6 +178,7 @@ extension Scenario {
 
     /// Returns the session with the script in `text`, in place of the scenario's own.
     func session(scriptText text: String, with models: [LegacyModel] = []) throws -> Session {
-        try SessionLine(text).session(in: PlannedRun(self).scenarioWithoutScript, with: models)
+        let unscripted = PlannedRun(self).scenarioWithoutScript
+        return try SessionLine(text).session(in: unscripted, with: models)
     }
 }

@@ -4,11 +4,10 @@ package import Engine
 ///
 /// A `LiveChange` replaces a whole part of the scenario, so it covers a `Setting.Group`. For
 /// example, `.network` carries the loss as well, even if the user has changed only the latency.
+/// `Setting.Group.change(to:)`, at the end of this file, has the change for each group.
+///
 /// A setting is *live* if it can change without a restart. An `overlay` is a topology, and a *pace*
 /// is a schedule by which clients broadcast, in place of requests at random times.
-///
-/// `Setting.Group.change(to:)` leads from a group to its change. The way back is a search: apply
-/// the change to a scenario, and find the group that gives the same change for that scenario.
 extension LiveChange {
     /// The settings that the change covers, with their new values.
     package var settings: [(setting: Setting, value: SettingValue)] {
@@ -39,40 +38,43 @@ extension LiveChange {
         for setting in Setting.all where setting.canChangeWhileRunning {
             guard setting.isChanged(from: own, to: changedOwn) else { continue }
             if setting.isSuperseded(in: other) { continue }
+
+            // `givenSetting` pairs the setting with a value; it is nil for an absent value.
             let newValue = setting.value(changedOwn)
             setting.givenSetting(newValue)?.apply(&changedOther)
         }
 
-        // The result replaces the same group as this change. A change for which the search finds no
-        // group, such as a pace, is the same for both scenarios.
+        // The result replaces the same group as this change. A change that covers no group, such as
+        // a pace, is the same for both scenarios.
         let group = Setting.all.first { covers($0, in: changedOwn) }?.group
         return group?.change(to: changedOther) ?? self
     }
 
     /// Returns the settings that the change covers. It must have been applied to `scenario`.
     private func coveredSettings(in scenario: Scenario) -> [Setting] {
-        // No group leads to a pace, so its settings are found by their names.
+        // A pace is the change of no group, so its settings are found by their names.
         if case .pace = self {
             return Setting.all.filter { $0.changesPace && $0.value(scenario) != .absent }
         }
 
-        // `Group.change(to:)` gives a topology the default seed, so only a change with that
-        // seed can be found by the search.
+        // `covers` compares this change with that of each group. A random topology has the default
+        // seed in the group's change, so it needs the same seed here to compare equal.
         let comparable = overlay.map { LiveChange.overlay($0.withDefaultSeed) } ?? self
         return Setting.all.filter { comparable.covers($0, in: scenario) }
     }
 
     /// Returns true if `setting` is live, and in the group that this change replaces.
     ///
-    /// The change must have been applied to `scenario`.
+    /// The change must have been applied to `scenario`, so that the right group yields the same
+    /// change again: after `.rate(5)`, the group `.clients` yields `.rate(5)`.
     private func covers(_ setting: Setting, in scenario: Scenario) -> Bool {
         setting.canChangeWhileRunning && setting.group.change(to: scenario) == self
     }
 }
 
 extension Setting {
-    /// The settings that give the clients a `Workload.Pace`. A script or a session can change them
-    /// while the cluster runs, although a user who types one gets a new run.
+    /// The settings that give the clients a pace. They are not live, so a user who types one gets a
+    /// new run. But a script or a stored session can change them in a running cluster, by `.pace`.
     package static let paceNames = ["rest", "value-interval"]
 
     var changesPace: Bool { Self.paceNames.contains(name) }
@@ -83,20 +85,22 @@ extension Setting {
         changesPace ? scenario.workload.pace.map(LiveChange.pace) : group.change(to: scenario)
     }
 
-    /// Returns true if the value differs between the scenarios, or that of the leading setting
-    /// does: one that also sets this one, as GossipSub's `d` sets `d-low`.
+    /// Returns true if this setting or its leader differs between the scenarios. A *leader* sets
+    /// other settings along with itself, as GossipSub's `d` sets `d-low`.
     fileprivate func isChanged(from old: Scenario, to new: Scenario) -> Bool {
         if value(new) != value(old) { return true }
         guard let leader = leadingSettingName else { return false }
         return new.text(of: leader) != old.text(of: leader)
     }
 
-    /// Returns true if the setting has no effect in `scenario`, but would be accepted if it were
-    /// given. For example, a latency map supersedes the mean latency, and a rebased change of the
-    /// latency must not remove the map.
+    /// Returns true if the setting is inactive in `scenario`, but the command line accepts it.
+    ///
+    /// For example, a latency map supersedes `latency`. Setting `latency` would remove the map,
+    /// which a rebased change must not do.
     fileprivate func isSuperseded(in scenario: Scenario) -> Bool {
+        // `inactivity` says why the setting has no effect. Its `advice` is the text with which the
+        // command line refuses the setting.
         guard let inactivity = inactivity(scenario) else { return false }
-        // `advice` is the error with which the setting would be refused; nil if it is accepted.
         let isRefused = inactivity.advice != nil
         return !isRefused
     }
@@ -104,7 +108,7 @@ extension Setting {
 
 extension Setting.Group {
     /// Returns the part of `scenario` that settings of this group change while a cluster runs; nil
-    /// if they need a restart.
+    /// if they need a restart. A `nemesis` causes faults at random.
     func change(to scenario: Scenario) -> LiveChange? {
         switch self {
         case .cluster: .overlay(scenario.overlay.withDefaultSeed)

@@ -28,6 +28,7 @@ extension Scenario {
             if value == defaultValue {
                 settingsAtDefault.append(setting)
             } else if let settingWithValue = setting.givenSetting(value) {
+                // `givenSetting` is nil for an absent value, which leaves nothing to apply.
                 settingWithValue.apply(&implied)
             }
         }

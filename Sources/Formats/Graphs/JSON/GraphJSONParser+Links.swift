@@ -129,23 +129,23 @@ extension GraphJSONParser {
         // For each end, the listed node that has the end as its name; nil if there is none.
         let listedNodes = ends.map { $0.nodeName.flatMap(builder.existingNode) }
 
-        // Rule 1.
+        // Rule 1. `firstUnlisted` is the position of the first end that names no listed node.
         guard listedCount > 0, let firstUnlisted = listedNodes.firstIndex(of: nil) else {
             return try findOrAddNodes(namedBy: ends, listedNodes: listedNodes)
         }
 
         // Rule 2.
         let indices = ends.compactMap(\.value.integer)
-        var firstOutOfRange: Int?
         let areAllIntegers = indices.count == ends.count
-        if areAllIntegers {
-            firstOutOfRange = indices.firstIndex { !(0..<listedCount).contains($0) }
-            if firstOutOfRange == nil { return indices }
-        }
+        let firstOutOfRange =
+            areAllIntegers ? indices.firstIndex { !(0..<listedCount).contains($0) } : nil
+        if areAllIntegers && firstOutOfRange == nil { return indices }
 
-        // Rule 3. An end that cannot be a name, such as `true`, gets its own error under rule 4.
-        let wrongEnd = ends[firstOutOfRange ?? firstUnlisted]
+        // Rule 3. The error quotes the first end, unless the ends look like indices: for `[0, 5]`,
+        // it quotes the 5, since 0 is a valid index.
+        let wrongEnd = ends[firstOutOfRange ?? 0]
         let namesNoNode = listedNodes.allSatisfy { $0 == nil }
+        // An end without a `nodeName`, such as `true`, gets its own error from `findOrAddNodes`.
         if namesNoNode, let name = wrongEnd.nodeName {
             throw makeError(
                 "a link names \(name.quotedExcerpt), which is neither the 'id' nor "

@@ -7,9 +7,9 @@
 ///     c,a
 ///
 /// Two things are unknown: how many of the first rows are titles, and whether one cell holds
-/// several neighbours. We try the possibilities, and keep the reading with the best `evidence` that
-/// the rows are lists rather than one link each (an edge list). It ranges from `.none` to
-/// `.conclusive`, which ends the search.
+/// several neighbours. Each possibility gives a *reading*: a `graph`, and the `evidence` that the
+/// rows are lists rather than one link each (an edge list). The reading with the best evidence
+/// wins. Evidence ranges from `.none` to `.conclusive`, which ends the search.
 ///
 /// Here, `My graph` is a *title*, and `node,neighbors` is the *header*, which has a *heading* for
 /// each column. `row[i]` is the cell in column i, or "" beyond the end of the row.
@@ -41,9 +41,10 @@ extension NeighborListInterpretation {
     /// equal evidence, the one with the most titles wins.
     init?(_ rows: [TableRow]) {
         var best: Self?
-        for start in (0...Self.possibleTitleCount(in: rows)).reversed() {
-            let titles = Array(rows[..<start])
-            guard let reading = Self.reading(of: rows[start...], below: titles) else { continue }
+        for titleCount in (0...Self.possibleTitleCount(in: rows)).reversed() {
+            let titles = Array(rows[..<titleCount])
+            let body = rows[titleCount...]
+            guard let reading = Self.reading(of: body, below: titles) else { continue }
             if reading.hasMoreEvidence(than: best) { best = reading }
             if reading.evidence == .conclusive { break }
         }
@@ -65,12 +66,13 @@ extension NeighborListInterpretation {
         let header = titles.last.flatMap { isHeader($0) ? $0 : nil }
         guard !rows.isEmpty, var best = bestSplitting(of: rows, below: header) else { return nil }
 
-        // A header such as `node,neighbors` proves that the rows are lists, even where their
-        // names give no evidence, provided that some node has several neighbours.
-        if header != nil && best.graph.maximumDegree > 1 && best.rowsBeginWithNodes {
+        // Even if no splitting gave any evidence, a header such as `node,neighbors` proves that the
+        // rows are lists, provided that some node has several neighbours (a degree above 1).
+        let hasHeader = header != nil
+        if hasHeader && best.graph.maximumDegree > 1 && best.rowsBeginWithNodes {
             best.evidence = .conclusive
         }
-        best.titleRows = titles.dropLast(header == nil ? 0 : 1)
+        best.titleRows = hasHeader ? titles.dropLast() : titles
 
         // A title such as `5 4` declares five nodes and four links, which the lists must have.
         let rowWithCounts = titles.first { $0.declaredCounts != nil }
@@ -84,6 +86,7 @@ extension NeighborListInterpretation {
     private static func bestSplitting(
         of rows: ArraySlice<TableRow>, below header: TableRow?
     ) -> Self? {
+        let hasHeader = header != nil
         let wholeCells = rows.map { cells(of: $0, below: header) }
         var best: Self?
         for splitting in CellSplitting.allCases {
@@ -94,22 +97,24 @@ extension NeighborListInterpretation {
             let lists = zip(splitCells, rows).map { names, row in
                 NeighborList(names, line: row.line)
             }
-            // A row may have weights or a count among its neighbours, or lack its node.
+            // `bestLayout` finds out if the rows have weights or a count among their neighbours, or
+            // lack their nodes. It also rates the evidence.
             var reading = bestLayout(of: lists)
 
-            // Any evidence becomes conclusive below a header. It also does if one of the first two
-            // cells was split, as in `a,"b c"`, because an edge list has single nodes there.
+            // If the rows begin with their nodes, some evidence is enough for a table that is
+            // marked as lists: by a header, or by a split in one of the first two cells, as in
+            // `a,"b c"`. An edge list has a single node in each of those cells.
             let isMarkedAsLists =
-                header != nil
+                hasHeader
                 || (splitting != .never && differInFirstTwoColumns(splitCells, wholeCells))
             if isMarkedAsLists, reading.evidence > .none, reading.rowsBeginWithNodes {
                 reading.evidence = .conclusive
             }
 
-            // If the whole cells gave no evidence, a header breaks the tie: below it, a cell such
-            // as `b,c` is two neighbours and not one name.
-            let isPreferredInTie =
-                header != nil && splitting == .atPunctuation && best?.evidence == Evidence.none
+            // In a tie, the earlier splitting stays, with one exception. Below a header, the cell
+            // `b,c` is two neighbours and not one name, even if neither reading has evidence.
+            let lacksEvidenceSoFar = best?.evidence == Evidence.none
+            let isPreferredInTie = hasHeader && splitting == .atPunctuation && lacksEvidenceSoFar
             if reading.hasMoreEvidence(than: best) || isPreferredInTie { best = reading }
             if reading.evidence == .conclusive { break }
         }
@@ -204,13 +209,14 @@ extension NeighborListInterpretation {
 
     /// Returns true for a row such as `node,neighbours` or `id,neighbor1,neighbor2`.
     private static func isHeader(_ row: TableRow) -> Bool {
-        // Split at spaces, the title `Adjacency list` would pass for a header by its first word.
+        // In a row that is split at white space, ignore the first field. Otherwise the title
+        // `Adjacency list` would pass for a header.
         let isSplitAtWhiteSpace = row.separator == nil
         let headings = row.fields.dropFirst(isSplitAtWhiteSpace ? 1 : 0)
         guard row.fields.count > 1, headings.contains(where: isListHeading) else { return false }
 
-        // Headings for both ends of a link show an edge list, as in `source,target,neighbors`,
-        // unless the target's heading itself stands for a list.
+        // `linkColumns` are the columns whose headings name the two ends of a link. They show an
+        // edge list, as in `source,target,neighbors`, unless the target's heading names a list.
         guard let linkColumns = row.linkColumns else { return true }
         return isListHeading(row[linkColumns.target])
     }
