@@ -18,6 +18,7 @@ extension Explanation {
     ///     senderLearnedAt     carrier.sentAt       end.at
     ///            ├── waitAtSender ──┼── transitTime ──┤
     struct Hop {
+        /// The message. Its `departure` describes the sending, such as the time in the uplink.
         let carrier: Carrier
         /// The sender's learning.
         let start: ValueJourney.Learning
@@ -35,6 +36,7 @@ extension Explanation {
         var isRepair: Bool { carrier.isRepair }
 
         /// The `totalTime`, split into validation, waiting, queue, upload, flight and pause.
+        /// *Validation* is the time for which the sender checks a value before it forwards it.
         var times: HopTimes {
             // A node does not validate a value that it has from a client.
             let isFromOrigin = start.carrier == nil
@@ -53,8 +55,7 @@ extension Explanation {
             guard let carrier = end.carrier else { return nil }
 
             var hop = Hop(carrier: carrier, start: start, end: end)
-            let endsWithPause = endOfPauseText(of: end.node, at: end.at) != nil
-            if endsWithPause {
+            if isEndOfPause(of: end.node, at: end.at) {
                 let latency = scenario.network.latency(from: start.node, to: end.node)
                 hop.flightTimeBeforePause = latency.mean
             }
@@ -62,11 +63,15 @@ extension Explanation {
         }
     }
 
+    /// Returns true if `node` resumed from a pause at exactly this `instant`.
+    private func isEndOfPause(of node: NodeID, at instant: Instant) -> Bool {
+        endOfPauseText(of: node, at: instant) != nil
+    }
+
     // MARK: The wait at the sender
 
-    /// The name of an exchange that has no name of its own: usually `anti-entropy`. In a protocol
-    /// that computes a result (its `goal`), such as push-sum's average, the exchanges serve that
-    /// computation, and are named after the protocol.
+    /// The default name of an exchange: `anti-entropy`, or the protocol's name if the protocol has
+    /// a `goal`. A goal is a result that the exchanges compute, such as push-sum's average.
     var exchangeName: String {
         let traits = scenario.broadcastProtocol.traits
         return traits.goal == nil ? "anti-entropy" : traits.name
@@ -84,7 +89,8 @@ extension Explanation {
     var awaitedEventName: String? {
         let broadcastProtocol = scenario.broadcastProtocol
         if broadcastProtocol.rule.roundInterval != nil { return "round" }
-        return broadcastProtocol.batching == .eager ? nil : "batch"
+        let sendsAtOnce = broadcastProtocol.batching == .eager
+        return sendsAtOnce ? nil : "batch"
     }
 
     /// Returns the wait and the transit time of `hop`, in one of these forms:
@@ -137,20 +143,23 @@ extension Explanation {
         return notes
     }
 
-    /// Returns a clause such as `the link was cut from 0.000 s to 1.000 s` if a cut is to blame for
-    /// the wait at the sender.
+    /// Returns a clause about the cut that is to blame for the wait at the sender; nil if there is
+    /// none. The clause names an end of the link only if that node was cut off from all others:
+    ///
+    ///     n3 was cut off from 0.000 s to 1.000 s
+    ///     the link was cut from 0.000 s to 1.000 s
     private func cutText(before hop: Hop) -> String? {
         let carrier = hop.carrier
-        // `min` keeps the range valid, whatever the order of the two times.
+        // A range traps if it ends before it starts, which `min` rules out.
         let wait = min(hop.senderLearnedAt, carrier.sentAt)...carrier.sentAt
 
-        // A blockage is a cut, a crash or a pause. With `.fromAll`, the `node` of a cut is the end
-        // of the link that was cut off from all other nodes. If it is nil, the link is named.
+        // A blockage may also be a crash or a pause, which is not reported here.
         let fault = journey.faults.blockage(
             from: carrier.source, to: carrier.destination, during: wait, isolation: .fromAll)
 
         guard let fault, fault.period.obstacle == .cut else { return nil }
-        return fault.period.clause(about: fault.node, or: "the link")
+        let isolatedNode = fault.node
+        return fault.period.clause(about: isolatedNode, or: "the link")
     }
 
     /// Returns the time that the message waited in its receiver's queue: `150 ms of it in n1's

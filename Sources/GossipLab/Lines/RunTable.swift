@@ -4,15 +4,15 @@ import Text
 
 /// Runs as rows of a CSV file (RFC 4180, but with plain line feeds); a row is always one line.
 ///
-/// A row has the version, the options of a run's scenario, and its metrics. A new version must not
-/// move the columns of an earlier one, so options and metrics alternate in groups. `header` and
-/// `row(of:_:by:)` list these groups in the same order.
+/// A row has the version, the options of a run's scenario, and its *metrics*, the numbers that were
+/// measured. A new version must not move the columns of an earlier one, so options and metrics
+/// alternate. `header` and `row(of:_:by:)` list the groups of columns in the same order.
 ///
-/// A scenario's `csvColumns` are its options in three lists, by age. Two of the lists got further
-/// options after metrics had been put behind them, so those metrics are inserted into the list:
+/// A scenario's `csvColumns` are its options in three lists: the oldest, the later and the newest.
+/// A few metrics have their columns in the middle of the last two lists:
 ///
-///     later options    those of version 0.6.0 | reach and rounds | the rest
-///     newest options   those of version 0.9.0 | recorded metrics | the rest
+///     later options    …,dead-gossip-time | reach and rounds | until-converged,…
+///     newest options   … | recorded metrics | batch-clock,…
 struct RunTable {
     /// The statistics of the numbers that a user's protocol records, such as `estimate.mean`.
     private let recordedMetrics: [Metric]
@@ -20,6 +20,7 @@ struct RunTable {
     /// possibly at a given time, such as `reached at 1.5`.
     private let extraQuantities: [Quantity]
 
+    /// The share of the nodes that values have reached, and the number of rounds of gossip.
     private static let reachAndRounds: [Metric] = [.reachedShare, .rounds]
 
     /// Creates a table with columns for the numbers that protocol files record under the names in
@@ -31,6 +32,8 @@ struct RunTable {
             Metric.basicColumns, Self.reachAndRounds, Metric.deliveryColumns, recordedMetrics,
             Metric.allCoverageMetrics,
         ]
+
+        // A quantity's `readingKey` is the name of its metric, followed by its time if it has one.
         var keysWithColumn = Set(usualMetrics.joined().map(\.name))
         var extra: [Quantity] = []
         for quantity in quantities {
@@ -43,7 +46,7 @@ struct RunTable {
         extraQuantities = extra
     }
 
-    /// The names of the columns.
+    /// The names of the columns. A metric's `exportKey` is a name such as `servers.msgs-per-op`.
     var header: String {
         let (oldestOptions, laterOptions, newestOptions) = Scenario().csvColumns
         let groups: [[String]] = [
@@ -64,7 +67,7 @@ struct RunTable {
     }
 
     /// Returns the row of a run. A cell is empty if the option is inactive for the run, or if
-    /// there was nothing to measure.
+    /// there was nothing to measure. `origin` is the version of the program that made the run.
     func row(of scenario: Scenario, _ outcome: RunOutcome, by origin: Provenance = .current)
         -> String
     {
@@ -92,8 +95,7 @@ struct RunTable {
 
     // MARK: Metrics among the options
 
-    /// The place of the reach and the rounds among the later options: after those of version
-    /// 0.6.0.
+    /// The place of the reach and the rounds among the later options: after `dead-gossip-time`.
     private static var indexOfReachAndRounds: Int { 19 }
 
     /// The place of the recorded metrics among the newest options: after those of version 0.9.0.

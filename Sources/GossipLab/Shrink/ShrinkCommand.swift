@@ -32,6 +32,9 @@ struct ShrinkCommand: ParsableCommand {
             wrong, 70 when the program failed, 130 after Ctrl-C.
             """)
 
+    /// The exit status 1, which here means that no run fails.
+    private static var nothingFails: ExitCode { .invalidRun }
+
     @Argument(help: "The folder or the log of a run that failed.")
     var log: String?
 
@@ -119,7 +122,7 @@ struct ShrinkCommand: ParsableCommand {
             // This reads as one sentence: "none of ten new runs failed …".
             try StandardOutput.writeLine(
                 Fact("none", "of ten new runs failed in the same way").line)
-            throw ExitCode.invalidRun
+            throw Self.nothingFails
         }
 
         try StandardOutput.writeLine(minimal.text)
@@ -194,7 +197,7 @@ struct ShrinkCommand: ParsableCommand {
             if ProgressLine.isInterrupted { throw ExitCode.interrupted }
             try StandardOutput.writeLine(
                 Fact("valid", "in all runs: there is nothing to shrink").line)
-            throw ExitCode.invalidRun
+            throw Self.nothingFails
         }
         try StandardOutput.writeLine(MinimalRun(smallest, command: smallest.command).text)
     }
