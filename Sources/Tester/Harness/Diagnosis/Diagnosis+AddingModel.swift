@@ -31,6 +31,7 @@ extension Diagnosis {
         func messageCount(_ updates: [CounterModel.Update]) -> String {
             updates.count.withNoun("message")
         }
+        // The numbers come from the nodes' messages and may be of any size, so the sum wraps.
         func total(_ updates: [CounterModel.Update]) -> Int {
             updates.flatMap(model.entries).reduce(0) { $0 &+ $1.number }
         }
