@@ -93,8 +93,8 @@ extension Metric {
         return ValidationError("there is no metric '\(shownName)'" + advice)
     }
 
-    /// Returns the names of `metrics`, separated by commas, with each run of equal names
-    /// only once. So all metrics for single kinds of messages shrink to their patterns.
+    /// Returns the names of `metrics`, separated by commas. Metrics for a single kind of message
+    /// appear as a pattern, such as `KIND-messages`, and consecutive equal entries are merged.
     static func nameList(of metrics: [Metric]) -> String {
         var names: [String] = []
         for name in metrics.map(\.nameInList) where name != names.last {

@@ -131,7 +131,8 @@ struct GMLParser {
                 try readGraph()
             case ("graphics", nil):
                 var drawing = try readCoordinates(addingTo: NodeAttributes())
-                // The y of `center` grows upwards, but only Gephi draws that way.
+                // In `attributes.center`, y grows upwards. In the file, it does so only if Gephi
+                // has written it.
                 if creator != "gephi" { drawing.y?.negate() }
                 node.attributes.center = (x: drawing.x, y: drawing.y)
             case ("pos", nil), ("position", nil), ("location", nil):

@@ -53,21 +53,32 @@ extension EdgeListColumns {
         let row = rows[index]
         guard let ends = row.linkColumns else { return false }
 
-        // A title such as 'Links from A to B' is much wider than the links.
+        // A title such as `Links from A to B` has the words `from` and `to` as well. But it has
+        // many more fields than the last row, which is taken to be a link.
         let linkWidth = rows[rows.count - 1].fields.count
         let isSplitAtSpaces = row.separator == nil
         if isSplitAtSpaces && row.fields.count > linkWidth + 2 { return false }
 
-        // The row `source target` is a link if `source` is a node, as the row `source a` shows.
+        // The row `source target` may also be a link between two nodes with these names. Then one
+        // of the names should occur in another row:
+        //
+        //     a link           a link           a header
+        //
+        //     source a         source target    data source
+        //     target b         source a         source target
+        //     source target                     a b
         let names = [row[ends.source], row[ends.target]]
 
-        // Above the row, the title `data source` would give the same impression. So the rows above
-        // are searched only if each of the two names occurs there.
+        // Above the row, one name may just be a word of a title, as in `data source`. So both names
+        // must occur there.
+        let rowsAbove = rows[..<index]
         let areBothAbove = names.allSatisfy { name in
-            rows[..<index].contains { $0.fields.contains(name) }
+            rowsAbove.contains { $0.fields.contains(name) }
         }
-        let searchedRows = areBothAbove ? rows[...] : rows[(index + 1)...]
-        return !areNodes(names, in: searchedRows)
+        if areBothAbove && areNodes(names, in: rowsAbove) { return false }
+
+        // Below the row, one name is enough.
+        return !areNodes(names, in: rows[(index + 1)...])
     }
 
     /// Returns true if one of the two `names` occurs in a row without the other: it is a node then,
@@ -85,10 +96,12 @@ extension EdgeListColumns {
         // above `0,a,b`.
         if row.fields.starts(with: ["", "0", "1"]) && rows.first?[0] == "0" { return true }
 
+        // The first two filled fields would head the ends of the links. Two numbers are a link.
         let columns = row.nonEmptyIndices
         let names = [row[columns[0]], row[columns[1]]]
         if names.allSatisfy(\.looksLikeNumber) { return false }
 
+        // Any of the following three differences from the links below suggests a header.
         let sample = sampleOfLinks(in: rows)
 
         // A word above a column of numbers: `left,right,km` above `a,b,1`.

@@ -6,11 +6,14 @@
 ///     0 2 1 2      the node, the number of its neighbours (its degree), and the neighbours
 ///     0 1 7 2 9    the node, and a weight after each neighbour
 ///     0 1:7 2:9    the same, with each weight attached to its neighbour
-///     1 2          only the neighbours: the row stands for the node with its number
+///     1 2          only the neighbours: the first row is for node 0 or 1, and so on
 ///
-/// The initializers try these layouts and keep the best. `RowFileParser` then uses `evidence` to
-/// choose between the lists and an *edge list*, which has one link in each row: `0 1`, or `0 1 7`
-/// with a weight.
+/// The rows come as `NeighborList`s, in which the first field is taken for the node and all other
+/// fields for its neighbours. `init(keyed:)` chooses among the layouts that begin with the node.
+/// `bestLayout(of:)` builds on it, and also tries the last layout.
+///
+/// `RowFileParser` then uses `evidence` to choose between the lists and an *edge list*, which has
+/// one link in each row: `0 1`, or `0 1 7` with a weight.
 struct NeighborListInterpretation {
     /// The strength of the evidence that the rows are lists, and not an edge list; weakest first.
     enum Evidence: Comparable {
@@ -53,18 +56,19 @@ struct NeighborListInterpretation {
         }
         let others = hasWeights ? [] : Self.graphsOfOtherLayouts(lists)
 
-        // 1. Best is a symmetric layout, which lists each link at both ends.
+        // 1. Best is a symmetric layout, which lists each link at both ends: `0 1 2`, `1 0`, `2 0`.
         let symmetric = ([plain] + others).first { $0.isSymmetric && !$0.hasRepetitions }
         if let symmetric {
             self.init(symmetric, .conclusive)
             return
         }
 
-        // 2. Next is a layout with plausible nodes: each has a list, or their names are
-        // consecutive.
+        // 2. Next is the first layout with plausible nodes: each node has a list, or their names
+        // are consecutive, such as `0` to `9`.
         //
-        // In '0 2 1 2' and '1 1 2', the second number counts the rest of its row. If the rows
-        // differ in length, that is hardly chance, so the plain layout is tried last.
+        // The plain layout is normally tried first. But in `0 2 1 2` and `1 1 2`, the second field
+        // counts the fields after it. In rows of unequal length, that is hardly chance, so the
+        // plain layout is then tried last.
         let hasDegrees =
             Self.haveUnequalLengths(lists) && !hasWeights && lists.withoutDegrees != nil
         let candidates = hasDegrees ? others + [plain] : [plain] + others
@@ -83,14 +87,15 @@ struct NeighborListInterpretation {
     /// Returns the graphs that result if the lists have degrees, or alternating weights.
     private static func graphsOfOtherLayouts(_ lists: [NeighborList]) -> [NeighborListGraph] {
         let layouts = [lists.withoutDegrees, lists.withAlternatingWeights].compactMap(\.self)
-        // One neighbour per row says nothing of the layout.
+        // A layout that leaves at most one neighbour in each row does not count: `0 1 7` may just
+        // as well be a link with its weight.
         return layouts.map(NeighborListGraph.init).filter { $0.maximumDegree > 1 }
     }
 
     /// Returns the best reading of rows whose first field may be the node, or already a neighbour.
     static func bestLayout(of lists: [NeighborList]) -> Self {
-        // 1. Each row begins with its node. Rows that are all pairs, such as '0 1', are then just
-        // an edge list.
+        // 1. Each row begins with its node. Weights as in `1:7` are split off first. Rows that are
+        // all pairs, such as `0 1`, are just an edge list.
         var best = Self(keyed: lists.withAttachedWeights ?? lists)
         let areAllPairs = lists.allSatisfy { $0.neighbors.count == 1 }
         if areAllPairs { best.evidence = .none }
@@ -101,11 +106,13 @@ struct NeighborListInterpretation {
             // This is nil if some row does not begin with a number.
             guard let numbered = lists.numbered(from: firstNumber) else { break }
 
-            // The layout is chosen as in step 1, but the evidence has rules of its own.
+            // Now each row has a node, so degrees and weights are found as in step 1. But the
+            // evidence has rules of its own.
             let graph = Self(keyed: numbered).graph
             let evidence = evidence(forRowsWithoutNodes: graph, areAllPairs: areAllPairs)
             let reading = Self(graph, evidence, firstNumber: firstNumber)
 
+            // Strong evidence wins at once. Weak evidence wins only against no evidence.
             if evidence >= .likely { return reading }
             if evidence == .possible && best.evidence == .none { best = reading }
         }
@@ -124,7 +131,7 @@ struct NeighborListInterpretation {
         if !areAllPairs { return graph.isSymmetric ? .conclusive : .possible }
 
         // Pairs look like an edge list, so they must be symmetric lists of at least four nodes:
-        // '1 3', '0 2', '1 3', '0 2' is a ring.
+        // the rows `1 3`, `0 2`, `1 3`, `0 2` are the lists of the ring 0–1–2–3–0.
         return graph.isSymmetric && graph.lists.count > 3 ? .likely : .none
     }
 
@@ -133,7 +140,7 @@ struct NeighborListInterpretation {
     private static func evidence(for graph: NeighborListGraph) -> Evidence {
         let lists = graph.lists
 
-        // A weight is a number, so a name in its place is a neighbour: 'a b c'.
+        // A weight is a number, so a name in its place is a neighbour: the `c` in `a b c`.
         let hasNameInPlaceOfWeight = lists.contains { list in
             list.neighbors.dropFirst().contains { !$0.name.looksLikeNumber }
         }
@@ -142,7 +149,7 @@ struct NeighborListInterpretation {
             return graph.hasNeighborWithOwnList ? .likely : .possible
         }
 
-        // No edge list has a row with a single node below its first link: '2' below '0 1', '1 2'.
+        // No edge list has a row with a single node below its first link: `2` below `0 1`, `1 2`.
         let fromFirstLink = lists.drop(while: \.neighbors.isEmpty)
         let hasSingleNode = fromFirstLink.contains(where: \.neighbors.isEmpty)
         if graph.hasListForEveryNode && hasSingleNode { return .conclusive }
@@ -150,7 +157,7 @@ struct NeighborListInterpretation {
         // If each row is at most a pair, or a node lists itself, nothing suggests lists.
         guard graph.maximumDegree > 1, !graph.hasSelfLoops else { return .none }
 
-        // A row such as '0 1 2 3' is longer than a link with its weight.
+        // A row such as `0 1 2 3` is longer than a link with its weight.
         let hasLongRow = graph.maximumDegree > 2
         if hasLongRow && (graph.hasListForEveryNode || haveUnequalLengths(lists)) { return .likely }
 
@@ -164,7 +171,10 @@ struct NeighborListInterpretation {
     }
 
     /// Returns true if the lists have consecutive names and are connected, whereas their first two
-    /// columns, as an edge list, are neither: `0 1 2`, `1 3 4`, `2 5 6`.
+    /// columns, as an edge list, are neither.
+    ///
+    /// As lists, `0 1 2`, `1 3 4` and `2 5 6` are a tree of the nodes 0 to 6. As weighted links,
+    /// they are the two pieces 0–1–3 and 2–5, and there is no node 4.
     private static func needsAllColumns(_ graph: NeighborListGraph) -> Bool {
         let firstLinks = graph.lists.map { list in
             NeighborList([list.node] + list.neighbors.prefix(1).map(\.name), line: list.line)
