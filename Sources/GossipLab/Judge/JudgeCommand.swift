@@ -175,6 +175,7 @@ struct JudgeCommand: ParsableCommand {
 
             let line = check.verdictLine(id: history.id)
             try StandardOutput.writeJSON(line.json.description)
+            // The order is invalid < unknown < valid.
             worst = min(worst, line.validity)
         }
         return worst

@@ -13,45 +13,62 @@ extension Scenario {
     var command: String { command(extraOptions: []) }
 
     /// Returns the shell command `gossip-lab name` with `options`, followed by the scenario in one
-    /// of two forms. Both name the `challenge` of the run.
+    /// of two forms. Both name the `challenge` of the run, and end with the script.
     ///
     /// - The *long form* lists the scenario's options.
-    /// - The *short form* has only the differences from a preset or from the defaults:
-    ///   `--preset blog-heap --node-count 9`. It is tried for a `preset`, a `challenge` or an
-    ///   endless script, but not every scenario has one.
-    ///
-    /// The script comes last.
+    /// - The *short form* has only the differences from a preset or from the defaults. It is tried
+    ///   for a `preset`, a `challenge` or an endless script, but not every scenario has one.
     func command(
         _ name: String = "run", extraOptions options: [String], preset: String? = nil,
         challenge: BroadcastChallenge? = nil
     ) -> String {
+        let start = ["gossip-lab", name] + options
+
+        let triesShortForm = preset != nil || challenge != nil || hasEndlessScript
+        if triesShortForm, let words = shortForm(preset: preset, challenge: challenge) {
+            return (start + words).shellCommand
+        }
+        return (start + longForm(challenge: challenge)).shellCommand
+    }
+
+    private var hasEndlessScript: Bool { script != nil && workload.timeLimit == nil }
+
+    /// Returns words such as `--preset blog-heap --node-count 9 --seed 7 --do 'kill n3@2'`; nil if
+    /// the scenario has no short form.
+    private func shortForm(preset: String?, challenge: BroadcastChallenge?) -> [String]? {
         let run = PlannedRun(self)
-        let isEndless = script != nil && workload.timeLimit == nil
+        let differences = run.scenarioWithoutScript.shortestArguments(
+            preset: preset, challenge: challenge)
+        guard let differences else { return nil }
 
-        var shortArguments: [String]?
-        if preset != nil || challenge != nil || isEndless {
-            shortArguments = run.scenarioWithoutScript.shortestArguments(
-                preset: preset, challenge: challenge)
-        }
-        let isLongForm = shortArguments == nil
+        let words = spelledWithSeed(differences)
+        guard let script else { return words }
 
-        // The usual spelling has `--protocol` for `--dissemination`, for example.
-        var words = usualSpelling(of: shortArguments ?? arguments(in: challenge))
-        if !words.contains("--seed") { words += ["--seed", "\(seed)"] }
+        // For an endless script, `shortestArguments` has chosen a start without a time limit.
+        return words + ["--do", run.doArgument(for: script, liftsTimeLimit: false)]
+    }
 
-        if let script {
-            // Unless a preset or a challenge is named, '--do' starts from the defaults of the
-            // interactive dashboard. The long form needs those of `run`, which this preset has.
-            let namesNoPreset = isLongForm && challenge == nil
-            if namesNoPreset { words += ["--preset", NamedScenario.maelstromGrid.name] }
+    /// Returns words such as `--node-count 9 --topology heap --seed 7`, and then any script:
+    /// `--preset maelstrom-grid --do 'kill n3@2'`.
+    private func longForm(challenge: BroadcastChallenge?) -> [String] {
+        var words = spelledWithSeed(arguments(in: challenge))
+        guard let script else { return words }
 
-            // The long form starts from a scenario with a time limit, which an endless run must
-            // lift. The short form starts from a scenario without one.
-            let mustLiftTimeLimit = isEndless && isLongForm
-            words += ["--do", run.doArgument(for: script, liftsTimeLimit: mustLiftTimeLimit)]
-        }
+        // The options above are relative to the defaults of `gossip-lab run`. But without a preset
+        // or a challenge, `--do` selects the defaults of the interactive dashboard. So name the
+        // preset that has the defaults of `run`.
+        if challenge == nil { words += ["--preset", NamedScenario.maelstromGrid.name] }
 
-        return (["gossip-lab", name] + options + words).shellCommand
+        // The defaults of `run` have a time limit, which an endless script must lift.
+        let doArgument = PlannedRun(self).doArgument(for: script, liftsTimeLimit: hasEndlessScript)
+        return words + ["--do", doArgument]
+    }
+
+    /// Returns `arguments` as users write them, such as `--protocol` for `--dissemination`, and
+    /// with `--seed` if they lack it.
+    private func spelledWithSeed(_ arguments: [String]) -> [String] {
+        let words = usualSpelling(of: arguments)
+        return words.contains("--seed") ? words : words + ["--seed", "\(seed)"]
     }
 }
 

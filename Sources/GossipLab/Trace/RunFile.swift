@@ -76,7 +76,7 @@ struct RunFile: ~Copyable {
             guard let newReports = Self.replay(entries, after: runCount, while: shouldContinue)
             else { return nil }
 
-            // The reports before an unreadable line come first, so that the first error is named.
+            // A wrong report is named in preference to an unreadable line further down.
             for (entry, newReport) in zip(entries, newReports) {
                 noteLegacyFeatures(of: entry)
                 try check(entry, is: newReport)
@@ -85,9 +85,11 @@ struct RunFile: ~Copyable {
 
             runCount += entries.count
             lastRun = entries.last?.run ?? lastRun
-            if entries.count < Self.batchLength { break }
+            let isLastBatch = entries.count < Self.batchLength
+            if isLastBatch { break }
         }
 
+        // This cannot fail, because the first line has given either a report or an error.
         guard let lastRun else { return nil }
         return (runCount, lastRun)
     }
@@ -96,6 +98,7 @@ struct RunFile: ~Copyable {
     private func check(_ entry: Entry, is newReport: String) throws(InputFailure) {
         let format = entry.isPretty ? "json" : "ndjson"
         let command = entry.run.scenario.command(extraOptions: ["--format", format])
+        // A known cause of a difference, such as another engine, comes with its own advice.
         let cause = entry.run.origin.mismatchCause(in: entry.scenario)
         try lines.check(
             entry.run.text, from: entry.lineNumber, is: newReport, cause: cause?.reason,
@@ -134,27 +137,15 @@ struct RunFile: ~Copyable {
     private mutating func readEntry() throws(InputFailure) -> Entry? {
         let isFirstEntry = firstLine != nil
         guard let line = try readLine() else { return nil }
-        let text = line.text
         let isPretty = line.spansSeveralLines
         // Only the first report of a file can be indented, and its lines come joined into one.
         let lineNumber = isPretty ? 1 : lines.lineNumber
 
         let run: RunLine
         do {
-            run = try RunLine(parsing: text, with: scenarioReader)
+            run = try RunLine(parsing: line.text, with: scenarioReader)
         } catch {
-            // A first `{` is joined with all lines after it, so it is alone only if none follow.
-            let beginsPrettyReport = text == "{"
-            let isOnlyOpeningBrace = beginsPrettyReport && isFirstEntry
-            let lacksLineBreak = line.end == .endOfFile
-            if lacksLineBreak || isOnlyOpeningBrace {
-                throw lines.failure("it is cut off", advice: NumberedLines.wrongFileAdvice)
-            }
-            if beginsPrettyReport {
-                throw lines.failure(
-                    "it begins an indented report, which cannot follow another report",
-                    advice: "move it into a file of its own")
-            }
+            try checkIsWhole(line, isFirstEntry: isFirstEntry)
             throw lines.failure("\(error)", line: lineNumber, advice: advice(for: error))
         }
 
@@ -167,6 +158,27 @@ struct RunFile: ~Copyable {
             scenario.script?.faultsPermanentAfter = nil
         }
         return Entry(run: run, scenario: scenario, lineNumber: lineNumber, isPretty: isPretty)
+    }
+
+    /// Throws if `line`, which could not be parsed, is only the start of a report.
+    private func checkIsWhole(_ line: LineReader.Line, isFirstEntry: Bool) throws(InputFailure) {
+        let lacksLineBreak = line.end == .endOfFile
+        if lacksLineBreak { throw cutOffFailure }
+
+        // An indented report begins with a line that has only a brace.
+        guard line.text == "{" else { return }
+
+        // At the start of the file, the brace would have come joined with the lines after it.
+        // So there are no such lines.
+        if isFirstEntry { throw cutOffFailure }
+
+        throw lines.failure(
+            "it begins an indented report, which cannot follow another report",
+            advice: "move it into a file of its own")
+    }
+
+    private var cutOffFailure: InputFailure {
+        lines.failure("it is cut off", advice: NumberedLines.wrongFileAdvice)
     }
 
     private mutating func readLine() throws(InputFailure) -> LineReader.Line? {
@@ -204,9 +216,11 @@ struct RunFile: ~Copyable {
             let leadingShare = progress.shares.values.max() ?? 0
             return shouldContinue(countBefore + progress.finishedCount, leadingShare)
         } onResults: { index, results in
+            // The pool delivers the results in the order of `entries`.
             let text = Self.text(of: results.report, like: entries[index])
             newReports.withLock { $0.append(text) }
         }
+        // Reports are missing only if the pool was stopped.
         return newReports.withLock { $0.count < entries.count ? nil : $0 }
     }
 
@@ -233,7 +247,7 @@ struct RunFile: ~Copyable {
             newJSON = results.json(in: stored.challenge, as: session)
         }
 
-        // Another version may have written other members, so keep those of the stored report.
+        // Another version may have written other JSON members, so follow the stored report.
         let comparable = stored.origin.comparableJSON(from: newJSON, like: stored.text)
         return entry.isPretty ? comparable.prettyDescription : comparable.description
     }
