@@ -21,9 +21,9 @@ struct TimelineNarrator: Sendable {
 
     /// The value whose spread is told; nil to tell all requests and their replies.
     let value: ValueID?
-    /// The nodes, without the services.
+    /// The nodes of the cluster, without the services.
     let nodes: [NodeID]
-    /// The names of the nodes, and then those of the services.
+    /// The names of the nodes, and then those of the services, by the index of their `NodeID`.
     private let names: [String]
 
     /// The reasons for dropped messages, by message number. That number is unique in the run,
@@ -46,6 +46,7 @@ struct TimelineNarrator: Sendable {
         nodes = nodeNames.indices.map(NodeID.init)
         names = nodeNames + serviceNames
 
+        // The number of each message so far that a reply could refer to.
         var messageNumbers: [MessageReference: Int] = [:]
         for step in steps {
             switch step.entry.event {
@@ -57,8 +58,9 @@ struct TimelineNarrator: Sendable {
                 successfulOperations.insert(operation.number)
                 outcomes[operation.number] = step.body?.replySummary ?? "ok"
             case .failed(let operation, _):
-                // The summary is the error, such as `error 20`. A step without a body, as in a
-                // simulated run, reads `ok` even here.
+                // The summary is the error, such as `error 20`. The fallback `ok` is wrong for a
+                // failure, but rarely shows: steps lack a body in a simulated run, whose timeline
+                // is normally about a lost value, and so tells no outcomes.
                 outcomes[operation.number] = step.body?.replySummary ?? "ok"
             case .timedOut(let operation): outcomes[operation.number] = "no answer"
             default: break
@@ -66,8 +68,8 @@ struct TimelineNarrator: Sendable {
         }
     }
 
-    /// Enters `message` in `messageNumbers`, the messages so far that a reply could refer to. If
-    /// `message` answers one of them, notes it as that request's reply.
+    /// Enters `message` in `messageNumbers` if it has a `msg_id`. If it answers an earlier message,
+    /// notes it as that message's reply.
     private mutating func matchReply(
         _ message: Message, body: RunTimeline.Body, messageNumbers: inout [MessageReference: Int]
     ) {
@@ -95,6 +97,7 @@ struct TimelineNarrator: Sendable {
 
         switch event {
         case .invoked(let operation):
+            // A client has sent a request.
             guard let phrase = phrase(for: operation, body: step.body) else { return nil }
             return TimelineEntry(instant, phrase)
         case .sent(let message):
