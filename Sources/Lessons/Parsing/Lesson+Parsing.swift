@@ -107,7 +107,7 @@ extension Lesson {
 }
 
 extension MarkdownBlock {
-    /// The text in one line, without its markup.
+    /// The text without its markup, as a title needs it: on one line, and limited in length.
     fileprivate var plainLine: String { plain.title }
 }
 
