@@ -44,16 +44,17 @@ package struct ReportCorrection: Sendable {
         else { return false }
 
         // Without a time limit, any end of the script counts as early.
-        guard let limit = scenario.workload.timeLimit else { return true }
+        guard let timeLimit = scenario.workload.timeLimit else { return true }
 
-        // A run that stops at convergence may have done so before the script's end. If it has not,
-        // its stored ending is `limit`.
-        if scenario.endsAtConvergence { return end < limit && endedAtLimit(stored) }
+        // A run that stops at convergence may have done so before the script's end. If the script
+        // has stopped it instead, these releases reported that it had ended at the time limit.
+        if scenario.endsAtConvergence { return end < timeLimit && endedAtLimit(stored) }
 
         // Any other run is complete only after its recovery period, the quiet time after the limit.
-        return end < limit + scenario.recovery
+        return end < timeLimit + scenario.recovery
     }
 
+    /// Returns true if `report` gives the time limit as the reason why its run ended.
     private static func endedAtLimit(_ report: JSONValue) -> Bool {
         report.value(at: "propagation", "ending") == "limit"
     }
@@ -61,7 +62,7 @@ package struct ReportCorrection: Sendable {
     // MARK: The keys that each correction affects
 
     /// Releases 0.4 to 0.7 counted nodes that were down as live, and called any run that reached
-    /// its limit unconverged.
+    /// its time limit unconverged.
     @Sendable private static func keysOfConvergence(_ stored: JSONValue, _ new: JSONValue)
         -> [String]
     {
@@ -95,18 +96,20 @@ package struct ReportCorrection: Sendable {
     /// that had restarted in the last instant.
     ///
     /// These metrics stand under the file's name. `estimate.mean` is a statistic of a number that
-    /// the nodes *record*, and `mark.L` is the number of nodes that have *marked* themselves `L`.
+    /// the nodes *record*, and `estimate.count` says how many have recorded it. `mark.L` is the
+    /// number of nodes that have *marked* themselves `L`.
     @Sendable private static func keysOfRecords(_ stored: JSONValue, _ new: JSONValue) -> [String] {
         guard case .string(let path)? = stored.value(at: "scenario", "protocol") else { return [] }
         let fileName = path.pathParts.name
         guard case .object(let metrics)? = stored.value(at: fileName) else { return [] }
 
-        // The counts of marks may differ only if the run ends at once when the clients stop.
+        // Marks. Faults end when the clients stop, so nodes that are down restart then. Without a
+        // recovery period after that, they restart in the run's last instant.
         var keys: [String] = []
         let hasNoRecovery = stored.value(at: "scenario", "recovery") == "0ms"
         if hasNoRecovery { keys = metrics.members.map(\.key).filter(ProtocolMetric.countsMarks) }
 
-        // If `estimate.count` differs, all statistics of `estimate` may differ.
+        // Records. If `estimate.count` differs, all statistics of `estimate` may differ.
         for member in metrics.members where member.key.hasSuffix(".count") {
             guard member.value != new.value(at: fileName, member.key) else { continue }
             let record = String(member.key.prefix { $0 != "." })

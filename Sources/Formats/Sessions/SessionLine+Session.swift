@@ -6,7 +6,11 @@ import Text
 ///
 /// A line of an earlier release runs with that release's *models*: the behaviour that has since
 /// been corrected (see `LegacyModel`). So there are two steps: `sessionChoosingModels` chooses the
-/// models, and `session(in:with:)` reads the commands under them.
+/// models, and `session(in:with:)` reads the commands under them. Most models have a *flag*, an
+/// option such as `--legacy-memberlist` that selects the old behaviour.
+///
+/// A `Session` is a scenario with its timed commands. Besides commands, a line may have the words
+/// `version=…`, `engine=…`, `origin=…` and `endless`, which removes the time limit.
 extension SessionLine {
     /// The release that a word such as `version=0.9.0` names. Without it, a word such as `engine=3`
     /// (a revision of the simulator) names a release if only one release had that engine.
@@ -21,17 +25,20 @@ extension SessionLine {
     ///    `mayGuessRelease` is true.
     /// 3. Today's release.
     ///
-    /// The `given` options may overrule a model, by setting its flag themselves. Throws a
+    /// The options that were `given` with the line overrule a model if they set its flag. Throws a
     /// `ValidationError`.
     func sessionChoosingModels(in scenario: Scenario, given: GivenSettings, mayGuessRelease: Bool)
         throws -> Session
     {
         let todaysSession = try session(in: scenario, with: [])
+        func sessionUnder(_ models: [LegacyModel]) throws -> Session {
+            models.isEmpty ? todaysSession : try session(in: scenario, with: models)
+        }
 
         // 1. A named release.
         if let namedRelease {
             let models = Self.models(of: namedRelease, for: todaysSession, given: given)
-            var result = models.isEmpty ? todaysSession : try session(in: scenario, with: models)
+            var result = try sessionUnder(models)
             // Some corrections cannot be undone by a model. The user is warned of those.
             result.protocolWarning = namedRelease.correctionNotice(for: todaysSession.plannedRun)
             return result
@@ -42,8 +49,7 @@ extension SessionLine {
             let detector = LegacyLineDetector(line: self, given: given, session: todaysSession)
             if let guessedRelease = detector.printingRelease {
                 let models = Self.models(of: guessedRelease, for: todaysSession, given: given)
-                var result =
-                    models.isEmpty ? todaysSession : try session(in: scenario, with: models)
+                var result = try sessionUnder(models)
                 // The warning about the guess names the oldest model.
                 result.assumedLegacyModel = models.first
                 return result
@@ -147,9 +153,9 @@ extension SessionLine {
 
     /// Returns the time of a command. Throws a `ValidationError` if it has none, or a duration.
     ///
-    /// Only `--fault` takes a duration. Here, `for` would have to become a later `heal` or
-    /// `restart`. That would change its meaning, because these commands also end other faults on
-    /// the same links or nodes.
+    /// Only `--fault` takes a duration, such as `for 4s`. In a line, the duration would have to
+    /// become a later `heal` or `restart`. That would change its meaning, because these commands
+    /// also end other faults on the same links or nodes.
     private static func instant(of timed: TimedCommandText, in scenario: Scenario) throws -> Instant
     {
         let commandText = timed.command
@@ -170,8 +176,8 @@ extension SessionLine {
     private static func missingTimeError(for commandText: String, in scenario: Scenario)
         -> ValidationError
     {
-        // The suggested time has a unit. No release has printed that form, so a user who follows
-        // the advice does not get the models of an earlier release by accident.
+        // Earlier releases printed times without a unit, as in `@3.2`. The advice has `@3.2s`, so
+        // that the corrected line is not guessed to come from such a release.
         let isOneCommand =
             (try? CommandEffect(line: commandText, in: scenario)) != nil || commandText == "end"
         let advice =
@@ -222,6 +228,7 @@ extension ScriptWriter {
             return .added
         }
 
+        // An `.edit` of the topology may resize the cluster before anything has happened.
         let effect = try CommandEffect(line: commandText, in: currentScenario)
         if case .edit(let edited) = effect, edited.nodeCount != currentScenario.nodeCount,
             instant == .zero, hasOnlyChangedTopology
@@ -229,8 +236,9 @@ extension ScriptWriter {
             return .beginAgain(with: edited)
         }
 
-        // Any other command is `.fixed`: the same in every run. The models add their flags to a
-        // switch of protocol, and to the settings that its text must name.
+        // Any other command is `.fixed`: the same in every run. It is read as if the user had typed
+        // the models' flags too. So a switch to memberlist may get `legacy-memberlist`, both in the
+        // command and among the `typedSettings`, from which the command's text is written.
         let typedSettings = models.settingNames(typedAs: effect.namedSettings.map(\.name))
         for typed in try LiveCommand.commands(with: effect, of: commandText, over: currentScenario)
         {

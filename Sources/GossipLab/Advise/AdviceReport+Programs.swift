@@ -11,21 +11,22 @@ import Search
 /// `advice` is the result of the search for the memberlist library itself, and `programAdvice` has
 /// the result for each program. A *trial* is a choice of settings with the results of its runs. A
 /// `Fact` is a name with a text beside it, as above; an empty name continues the fact before it.
+/// Mimir and Loki share their settings, and count as one program.
 extension AdviceReport {
-    /// The headline and a blank line, if the answer is to change nothing:
-    /// `Keep the defaults of Consul: they suffice in 31 of 40 runs.`
+    /// The headline and a blank line: `Keep the defaults of Consul: they suffice in 31 of 40 runs.`
     ///
-    /// It names the programs that can keep their settings, and is omitted if there are none.
+    /// There is a headline only if memberlist itself and at least one program need no change.
     var headlineLines: [String] {
         let unchanged = programAdvice.filter(\.givenSettingsSuffice)
         guard advice.keepsCurrent, !unchanged.isEmpty else { return [] }
 
         let hasGivenSettings = !question.givenValues.isEmpty
         var subject = hasGivenSettings ? "these settings" : "the defaults"
-        // With `--tcp`, only Mimir and Loki are simulated. The headline then names them, because it
-        // may not be true of the other programs.
-        let holdsForAllPrograms = unchanged.count == programAdvice.count && programAdvice.count > 1
-        if !holdsForAllPrograms {
+
+        // The headline names the programs if it may not be true of all: if some need a change, or
+        // if only one was considered, as "Mimir, Loki" is with `--tcp`.
+        let doSomeNeedChange = unchanged.count < programAdvice.count
+        if doSomeNeedChange || programAdvice.count == 1 {
             let names = unchanged.map(\.program.name).joined(separator: ", ")
             subject += hasGivenSettings ? " in \(names)" : " of \(names)"
         }
@@ -69,6 +70,9 @@ extension AdviceReport {
     /// --cluster.peer options, such as one DNS name`; nil if there is none.
     func caveat(for result: ProgramAdvice) -> String? {
         guard result.isSimulated, let caveat = result.program.defaultsCaveat else { return nil }
+
+        // The assumption matters only from some cluster size on. The question has a scenario for
+        // each size that it asks about.
         let minNodeCount = caveat.nodeCount
         let isClusterLargeEnough = question.conditionScenarios.contains {
             $0.nodeCount >= minNodeCount
@@ -90,23 +94,25 @@ extension AdviceReport {
             measured = " (\(quantityText(search.goals[0].quantity, of: trial)))"
         }
 
+        // Case 1.
         let meetsGoals = result.recommendedTrial != nil
         if meetsGoals { return "keep the defaults\(measured)" }
 
+        // Case 2.
         guard result.isSimulated else {
             let maxBytes = result.program.maxGossipValueBytes
             return "not simulated: it sends a change of over \(maxBytes) bytes to all peers by TCP"
         }
 
-        // `goalWords` is "the goal" or "all goals".
+        // Cases 3 and 4 begin alike. `goalWords` is "the goal" or "all goals".
         let failure =
             result.isTunable
             ? "none of its settings meet \(goalWords)"
             : "does not meet \(goalWords)\(measured), and has no settings for that"
         if result.defaultsSuffice { return "\(failure) with your settings, but its defaults do" }
 
-        // Of the best settings for memberlist itself, take those that the search was free to
-        // choose. Name those that the program's configuration does not offer.
+        // Case 4 says what the program lacks: the settings that the search has chosen for
+        // memberlist itself, but that the program's users cannot change.
         let bestSettings = advice.bestTrial?.settings ?? []
         let chosen = bestSettings.filter { question.changeableSettingNames.contains($0.name) }
         let lacking = result.unexposedSettings(from: chosen)

@@ -9,6 +9,8 @@ import Engine
 ///     max-concurrent-writes   3      5
 ///     packet-dial-timeout     2 s    500 ms
 ///
+/// A third flag, `stream-timeout`, is needed if opening a connection may take more than 2 s.
+///
 /// The same flags must suit both programs. So a flag is needed if the lower default is too low, and
 /// its value is never below the higher default.
 extension MemberlistProgram {

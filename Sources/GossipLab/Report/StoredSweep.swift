@@ -12,11 +12,12 @@ import Engine
 /// earlier sweep, or no sweep at all if an old release wrote them. So a run counts for this sweep
 /// if it has one of the sweep's seeds and one of its combinations, whatever its line says.
 ///
-/// The outline has only the number of the combinations and their hash, its `id`. A combination is
-/// found to be the sweep's in one of three ways, of which `countRuns` tries the last two:
+/// The outline does not list the combinations. It has only their number, and an `id` that is the
+/// hash of them all. So a combination is found to be the sweep's in one of three ways:
 ///
 /// 1. Its line names the sweep, as for `heap` (`add`).
-/// 2. The hash of the stored combinations, `grid` and `heap`, equals the `id` (`matchesID`).
+/// 2. It is in a set of stored combinations, such as `grid` and `heap`, whose hash equals the `id`
+///    (`matchesID`).
 /// 3. It belongs to a smaller sweep in the same file, as `grid` does. This is only a guess, for a
 ///    sweep of which some combination has not run yet (`addCombinationsOfSmallerSweeps`).
 struct StoredSweep {
@@ -94,6 +95,7 @@ struct StoredSweep {
             scannedFileIndices.flatMap { collection.scannedFiles[$0].combinationIndices })
 
         if !areAllCombinationsKnown {
+            // Try way 2 with the sweep's own files, then with all files, and else guess by way 3.
             let inAllFiles = Set(collection.combinations.indices)
             if matchesID(inOwnFiles, in: collection) {
                 combinationIndices = inOwnFiles
@@ -105,6 +107,8 @@ struct StoredSweep {
         }
 
         storedCount = collection.runKeys.count(where: includes)
+
+        // While the sweep has unknown combinations, any other combination in its files may be one.
         isCountExact = areAllCombinationsKnown || inOwnFiles.isSubset(of: combinationIndices)
     }
 
@@ -124,8 +128,8 @@ struct StoredSweep {
         }
         let candidates = combinationIndices.union(smallerSweeps.flatMap(\.combinationIndices))
 
-        // If the candidates were all of the sweep's combinations, their hash would be its `id`. The
-        // caller has found no such match, so a guess that seems complete is not trusted.
+        // The guess is only for a sweep that still lacks combinations. That a sweep has them all
+        // must be proved by its `id`, and `countRuns` has found no such match.
         let wouldSeemComplete = candidates.count >= outline.combinationCount
         if wouldSeemComplete { return }
 
@@ -143,8 +147,8 @@ struct StoredSweep {
         let otherRuns = other.ownRuns.keys
         guard otherRuns.allSatisfy(includes) else { return false }
 
-        // A kept run has no line that names this sweep. If `other` is this sweep, there is no such
-        // run, and the result is false.
+        // A kept run is one of `other` that has no line naming this sweep. So a sweep never
+        // continues itself.
         return otherRuns.contains { !ownRuns.keys.contains($0) }
     }
 }

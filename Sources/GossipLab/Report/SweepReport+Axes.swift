@@ -4,18 +4,19 @@ import Formats
 /// The choice of the two *axes* on which a sweep compares its combinations of options, and the best
 /// combinations on them. An axis is a `Quantity`: a metric of the runs, or a numeric option.
 ///
-/// The *standard axes* are the maximum latency (x) and the messages per operation (y). They apply
-/// while `chosenAxes` is nil. `choosingAxes` sets `chosenAxes` in three cases:
+/// The property `axes` has the axes in effect. They are the *standard axes*, the maximum latency
+/// (x) and the messages per operation (y), unless `chosenAxes` replaces them. `choosingAxes` sets
+/// `chosenAxes` in three cases:
 ///
 /// 1. The user names an axis, as in `--y-axis bytes`.
 /// 2. The runs have no clients, and so no operations: `axesWithoutClients`.
 /// 3. The runs are about *deliveries*, the first arrivals of a broadcast value at each node:
 ///    `deliveryAxes`.
 ///
-/// The property `axes` has the axes in effect, standard or chosen.
-///
 /// On chosen axes, only combinations with the same conditions, such as the same value size, compete
 /// with each other. Such a group is a *task*.
+///
+/// `CombinationNames` knows in which options the combinations differ, and names them by those.
 extension SweepReport {
     private static let deliveryAxes = Axes(
         x: Quantity(.duplicatesPerNode), y: Quantity(.meanDeliveryLatency))
@@ -43,7 +44,8 @@ extension SweepReport {
         combinations.isEmpty || combinations.contains(where: \.scenario.hasClients)
     }
 
-    /// The metrics that the user's protocol files define in any run, such as `estimate.mean`.
+    /// The metrics that the user's *protocol files* (protocols in Python) define in any run, such
+    /// as `estimate.mean`.
     var fileMetrics: [Metric] {
         // A number that a protocol file records has the unit `real`.
         combinations.flatMap(\.outcomes).protocolMetrics.filter { $0.unit == .real }
@@ -51,27 +53,23 @@ extension SweepReport {
 
     // MARK: Axes
 
-    /// The default axes of runs without clients, from the first row that applies:
+    /// The axes of runs without clients, from the first row that applies:
     ///
     ///     if                                  x               y
     ///     a numeric option varies             that option     messages
     ///     a protocol file records a mean      messages        the first such mean
     ///     otherwise                           messages        bytes
     var axesWithoutClients: Axes {
-        // For `--topology grid,heap --fanout 1..4`, this is `fanout`.
-        let variedNumericOption = CombinationNames(SweepReport(combinations)).optionAlongChartLines
+        // For `--topology grid,heap --fanout 1..4`, the option is `fanout`. It is looked up in a
+        // new report, because the `chosenAxes` of this report would influence the answer.
+        let withoutChosenAxes = SweepReport(combinations)
+        let variedNumericOption = CombinationNames(withoutChosenAxes).optionAlongChartLines
         if let name = variedNumericOption, let option = try? Quantity(parsing: "--\(name)") {
             return Axes(x: option, y: Quantity(.messages))
         }
 
         let recordedMean = fileMetrics.first { $0.name.hasSuffix(".mean") }
         return Axes(x: Quantity(.messages), y: Quantity(recordedMean ?? .bytes))
-    }
-
-    /// The axes that supply the other axis if the user has named only one.
-    private var defaultAxes: Axes {
-        if !hasClients { return axesWithoutClients }
-        return comparesDeliveryLatency ? Self.deliveryAxes : axes
     }
 
     /// Returns the report with its `chosenAxes` set, in the three cases at the top of this file.
@@ -95,17 +93,26 @@ extension SweepReport {
         comparesDeliveryLatency && !CombinationNames(self).isNodeCountSweep
     }
 
-    /// Returns the axes `x` and `y`, with a default for each that is nil.
+    /// Returns the axes `x` and `y`, and takes any that is nil from the `fallbackAxes`.
     ///
-    /// The default avoids the metric of the other axis. If the user puts the messages per operation
-    /// on x, y becomes the latency, and not the messages per operation again.
+    /// The fallback avoids the metric of the other axis. If the user puts the messages per
+    /// operation on x, y becomes the latency, and not the messages per operation again.
     private func completingAxes(x: Quantity?, y: Quantity?) -> Axes {
-        let defaults = defaultAxes
-        let isDefaultXTaken = y?.metric == defaults.x.metric
-        let isDefaultYTaken = x?.metric == defaults.y.metric
-        let fallbackX = isDefaultXTaken ? defaults.y : defaults.x
-        let fallbackY = isDefaultYTaken ? defaults.x : defaults.y
+        let fallback = fallbackAxes
+        let isFallbackXTaken = y?.metric == fallback.x.metric
+        let isFallbackYTaken = x?.metric == fallback.y.metric
+        let fallbackX = isFallbackXTaken ? fallback.y : fallback.x
+        let fallbackY = isFallbackYTaken ? fallback.x : fallback.y
         return Axes(x: x ?? fallbackX, y: y ?? fallbackY)
+    }
+
+    /// The axes that supply the second axis if the user has named only one.
+    private var fallbackAxes: Axes {
+        if !hasClients { return axesWithoutClients }
+        if comparesDeliveryLatency { return Self.deliveryAxes }
+
+        // Until `chosenAxes` is set, these are the standard axes.
+        return axes
     }
 
     // MARK: The best combinations
@@ -116,7 +123,7 @@ extension SweepReport {
     /// On chosen axes, there are no fronts if the runs have no clients, if less is not better on
     /// an axis, or if each task has only one combination.
     func paretoFronts(_ names: CombinationNames) -> [[Int]] {
-        // On the standard axes, all combinations are one task, with one `front`.
+        // On the standard axes, all combinations compete. `front` is the front of them all.
         guard let chosenAxes else { return [front] }
         guard hasClients, chosenAxes.x.metric.isCost, chosenAxes.y.metric.isCost else { return [] }
 
@@ -125,7 +132,8 @@ extension SweepReport {
         return hasCompetitors ? tasks.map(front(among:)) : []
     }
 
-    /// Returns the lowest combination of each task on each of the chosen axes:
+    /// Returns report lines with the lowest combination of each task on each of the chosen axes;
+    /// none if there are too many tasks:
     ///
     ///     lowest y     tree4: messages 1,440, max 508 ms
     ///     lowest x     tree4: messages 1,440, max 508 ms

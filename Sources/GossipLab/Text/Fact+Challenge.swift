@@ -21,32 +21,38 @@ extension Fact {
     init?(testCommandCompleting result: ChallengeResult?, of scenario: Scenario, preset: String?) {
         guard let result else { return nil }
 
-        // The only qualifier is that in the verdict "passed without partitions".
+        // The verdict is "passed without partitions", whose last two words are its qualifier.
         let lacksRunWithPartitions = result.passQualifier != nil
-        // The limits are for runs without faults, so a run with faults is not judged by them.
-        let reasonsNotJudged = result.overallVerdict.gaps
-        let lacksRunWithoutFaults = reasonsNotJudged == [.faults]
+        // The verdict is "not judged", only because the run had faults: the challenge's limits are
+        // for runs without any. A verdict's `gaps` are its reasons for "not judged".
+        let lacksRunWithoutFaults = result.overallVerdict.gaps == [.faults]
         guard lacksRunWithPartitions || lacksRunWithoutFaults else { return nil }
 
+        let preset = preset ?? NamedScenario.maelstromGrid.name
+        guard let designOptions = Self.testOptions(forDesignOf: scenario, preset: preset) else {
+            return nil
+        }
+        let command = ["gossip-lab", "test", "--challenge", result.name, "--must-pass"]
+        self.init("whole test", (command + designOptions).shellCommand)
+    }
+
+    /// Returns the end of a test command, `--protocol hub -- …`; nil if options cannot describe the
+    /// design.
+    private static func testOptions(forDesignOf scenario: Scenario, preset: String) -> [String]? {
         // The nodes' options must describe only the design, not the load or the network. So copy
         // the protocol and the topology (`overlay`) into an otherwise unchanged preset, and take
         // the options that describe this new scenario.
-        let preset = preset ?? NamedScenario.maelstromGrid.name
         var design = NamedScenario.named(preset) ?? Scenario()
         design.broadcastProtocol = scenario.broadcastProtocol
         design.overlay = scenario.overlay
         guard let arguments = design.shortestArguments(preset: preset) else { return nil }
+        // `--dissemination hub`, for example, is usually spelled `--protocol hub`.
+        let designOptions = design.usualSpelling(of: arguments)
 
         // Move '--protocol' in front of '--'. There it makes `test` start our own node program.
         let protocolOption = ["--protocol", design.protocolName]
-        let designOptions = design.usualSpelling(of: arguments)
-        let optionsWithoutProtocol = designOptions.replacing(protocolOption, with: [String]())
-
-        var words = ["gossip-lab", "test", "--challenge", result.name, "--must-pass"]
-        words += protocolOption
-        words.append("--")
-        words += optionsWithoutProtocol
-        self.init("whole test", words.shellCommand)
+        let nodeOptions = designOptions.replacing(protocolOption, with: [String]())
+        return protocolOption + ["--"] + nodeOptions
     }
 
     /// Returns a line for each result of several designs, grouped by challenge. Only the first line

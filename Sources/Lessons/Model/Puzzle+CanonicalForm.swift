@@ -29,14 +29,7 @@ extension Puzzle {
     {
         let links = linkChanges(to: scenario)
         let linkCommands = links.added.map { "link \($0)" } + links.removed.map { "unlink \($0)" }
-        let linkMoves = linkCommands.map { command in
-            // Some names must be used: if the nodes are called `n1`, `n2` …, the position `n0` is
-            // written as `n1`.
-            let unambiguous = scenario.disambiguatingNodeNames(command)
-
-            // Other names, such as `Zürich`, are used only because they are easier to read.
-            return Self.usingNodeNames(unambiguous, in: scenario)
-        }
+        let linkMoves = linkCommands.map { Self.moveText(ofLinkCommand: $0, over: scenario) }
 
         let faults = crashes.map(LiveCommand.kill) + drops.map(LiveCommand.message)
         let faultMoves = faults.map { Self.moveText(of: $0, over: scenario) }
@@ -56,10 +49,21 @@ extension Puzzle {
         return usingNodeNames(move, in: scenario)
     }
 
+    /// Returns a command with positions, such as `link n0 n4`, as a move.
+    private static func moveText(ofLinkCommand command: String, over scenario: Scenario) -> String {
+        // Names are necessary if a position would be misread: if the nodes are called `n1`, `n2` …,
+        // the command becomes `link n1 n5`.
+        let unambiguous = scenario.disambiguatingNodeNames(command)
+
+        // Other names, such as `Zürich`, are only easier to read. This step leaves `link n1 n5` as
+        // it is, because it never returns a move that means other nodes.
+        return usingNodeNames(unambiguous, in: scenario)
+    }
+
     // MARK: Names of nodes
 
-    /// Returns a move with the names that the map shows, if it can be read back that way:
-    /// `unlink n0 n1` may become `unlink Zürich "Bad Ems"`.
+    /// Returns `move` with the topology's names for its nodes: `unlink n0 n1` may become
+    /// `unlink Zürich "Bad Ems"`. It is unchanged if that text would not read back the same.
     private static func usingNodeNames(_ move: String, in scenario: Scenario) -> String {
         let names = scenario.overlay.nodeNames
         let hasNamedNodes = !names.list.isEmpty
@@ -104,8 +108,8 @@ extension Puzzle {
         // The protocols `push`, `pull` and `push-pull` (textbook gossip) each stand for several
         // settings, which the puzzle may not allow one by one. If the options so far do not give
         // the target's protocol, start again with an option such as `--protocol push`.
-        let protocolSettingName = "dissemination"
-        let mayChangeProtocol = allowedChanges.contains(.setting(protocolSettingName))
+        let settingBehindProtocolOption = "dissemination"
+        let mayChangeProtocol = allowedChanges.contains(.setting(settingBehindProtocolOption))
         if mayChangeProtocol, let name = target.textbookGossipName {
             let reachedProtocol = scenarioIfAllowed(with: options)?.broadcastProtocol
             if reachedProtocol != target.broadcastProtocol {
@@ -113,6 +117,7 @@ extension Puzzle {
             }
         }
 
+        // `["--topology", "ring"]` becomes the move `topology ring`.
         return options.map { arguments in
             arguments.map { $0.trimmingPrefix("--") }.joined(separator: " ")
         }
@@ -127,8 +132,8 @@ extension Puzzle {
         var reached = scenarioIfAllowed(with: options) ?? initialScene.scenario
         for setting in Setting.all where allowedChanges.contains(.setting(setting.name)) {
             let value = setting.value(target)
-            let isActiveInTarget = value != .absent
-            guard value != setting.value(reached), isActiveInTarget else { continue }
+            let appliesToTarget = value != .absent
+            guard value != setting.value(reached), appliesToTarget else { continue }
 
             options.append(value.arguments(of: Setting.usualName(of: setting.name)))
             // An option may bring defaults for other settings, which then need no move.

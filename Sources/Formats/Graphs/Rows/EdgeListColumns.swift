@@ -80,9 +80,14 @@ struct EdgeListColumns {
         target = columns[1]
     }
 
-    /// Returns the columns that are not empty, without one that only numbers the links.
+    /// Returns the columns in use. They are those that are not empty in:
+    ///
+    /// 1. The header, if the rows have a separator. A column that only numbers the links is left
+    ///    out, so `id,left,right` gives the last two columns.
+    /// 2. The first link, if it is below any other header, or fills at most one field.
+    /// 3. Otherwise, any of the first links.
     private func columnsInUse(in rows: [TableRow]) -> [Int] {
-        // With a separator, the headings decide: `id,left,right` gives the last two columns.
+        // 1. The header.
         if let header, rows[0].separator != nil {
             var columns = header.nonEmptyIndices
             let beginsWithLinkNumber =
@@ -92,12 +97,12 @@ struct EdgeListColumns {
             return columns
         }
 
-        // Otherwise the first link decides, if there is a header or the link fills only one field.
+        // 2. The first link.
         let columnsOfFirstLink = rows[firstLinkRowIndex].nonEmptyIndices
-        guard header == nil, columnsOfFirstLink.count > 1 else { return columnsOfFirstLink }
+        if header != nil || columnsOfFirstLink.count <= 1 { return columnsOfFirstLink }
 
-        // Without a header, a column is in use if any of the first links fills it. So `a,,5` above
-        // `b,c,7` lacks a node, whereas `a,,b` above `b,,c` has an unused column.
+        // 3. The first links. So `a,,5` above `b,c,7` lacks a node, whereas `a,,b` above `b,,c` has
+        // an unused column.
         let sample = rows[firstLinkRowIndex...].prefix(Self.headerSearchRowCount)
         return Set(sample.flatMap(\.nonEmptyIndices)).sorted()
     }
@@ -110,15 +115,16 @@ struct EdgeListColumns {
     /// networkx ends a row with a Python dictionary, whose members are attributes too. The row
     /// `a b 8 {'loss': 1}` has the attribute `3` with the value 8, and `loss` with the value 1.
     func attributes(in row: TableRow) -> [NeighborList.Attribute] {
-        let hasMembers = row.pythonDictionary.utf8.count > "{}".utf8.count
-        guard row.fields.count > 2 || hasMembers else { return [] }
+        let hasDictionaryMembers = row.pythonDictionary.utf8.count > "{}".utf8.count
+        guard row.fields.count > 2 || hasDictionaryMembers else { return [] }
 
-        // Between spaces, the dictionary is in `pythonDictionary`. With a separator, as in
-        // `a,b,{'loss': 1, 'km': 5}`, it has been split into fields, which are joined again.
+        // The dictionary comes in one of two ways. In `a b {'loss': 1}`, it is kept apart from the
+        // fields, in `pythonDictionary`. In `a,b,{'loss': 1, 'km': 5}`, the commas have split it
+        // into the last fields, which are joined again.
         let dictionaryStart =
             row.fields.dropFirst(2).firstIndex { $0.hasPrefix("{") } ?? row.fields.count
-        let dictionary =
-            row.pythonDictionary + row.fields.dropFirst(dictionaryStart).joined(separator: ",")
+        let rejoinedDictionary = row.fields.dropFirst(dictionaryStart).joined(separator: ",")
+        let dictionary = row.pythonDictionary + rejoinedDictionary
 
         var attributes: [NeighborList.Attribute] = []
         for column in 0..<dictionaryStart where column != source && column != target {
@@ -137,7 +143,7 @@ struct EdgeListColumns {
         guard let lastByte = text.utf8.last, lastByte.isASCIIDigit else { return text }
         let next = row[column + 1]
 
-        // `a,b,5,570` below `source,target,km`: a comma without quotes has cut off some digits.
+        // `a,b,5,570` below `source,target,km`: an unquoted comma has split the number 5,570.
         // The result `5, 570` is deliberately no valid number, so that the user gets an error
         // instead of a link of 5 km.
         let isLastHeading = column + 1 == header?.fields.count
@@ -158,7 +164,8 @@ struct EdgeListColumns {
         return isNextUnit ? "\(text) \(next)" : text
     }
 
-    /// Returns true if the field in `column` is below a heading that does not speak of units.
+    /// Returns true if the field in `column` belongs to a heading, other than one with the word
+    /// `unit`. Such a field is an attribute of its own, even if it looks like a unit.
     private func hasOwnHeading(_ column: Int, in row: TableRow) -> Bool {
         guard let header else { return false }
         let heading = header[column]

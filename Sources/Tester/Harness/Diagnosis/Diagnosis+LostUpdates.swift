@@ -13,7 +13,8 @@ import Workloads
 /// it replaced, and its `attemptedValue` the new value.
 ///
 /// A message's `sendOrder` and `arrivalOrder` are positions in the order of all sends and arrivals.
-/// A client's request is *open* until the node replies.
+/// A client's request is *open* until the node replies. In the workload of a Kafka log, a *commit*
+/// is the request `commit_offsets`, by which a client says how far it has read.
 extension Diagnosis {
     /// The number of a key's latest requests that are searched for an earlier change and for reads.
     private static var searchedKeyHistory: Int { 60 }
@@ -74,6 +75,9 @@ extension Diagnosis {
             guard let reads = readsOfSameValue(before: first, and: second, in: history) else {
                 return nil
             }
+            // A single node may legitimately cache a value, and write it twice. So its own two
+            // changes count only if they *overlap*: it sent the second before the first's reply.
+            if first.node == second.node && first.wasAnswered(before: second) { return nil }
             steps += reads
         }
 
@@ -98,10 +102,6 @@ extension Diagnosis {
             $0.request.sendOrder != secondRead.request.sendOrder
         }
         guard let firstRead, firstRead.replyBody["value"] == base else { return nil }
-
-        // A single node may legitimately cache a value, and write it twice.
-        if first.node == second.node && first.wasAnswered(before: second) { return nil }
-
         return [firstRead, secondRead]
     }
 
@@ -119,7 +119,7 @@ extension Diagnosis {
             // [1] to [1,2], then a `second` of [1,3] lacks the addition 2.
             let addedByFirst = firstValue.leafSet.subtracting(base?.leafSet ?? [])
             let lacksAddition = !addedByFirst.isSubset(of: secondValue.leafSet)
-            // The checker of a Kafka log ignores committed offsets, so their loss explains nothing.
+            // The checker of a Kafka log ignores commits, so the loss of one explains nothing.
             return lacksAddition && !isCommittingOffsets(second)
         default:
             return losesDelta(of: first, by: second)
@@ -136,20 +136,23 @@ extension Diagnosis {
         let isCounterKey = storedCounter?.values[second.storeKey] != nil
         guard isCounterKey, let counter = counterFailure else { return false }
 
-        // A `cas` states the sum that it adds to, and `lostUpdate` has already compared that.
+        // A `cas` states the sum that it adds to, and `lostUpdate` has found that to be the base.
         if second.request.type == "cas" { return true }
 
         let openAdds = counter.openAdds(of: second.node, at: second.request.sendOrder)
         let openDeltas = openAdds.map(\.delta)
         let base = first.latestStoredValue?.integer ?? 0
+        // The step from the base to the sum of `second`: 1 in the example.
         let addedToBase = (second.attemptedValue?.integer ?? 0) - base
 
+        // A node may *batch*: store the deltas of several adds in one change. But then its own
+        // changes do not overlap.
         let mayFollowBase: Bool
         if first.node == second.node {
-            // A node whose own changes overlap does not batch, so it has added a single delta.
+            // `lostUpdate` has found that the two changes overlap, so the step is a single delta.
             mayFollowBase = openDeltas.contains(addedToBase)
         } else {
-            // The node may batch deltas, so any amount fits, except a negative amount in a counter
+            // The step may be a batch, so any amount fits, except a negative amount in a counter
             // that only grows.
             let lowersGrowOnlyCounter = addedToBase < 0 && counter.isGrowOnly
             mayFollowBase = !lowersGrowOnlyCounter
