@@ -33,8 +33,9 @@ package struct LegacyModel: Sendable, Equatable {
     var effect: Effect
     /// The last release that behaved in this way.
     package let lastRelease: ReleaseNumber
-    /// The last release whose files can imply the model. It may be later than `lastRelease`: a
-    /// memberlist run of 0.10.0 gets the model of 0.6.0 unless its file states the flag.
+    /// The last release whose files may have the model without saying so. It is often later than
+    /// `lastRelease`, because files may lack the flag for some releases after the correction. For
+    /// example, a memberlist run of 0.10.0 that does not mention the flag gets the model of 0.6.0.
     var lastImplyingRelease = ReleaseNumber(0, 10)
     /// True if the model may be assumed for a line that names no release. To prevent that, later
     /// releases put a mark such as `version=0.8.0` on the lines that the model would affect.
@@ -47,11 +48,12 @@ package struct LegacyModel: Sendable, Equatable {
     /// Returns true if the model would make a difference to the run, whether or not the run already
     /// has the model's effect.
     let affects: @Sendable (PlannedRun) -> Bool
-    /// Replaces `affects` when we decide whether an earlier file implies the model; usually nil.
+    /// A narrower test than `affects`, for deciding if a file implies the model; nil if `affects`
+    /// decides that too.
     var affectsStoredRun: (@Sendable (PlannedRun) -> Bool)?
 
     /// All models, sorted by `lastRelease`. *Probes* are the pings with which memberlist detects
-    /// failed nodes.
+    /// failed nodes. A run that `endsAtConvergence` stops as soon as the gossip has converged.
     package static let all = [
         LegacyModel(
             subject: "the failure detector", effect: .flag(.requireNamed("probes"), false),
@@ -74,8 +76,8 @@ package struct LegacyModel: Sendable, Equatable {
             lastRelease: ReleaseNumber(0, 7), mayBeAssumedWithoutVersion: true,
             affects: { run in
                 // Today, the first broadcast avoids a middle node that is about to crash.
-                let start = run.scenarioWithoutScript
-                return start.firstBroadcast != start.broadcastAtMiddleNode
+                let scenario = run.scenarioWithoutScript
+                return scenario.firstBroadcast != scenario.broadcastAtMiddleNode
             }),
         LegacyModel(
             subject: "protocol files", effect: .flag(.legacyCopying, true),
@@ -94,7 +96,7 @@ package struct LegacyModel: Sendable, Equatable {
         LegacyModel(
             subject: "the commands of seed 42 in every run", effect: .commandsOfOneSeed(42),
             lastRelease: ReleaseNumber(0, 10), affects: { $0.scenario.script != nil }),
-        // A later release that continues such a sweep keeps the commands of the first seed. So
+        // A later release that continues a sweep of 0.11.0 keeps the commands of its first seed. So
         // even files of the current release can imply this model.
         LegacyModel(
             subject: "the commands of its first seed in every run", effect: .commandsOfOneSeed(nil),
@@ -134,6 +136,9 @@ package struct LegacyModel: Sendable, Equatable {
     }
 
     /// Returns true if `run` already has the model's effect.
+    ///
+    /// Today's runs may also begin at the middle node, or lack anti-entropy. So those two effects
+    /// count only in a run that the model `affects`.
     func isSelected(in run: PlannedRun) -> Bool {
         switch effect {
         case .flag(let setting, let isSet):
@@ -142,7 +147,9 @@ package struct LegacyModel: Sendable, Equatable {
         case .firstBroadcastInTheMiddle:
             affects(run) && run.allCommands.first == run.scenarioWithoutScript.broadcastAtMiddleNode
         case .noAntiEntropy: affects(run) && run.scenario.broadcastProtocol.antiEntropy == nil
-        case .commandsOfOneSeed: run.scenario.hasScriptWithExplicitNodes
+        case .commandsOfOneSeed:
+            // Such a sweep stored the nodes that its one seed had picked.
+            run.scenario.hasScriptWithExplicitNodes
         }
     }
 

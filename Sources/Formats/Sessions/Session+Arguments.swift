@@ -17,7 +17,8 @@ extension Session {
             in: scenario, given: GivenSettings(), mayGuessRelease: false)
     }
 
-    /// Returns the commands in the text of `--do`, without the first broadcast of an endless run.
+    /// Returns a session whose `entries` are only the commands that are written in `text`, a text
+    /// as for `--do`. Unlike `init(commandText:in:)`, it has no automatic first broadcast.
     ///
     /// Throws a `ValidationError` that says what is wrong.
     package static func parseScript(_ text: String, in scenario: Scenario) throws -> Session {
@@ -35,17 +36,16 @@ extension Session {
         // gets the options of the limited run, and the word `endless` in `--do`.
         let endlessPreset = scenario.endlessPresetArguments
 
-        // Otherwise, prefer options that name the challenge, the exercise in which the run is
-        // judged.
+        // The second choice is options that name the challenge, the exercise in which the run is
+        // judged. The last choice is the shortest options of any kind.
         let withChallenge = challenge.flatMap { scenario.shortestArguments(challenge: $0) }
         guard let options = endlessPreset ?? withChallenge ?? scenario.shortestArguments() else {
             return nil
         }
 
-        // A command may spell out a whole graph, and so be too long to pass on.
-        guard let commands = timedLines, !commands.contains(where: \.isLongGraph) else {
-            return nil
-        }
+        guard let commands = timedLines else { return nil }
+        // A command may spell out a whole graph, and so be too long for a command line.
+        if commands.contains(where: \.isLongGraph) { return nil }
         let words = prefixWords(isEndless: endlessPreset != nil) + commands
 
         // For example, `--dissemination hub` is usually spelled `--protocol hub`.
@@ -64,19 +64,21 @@ extension Session {
 
     /// The commands and the end with their times: `["kill n3@1", "restart@2", "end@4"]`.
     ///
-    /// The first broadcast of an endless run is left out, except for a word such as `origin=n0` if
-    /// it is not at the default node. Nil if the session should have that broadcast, but lacks it.
+    /// The first broadcast of an endless run is not listed, because `--do` adds it. If it is not at
+    /// the default node, a word such as `origin=n0` names its node.
+    ///
+    /// It is nil if `--do` cannot repeat the commands, as when an endless run lacks that broadcast.
     package var timedLines: [String]? { recordedScript(endingAt: end?.instant)?.lines }
 }
 
 /// A `PlannedRun` is a scenario with its commands, without their times.
 extension PlannedRun {
     /// Returns the words that precede the commands in `--do` for this run, such as `version=0.14.0`
-    /// and `endless`. They name the version if the line could otherwise be taken for that of an
-    /// earlier release (see `LegacyLineDetector`).
+    /// and `endless`. `hasEnd` is true if the commands close with a word such as `end@9`.
     package func linePrefixWords(hasEnd: Bool, isEndless: Bool) -> [String] {
-        // A line with `end@…` and no version may be taken for the line of an earlier release. That
-        // matters only if one of the models that it would then get changes this run.
+        // Early releases printed their commands with `end@…` and without a version, so such a line
+        // may be given their models (see `LegacyLineDetector`). Naming today's version prevents
+        // that, which is needed only if one of those models would change this run.
         let needsVersion = hasEnd && !modelsAssumedWithoutVersion.isEmpty
 
         var words: [String] = []

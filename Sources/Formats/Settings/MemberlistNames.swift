@@ -5,6 +5,7 @@
 /// which is our `batch-interval`.
 package enum MemberlistNames {
     /// Our names for the dissemination settings, keyed by the normalized memberlist names.
+    /// Our `gossip-interval` is the time between full exchanges, which memberlist calls push-pull.
     private static let disseminationNames = [
         "gossipinterval": "batch-interval", "gossipnodes": "dissemination-fanout",
         "retransmitmult": "retransmit-mult", "retransmitfactor": "retransmit-mult",

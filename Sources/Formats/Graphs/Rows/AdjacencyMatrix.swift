@@ -14,6 +14,9 @@
 ///
 /// Three weighted links such as `0 1 4` are a square table too. So a matrix that was found is only
 /// one possible reading of a file, unless it `isUnambiguous`.
+///
+/// This file finds the layout. `AdjacencyMatrix+Entries` reads a single entry, and
+/// `AdjacencyMatrix+Evidence` looks for the patterns of a matrix, such as `isBinary`.
 struct AdjacencyMatrix {
     /// The most rows that are tried as a matrix, with a margin for titles. A larger matrix would
     /// exceed the size limit of a graph file.
@@ -57,6 +60,7 @@ struct AdjacencyMatrix {
     /// first that is unambiguous. If none is, it takes the first.
     init?(in rows: [TableRow]) {
         guard rows.count <= Self.rowLimit else { return nil }
+        // For example, the two fields `a 010` become the four fields `a 0 1 0`.
         let rows = Self.withOneEntryPerField(rows)
 
         var firstReading: AdjacencyMatrix?
@@ -112,6 +116,7 @@ struct AdjacencyMatrix {
         let hasNumberInCorner = hasCorner && top[0].looksLikeNumber
         if hasNumberInCorner && !allowsNumberInCorner { return nil }
 
+        // 5. Decide if the table could be an edge list too.
         isUnambiguous = hasConclusiveLabels || hasTypicalEntries
     }
 
@@ -124,6 +129,7 @@ struct AdjacencyMatrix {
     /// Returns true if `row` gives the number of nodes, as `3` or `3 3` does above three rows, or
     /// if at most half of its fields are entries, as in `network 1`.
     private func isPossibleTitle(_ row: TableRow) -> Bool {
+        // `declaredCounts` are the row's numbers, if it has nothing but whole numbers.
         let givesSize = row.fields.count <= 2 && row.declaredCounts?.first == nodeCount
         if givesSize { return true }
 
@@ -163,11 +169,12 @@ struct AdjacencyMatrix {
     /// Reads a header such as `,a,b,c`, and returns the column of each node; nil if the row is no
     /// header. The first rule that applies decides:
     ///
-    /// 1. The headings are the labels, in any order: the columns are matched by name.
+    /// 1. The headings are the labels, in any order: the columns are matched by name. This also
+    ///    sets `hasConclusiveLabels`.
     /// 2. The row is the header of an edge list, such as `source,target,weight`: nil.
     /// 3. The headings only number the columns: the labels name the nodes.
-    /// 4. The labels are missing or only number the rows: the headings name the nodes. But a row
-    ///    of entries, such as `5,7`, is no header.
+    /// 4. The labels are missing or only number the rows: the headings become the `names`. But a
+    ///    row of entries, such as `5,7`, is no header.
     ///
     /// Rules 3 and 4 are for pandas, which numbers the rows or the columns that have no names.
     ///
@@ -177,6 +184,7 @@ struct AdjacencyMatrix {
     ///     b,0,1      b,1,0      1,1,0
     private mutating func readHeader(_ header: TableRow, aboveLabels: Bool) -> [Int]? {
         let size = nodeCount
+        // The header has a heading for each node, and above labels it may begin with a corner.
         let headings = header.fields.suffix(size).map(Self.name(in:))
         let maximumWidth = aboveLabels ? size + 1 : size
         guard headings.count == size, header.fields.count <= maximumWidth, Self.areNames(headings)
@@ -187,9 +195,10 @@ struct AdjacencyMatrix {
             let columnsByName = Dictionary(uniqueKeysWithValues: zip(headings, 0...))
             let columns = names.compactMap { columnsByName[$0] }
             if columns.count == size {
-                // In a symmetric matrix without names, the first row equals the first column too.
-                // But such a row begins with a number.
-                let firstField = header.fields.count > size ? header[0] : headings[0]
+                // The match may be chance. The rows `0 1 2`, `1 0 3` and `2 3 0` have no names, but
+                // their first row equals their first column. Such a row begins with a number.
+                let hasCorner = header.fields.count > size
+                let firstField = hasCorner ? header[0] : headings[0]
                 hasConclusiveLabels = !firstField.looksLikeNumber
                 return columns
             }
@@ -214,9 +223,11 @@ struct AdjacencyMatrix {
 
     // MARK: Entries
 
-    /// Returns true if the rows are complete, or may be completed with empty entries: in a triangle
-    /// with zeros on its diagonal, or in a spreadsheet. An upper triangle is padded on the left
-    /// here. Entries that are missing on the right need no padding, since they read as empty.
+    /// Returns true if the rows form a square, once their missing entries are taken as empty.
+    /// Entries may be missing in a triangle with zeros on its diagonal, or in a spreadsheet.
+    ///
+    /// This pads an upper triangle on the left. Entries that are missing on the right need no
+    /// padding, since they read as empty.
     private mutating func completeRows() -> Bool {
         let size = rows.count
         if rows.allSatisfy({ $0.fields.count == size }) { return true }
@@ -261,5 +272,4 @@ struct AdjacencyMatrix {
         }
         return true
     }
-
 }
