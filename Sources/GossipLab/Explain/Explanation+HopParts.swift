@@ -7,7 +7,8 @@ import Text
 /// uploads it; the message is in flight, and may then wait for a paused receiver.
 ///
 /// Each line is a `Fact`: a name, such as the link `n1>n0`, and a text with the numbers. A fact
-/// pads a short name to `Fact.nameWidth` columns.
+/// pads a short name to `Fact.nameWidth` columns. The parts `waiting` and `pause` get a column only
+/// if the path has spent time in them.
 ///
 ///     in ms        validation  queue  upload  flight  total
 ///     n1>n0               0.0    0.0   100.1   100.0  200.1
@@ -49,8 +50,8 @@ extension Explanation {
         }
         facts.append(Fact("sum", table.row(of: sum)))
 
-        // Explain the column `waiting`: a sender waits for its next `round` or `batch`. That does
-        // not apply to a hop that repaired a loss, as anti-entropy does.
+        // Explain the column `waiting` if the protocol sends new values only with its next `round`
+        // or `batch` (the `awaitedEventName`). A hop that repaired a loss does not count here.
         let hasScheduledWait = hops.contains { !$0.isRepair && $0.times[.waiting] > .zero }
         if hasScheduledWait, let awaitedEventName {
             facts.append(Fact("waiting", "for the sender's next \(awaitedEventName)"))
@@ -73,23 +74,29 @@ extension Explanation {
         return [Fact(link, "\(row)\(Fact.nonBreakingSpace) \(causes)")]
     }
 
-    /// Returns notes such as `by IHAVE and IWANT` and `n0 was down from 0.010 s to 0.510 s`.
+    /// Returns the notes on why a hop took its time, such as `by IHAVE and IWANT`.
     private func causes(of hop: Hop) -> [String] {
         var causes: [String] = []
+        // Only a message that repaired a loss belongs to a named exchange.
         if let repairName = exchangeName(of: hop.carrier) { causes.append("by \(repairName)") }
-
-        // The receiver may have been down or paused while the value waited at the sender. If the
-        // message then waited for the end of a pause, `delayNotes` below reports the pause.
-        let arrivedAtEndOfPause = hop.flightTimeBeforePause != nil
-        if hop.times[.waiting] > .zero, !arrivedAtEndOfPause,
-            let outagesOfReceiver = outagesText(
-                of: hop.end.node, from: hop.senderLearnedAt, to: hop.carrier.sentAt)
-        {
-            causes.append(outagesOfReceiver)
-        }
-
+        if let outages = receiverOutagesText(of: hop) { causes.append(outages) }
         if let queue = queueCause(of: hop) { causes.append(queue) }
+
+        // `delayNotes` has the other causes, such as a cut link or a paused sender.
         return causes + delayNotes(on: hop)
+    }
+
+    /// Returns the times at which the receiver was down or paused while the value waited at the
+    /// sender: `n0 was down from 0.010 s to 0.510 s`. It is nil if there are none to report.
+    private func receiverOutagesText(of hop: Hop) -> String? {
+        guard hop.times[.waiting] > .zero else { return nil }
+
+        // If the message had to wait for its receiver to resume, `delayNotes` reports the pause.
+        let hasWaitedForReceiver = hop.flightTimeBeforePause != nil
+        if hasWaitedForReceiver { return nil }
+
+        let receiver = hop.end.node
+        return outagesText(of: receiver, from: hop.senderLearnedAt, to: hop.carrier.sentAt)
     }
 
     /// Returns the messages that were ahead in the sender's queue: `behind 3 copies and 2 other

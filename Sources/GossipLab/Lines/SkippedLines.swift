@@ -5,7 +5,7 @@ import Text
 ///
 /// They are the messages of other programs, the half-written lines of killed jobs, and the zero
 /// bytes that a crash of the machine leaves. A report skips and counts them, and so does a sweep
-/// that resumes a file with runs.
+/// that resumes a file with runs. (A *sweep* makes runs for many combinations of settings.)
 struct SkippedLines {
     private(set) var count = 0
     /// The error about the first skipped line; nil if there is none.
@@ -16,12 +16,17 @@ struct SkippedLines {
     /// Skips a line that could not be read in full, for the reason `failure`. `hasRuns` is true if
     /// some whole runs were salvaged from it.
     ///
-    /// Only a line that is not JSON can be skipped. Throws for JSON that is not a run, and for the
-    /// lone `{` with which an indented report begins, unless that `{` is an unfinished last line.
+    /// The first case that fits decides:
+    ///
+    /// 1. The file ends within the line, which has only the start of a run or zeros. The line
+    ///    becomes the `unfinishedLastLine`.
+    /// 2. The line is a lone `{`, with which an indented report begins: this throws.
+    /// 3. The line is not JSON: it is counted as skipped.
+    /// 4. The line is JSON, but not a run: this throws.
     mutating func skip(
         _ line: LineReader.Line, number: Int, because failure: RunLine.Failure, hasRuns: Bool
     ) throws(InvalidLine) {
-        // Syntactic failures are `notJSON` and the lone `{`.
+        // Case 1. A failure `isSyntactic` if it is `.notJSON`, or the lone `{`.
         let lacksLineBreak = line.end == .endOfFile
         let isUnfinishedLastLine =
             lacksLineBreak && !hasRuns && failure.isSyntactic
@@ -34,8 +39,10 @@ struct SkippedLines {
         let isZeroFilled = line.bytes.first == 0 && failure.isSyntactic
         let invalid = InvalidLine(
             lineNumber: number, flaw: isZeroFilled ? .zeroFilled : .unusable(failure))
-        guard case .notJSON = failure else { throw invalid }
-        add(invalid)
+        switch failure {
+        case .notJSON: add(invalid)  // Case 3.
+        default: throw invalid  // Cases 2 and 4.
+        }
     }
 
     private mutating func add(_ line: InvalidLine) {

@@ -39,8 +39,8 @@ extension CombinationNames {
             .map { VariedOption(name: table.optionNames[$0], values: values[$0]) }
     }
 
-    /// Returns true if the option has a *leader*, and the leader alone tells as many combinations
-    /// apart as both do. A leader also sets the option, as GossipSub's `d` sets `d-low`.
+    /// Returns true if the option adds nothing to its *leader*, another option that also sets it.
+    /// For example, `--d 4,8` sets GossipSub's `d-low` too, and `d` alone tells the two apart.
     private static func onlyFollowsLeader(optionAt index: Int, in table: OptionColumns) -> Bool {
         guard let leaderName = Setting.named(table.optionNames[index])?.leadingSettingName,
             let leader = table.optionNames.firstIndex(of: leaderName)
@@ -48,8 +48,10 @@ extension CombinationNames {
         return table.distinctRowCount(of: [leader, index]) <= table.distinctRowCount(of: [leader])
     }
 
-    /// Returns preset names by their scenarios with seed 0; empty unless each combination has a
-    /// preset, and at least two differ. `variedCount` is the number of varied options.
+    /// Returns the names of presets, keyed by their scenarios. All seeds are set to 0, so that they
+    /// do not affect a lookup. `variedCount` is the number of varied options.
+    ///
+    /// The result is empty unless each combination equals a preset, and at least two presets occur.
     static func presets(in report: SweepReport, variedCount: Int) -> [Scenario: String] {
         let scenarios = report.combinations.map { $0.scenario.seeded(0) }
         func canNameCombinations(_ presets: [Scenario: String]) -> Bool {
@@ -75,25 +77,29 @@ extension CombinationNames {
     /// options that they imply.
     ///
     /// For example, the protocols `push` and `plumtree` differ in `dissemination`, `gossip-mode`
-    /// and more. A sweep of both shows `protocol` in their place.
+    /// and more. A sweep of both shows `protocol` in their place. `presets` is the result of
+    /// `presets(in:variedCount:)`.
     static func shownOptions(
         for varied: [String], in report: SweepReport, presets: [Scenario: String]
     ) -> [String] {
         let scenarios = report.combinations.map(\.scenario)
         var shorthands: [String] = []
+        // The options for which the `shorthands` stand.
         var implied: [String] = []
-        // The scenarios that the shorthands cannot tell apart; a single group if there are none.
+        // Each group has the scenarios that the `shorthands` cannot tell apart.
         var groups = [scenarios]
 
+        // 1. A preset stands for all options.
         if !presets.isEmpty {
             shorthands.append("preset")
             implied = varied
             groups = scenarios.grouped { presets[$0.seeded(0)] ?? "" }.map(\.elements)
         }
 
-        // The protocol is worth showing only if it splits a group.
+        // 2. The protocol is worth showing only if it splits a group.
         let groupsByProtocol = groups.flatMap { $0.grouped(by: \.protocolName).map(\.elements) }
-        if groupsByProtocol.count > groups.count,
+        let splitsGroup = groupsByProtocol.count > groups.count
+        if splitsGroup,
             let options = optionsImpliedByProtocol(in: report, hasPresets: !presets.isEmpty)
         {
             shorthands.append("protocol")
@@ -101,7 +107,7 @@ extension CombinationNames {
             groups = groupsByProtocol
         }
 
-        // An implied option is still needed if it differs between scenarios that have the same
+        // 3. An implied option is still needed if it differs between scenarios that have the same
         // preset and protocol.
         func differsWithinGroup(_ option: String) -> Bool {
             groups.contains { group in Set(group.map { $0.reportedValue(of: option) }).count > 1 }
@@ -109,29 +115,35 @@ extension CombinationNames {
         return shorthands + varied.filter { !implied.contains($0) || differsWithinGroup($0) }
     }
 
-    /// Returns the options for which the shorthand `protocol` stands; nil if it is not to be shown.
+    /// Returns the options for which the shorthand `protocol` stands; nil if it is not needed.
+    ///
+    /// A scenario stores its protocol in one of two options: a built-in protocol in
+    /// `dissemination`, and the path of a user's file in an option that is also called `protocol`.
+    /// The shorthand is needed if neither option can name the protocols by itself:
+    ///
+    ///     flood, plumtree    not needed: `dissemination` is shown
+    ///     push, plumtree     needed: `push` also sets further options
+    ///     flood, mine.py     needed: the names are in different options
+    ///     with presets       needed: `preset` has replaced both options
     private static func optionsImpliedByProtocol(in report: SweepReport, hasPresets: Bool)
         -> [String]?
     {
         let scenarios = report.combinations.map(\.scenario)
-        // `dissemination` holds a built-in protocol, and `protocol` the path of a user's file.
         let protocolOptions = ["dissemination", "protocol"]
 
-        // The *textbook gossip* protocols `push`, `pull` and `push-pull` each set further options.
-        // A sweep that `isEpidemic` has only variants of the preset `epidemic`, and tells the kinds
-        // of gossip apart by `gossip-mode` instead.
+        // `push`, `pull` and `push-pull` are the *textbook gossip* protocols. If the sweep has only
+        // variants of the preset `epidemic`, the option `gossip-mode` tells them apart instead.
         if !report.isEpidemic, let gossip = scenarios.first(where: { $0.textbookGossipName != nil })
         {
             return protocolOptions + gossip.textbookGossipSettingNames
         }
 
-        // Any other protocol is one of the `protocolOptions`, which can be shown as it is, unless
-        // the sweep uses both of them, or `preset` has replaced them.
         let mixesFilesWithBuiltIns = Set(scenarios.map { $0.protocolFile == nil }).count > 1
         return (mixesFilesWithBuiltIns || hasPresets) ? protocolOptions : nil
     }
 
-    /// Returns the option with the most values among the `lineCandidates`.
+    /// Returns the option along which the chart's lines run: of the `lineCandidates`, the option
+    /// with the most values.
     static func optionAlongChartLines(among numeric: [VariedOption], on axes: SweepReport.Axes?)
         -> String?
     {

@@ -30,8 +30,8 @@ extension TestCommand {
             switch try attempt(plan) {
             case .ended(let result): return result
             case .inconclusive(let rerun):
-                // Announce the rerun, except after a node has failed to start. Tracing may have
-                // caused that failure, but only the rerun, which is not traced, can show it.
+                // If a node has failed to start, there is nothing to announce yet: tracing is to
+                // blame only if the node does start in the rerun, which is not traced.
                 if rerun.cause != .failedStartup {
                     StandardError.writeLine("Note: \(rerun.announcement)")
                 }

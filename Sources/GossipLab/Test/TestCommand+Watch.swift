@@ -39,9 +39,11 @@ extension TestCommand {
         let watched = watchesSources ? "sources" : "program"
         let waitingNotice = "Waiting for a change to the \(watched). Ctrl-C quits."
 
+        // The failures that are known from earlier rounds: the failed seeds, and the minimal run.
         var failures: [TestPool.Outcome] = []
         var minimal: MinimalRun?
         while true {
+            // `build` prints the output of a build that fails.
             let isBuilt = try build(program.build)
             if isBuilt {
                 try retry(&minimal, &failures)
@@ -122,8 +124,8 @@ extension TestCommand {
 
     // MARK: After a change
 
-    /// Repeats the minimal run and, unless that proves the program wrong, the failed seeds. Keeps
-    /// the runs that still fail.
+    /// Repeats the minimal run and, unless that proves the program wrong, the failed seeds.
+    /// Afterwards, `minimal` and `failures` have only the failures that still count.
     ///
     /// A program that is correct for the whole test may fail a smaller run, such as one that lacks
     /// the node through which the program relays all messages. So a new failure of the minimal run
@@ -144,7 +146,8 @@ extension TestCommand {
         if minimal != nil && repetition == nil {
             try StandardOutput.writeLine(Fact("minimal run", "valid now").line)
         }
-        minimal = nil  // step 3 may replace it with the repetition
+        // The old minimal run is outdated now. Step 3 keeps its repetition if that failure counts.
+        minimal = nil
 
         // 2. Repeat the failed seeds, unless the program is already proven wrong.
         let isProvenWrong = repetition?.isProof ?? false
@@ -158,16 +161,24 @@ extension TestCommand {
         if let run = repetition?.run {
             let failureKindsOfSeeds = failures.flatMap(\.failures)  // Such as `lost values`.
             let seedFailsAlike = failureKindsOfSeeds.contains(run.failureKind)
-            if isProvenWrong || seedFailsAlike {
-                minimal = run
-                let text = "still fails: \(run.failureKind)"
-                lines = [Fact("minimal run", text).line] + run.conclusion
-            } else {
-                let text = "inconclusive: \(run.failureKind), but not in a run of full size"
-                lines = [Fact("minimal run", text).line, Fact("repeat", run.command).line] + lines
-            }
+            let isConfirmed = isProvenWrong || seedFailsAlike
+            if isConfirmed { minimal = run }
+            lines = Self.report(on: run, isConfirmed: isConfirmed, seedLines: lines)
         }
         for line in lines { try StandardOutput.writeLine(line) }
+    }
+
+    /// Returns the lines about a minimal run that has failed again. If the failure counts
+    /// (`isConfirmed`), they explain it, and the `seedLines` are left out. Otherwise those follow.
+    private static func report(on run: MinimalRun, isConfirmed: Bool, seedLines: [String])
+        -> [String]
+    {
+        if isConfirmed {
+            // The `conclusion` has the run's result, with its evidence and advice.
+            return [Fact("minimal run", "still fails: \(run.failureKind)").line] + run.conclusion
+        }
+        let text = "inconclusive: \(run.failureKind), but not in a run of full size"
+        return [Fact("minimal run", text).line, Fact("repeat", run.command).line] + seedLines
     }
 
     /// The latest outcomes of the seeds that had failed, and the lines about them.
@@ -176,8 +187,8 @@ extension TestCommand {
         var facts: [Fact] = []
     }
 
-    /// Repeats the first few failed seeds. Skips a seed with too few requests for a correct node to
-    /// pass.
+    /// Repeats the first few failed seeds. Skips a seed with which even correct nodes would fail,
+    /// as in a run with too few requests.
     private func repeatSeeds(of failures: [TestPool.Outcome]) throws -> RepeatedSeeds {
         let progress = ProgressLine()
         let pool = TestPool(storingIn: store, mustPass: mustPass)
