@@ -30,8 +30,10 @@ extension Diagnosis {
 
     /// Finds deltas that were sent once, and lost.
     ///
-    /// The evidence is that the lost messages carry what each wrong final read lacks. A retry rules
-    /// it out.
+    /// - Symptom: a node with a wrong final read has missed updates that the network dropped.
+    /// - Evidence: each wrong final read would be right with the deltas in those updates.
+    /// - Ruled out: if the updates to such a node do not add up to the other nodes' final sums, as
+    ///   after a retry.
     ///
     ///     The nodes send each delta only once: 4 messages to n1 got lost, whose deltas make up the
     ///     9 that its final read lacks
@@ -72,7 +74,7 @@ extension Diagnosis {
 
     // MARK: Reordered sums
 
-    /// A stale sum that a node has kept, although its owner's final sum had arrived too.
+    /// A stale sum that a node has `kept`, although its owner's final sum (`newest`) had arrived.
     private struct DisplacedSum {
         let node: String
         let kept: ReceivedSum
@@ -81,8 +83,9 @@ extension Diagnosis {
 
     /// Finds an older sum that arrived after the newest one, and replaced it.
     ///
-    /// The evidence is that each wrong final read would be right with the owners' final sums. A
-    /// final sum that had not arrived rules it out.
+    /// - Symptom: the last sum that a node got from an owner is not the owner's final sum.
+    /// - Evidence: each wrong final read would be right with the owners' final sums.
+    /// - Ruled out: if a final sum had not arrived, or was sent before the sum that replaced it.
     ///
     ///     n1 took an old sum of n0 for the newest, because it came after a newer one
     func findReorderedSums() -> Mistake? {
@@ -130,17 +133,19 @@ extension Diagnosis {
         var displaced: [DisplacedSum] = []
         for owner in nodeNames where owner != read.node {
             let received = beforeRead.filter { $0.owner == owner }
+            // Each sum replaces the one before, so the node keeps the last to arrive, or else 0.
+            let kept = received.last
             let finalSum = failure.total(at: owner)
-            let isUpToDate = (received.last?.number ?? 0) == finalSum
+            let isUpToDate = (kept?.number ?? 0) == finalSum
             if isUpToDate { continue }
 
-            // With the deltas 5, -2, 2 the sum is 5 twice. Only a 5 sent after the last add is
-            // final.
+            // Find the message with the final sum. With the deltas 5, -2, 2 the sum is 5 twice, and
+            // only a 5 that was sent after the last add is final.
             let lastAddPosition = failure.addsByNode[owner]?.last { $0.delta != 0 }?.start ?? 0
             let newest = received.last {
                 $0.number == finalSum && $0.message.sendOrder > lastAddPosition
             }
-            guard let newest, let kept = received.last else { return nil }
+            guard let newest, let kept else { return nil }
             displaced.append(DisplacedSum(node: read.node, kept: kept, newest: newest))
         }
         return displaced
@@ -150,8 +155,10 @@ extension Diagnosis {
 
     /// Finds nodes that merge sums by taking the maximum, although sums can decrease.
     ///
-    /// Every wrong final read is too high. The evidence is a received sum that decreases, or that
-    /// the maximum undoes the node's own adds. A counter that only grows rules it out.
+    /// - Symptom: every wrong final read is too high.
+    /// - Evidence: an owner has sent a smaller sum after a larger one. Or the node applies the
+    ///   maximum to its own sum too.
+    /// - Ruled out: if no delta is negative.
     ///
     ///     n0 keeps the largest sum that it has heard of each node, so that negative numbers are
     ///     missing
@@ -165,23 +172,23 @@ extension Diagnosis {
         let fromOwners = receivedSums(in: arrivedUpdates(at: node), model).filter {
             $0.owner == $0.message.source
         }
-        let shown: [ReceivedSum]
+        let evidence: [ReceivedSum]
         if let decrease = firstDecrease(in: fromOwners) {
-            shown = decrease
+            evidence = decrease
         } else if model.mergesOwnEntry {
             // The node also takes the maximum with what others say about its own sum, which undoes
             // its own negative adds. No message shows that, so show the last sum that it got.
-            shown = fromOwners.suffix(1)
+            evidence = fromOwners.suffix(1)
         } else {
             return nil
         }
-        guard let last = shown.last, !failure.isGrowOnly else { return nil }
+        guard let last = evidence.last, !failure.isGrowOnly else { return nil }
 
         return Mistake(
             .miscount, of: node, at: last.message.time,
             "keeps the largest sum that it has heard of each node, so that negative numbers are "
                 + "missing",
-            evidence: shown.map(\.message).map(traceLine),
+            evidence: evidence.map(\.message).map(traceLine),
             advice: "Keep two sums for each node, of positive and of negative deltas: the size of "
                 + "each only grows.")
     }
@@ -202,9 +209,9 @@ extension Diagnosis {
 
     /// Finds running sums that are added up as if they were deltas.
     ///
-    /// If no delta is negative, every wrong final read must be too high. The evidence is that each
-    /// received number was its owner's sum at some time. The mistake is ruled out if all of these
-    /// numbers could be deltas too.
+    /// - Symptom: final reads are wrong; if no delta is negative, all of those are too high.
+    /// - Evidence: each number that the node has received was its owner's sum at some time.
+    /// - Ruled out: if all of these numbers could be deltas too.
     ///
     ///     n0 adds the sum of n1 again each time that it comes, 20 times in all
     func findDoubleCounting() -> Mistake? {
@@ -318,7 +325,8 @@ extension Diagnosis {
 }
 
 extension CounterFailure {
-    /// Returns true if a final read of `sum` would have been right.
+    /// Returns true if a final read of `sum` would have been right. Its `deviation` is the distance
+    /// from the nearest right sum: positive if `sum` is too high.
     fileprivate func isAcceptable(_ sum: Int) -> Bool { deviation(of: sum) == 0 }
 
     fileprivate var areWrongReadsAllTooHigh: Bool {

@@ -19,12 +19,20 @@ struct StoredLeaf: Hashable {
     /// Returns the `old` leaves that a `new` value lacks, except those that it has updated.
     /// `restored` are the new leaves that an even older value had.
     ///
-    /// From `{"a":1,"b":[2,3]}` to `{"a":5,"b":[2]}`, the 3 is dropped, whereas the 1 is updated.
-    /// The 1 is dropped too if `a` was 5 before it was 1, because the write has undone an update.
+    ///     older value           old                   new                   dropped
+    ///                           {"a":[2,3]}           {"a":[2]}             3, an element
+    ///                           {"a":1,"b":2}         {"a":1}               2, with its key
+    ///                           {"a":1,"b":0,"c":0}   {"a":5,"b":0,"c":0}   nothing: an update
+    ///     {"a":5,"b":0,"c":0}   {"a":1,"b":0,"c":0}   {"a":5,"b":0,"c":0}   1: the 5 is back
+    ///     {"a":5,"b":0}         {"a":1,"b":0}         {"a":5,"b":0}         nothing: too small
+    ///
+    /// The last two rows differ because a return to an older value is reported only if `old` has at
+    /// least three leaves.
     static func dropped(
         from old: [StoredLeaf], in new: Set<StoredLeaf>, restoring restored: Set<StoredLeaf>
     ) -> [StoredLeaf] {
         let newPaths = Set(new.map(\.path))
+        let reportsRestoredValues = old.count >= 3
         return old.filter { leaf in
             if new.contains(leaf) { return false }
 
@@ -34,11 +42,8 @@ struct StoredLeaf: Hashable {
             let isKeyGone = !newPaths.contains(leaf.path)
             if isKeyGone { return true }
 
-            // The key has another value now. If `old` has only one or two leaves, that always
-            // counts as an update. Otherwise it is an update unless an older value of the key is
-            // back.
-            if old.count <= 2 { return false }
-            return restored.contains { $0.path == leaf.path }
+            // The key has another value now. That is an update, unless an older value is back.
+            return reportsRestoredValues && restored.contains { $0.path == leaf.path }
         }
     }
 }
@@ -52,7 +57,7 @@ extension JSONValue {
     /// `path` leads to this value, and `isElement` tells whether the value is in a list.
     func leaves(at path: String = "", isElement: Bool = false) -> [StoredLeaf] {
         switch self {
-        // The first half of a pair must be a scalar, which has the depth 0.
+        // A pair such as `["a",3]` in a list. Its key must be a scalar, which has the depth 0.
         case .array(let pair) where isElement && pair.count == 2 && pair[0].depth == 0:
             pair[1].leaves(at: "\(path)/\(pair[0].plainText)", isElement: false)
         case .array(let elements): elements.flatMap { $0.leaves(at: path, isElement: true) }
