@@ -120,10 +120,12 @@ extension SubmissionFile {
     ///    `Ada,a@x.org,link n0 n6`.
     /// 3. Any other text, such as `link n0 n6`, as a message from the author.
     private init(_ text: String, by author: Submission, scanner: SolutionScanner) {
+        // The teacher has chosen no columns here, so the text need not be a table (`isRequired`).
+        let noChosenColumns = Columns()
         if let mails = Self(mails: text, scanner: scanner) {
             self = mails
         } else if let table = SubmissionTable(text, scanner: scanner, isRequired: false),
-            let file = try? table.makeSubmissionFile(with: Columns()), !file.isNameGuessed
+            let file = try? table.makeSubmissionFile(with: noChosenColumns), !file.isNameGuessed
         {
             self = file
         } else {

@@ -8,9 +8,16 @@ import Text
 /// Solutions are typed by hand, so the punctuation is read leniently: `Kill n2,n5; link n0 n8.`
 /// becomes `kill n2,n5` and `link n0 n8`.
 extension Puzzle {
-    /// Returns the text of each move. A comma, a semicolon or the time 0 ends a move, so
-    /// `kill n2,n5; link n0 n8@0 unlink n0 n1` has three moves.
+    /// Returns the text of each move. A comma, a semicolon or the time `@0` separates two moves,
+    /// but a list of nodes stays whole:
+    ///
+    ///     kill n2,n5; link n0 n8       `kill n2,n5` and `link n0 n8`
+    ///     link n0 n8@0 unlink n0 n1    `link n0 n8` and `unlink n0 n1`
+    ///
+    /// Throws a `ValidationError` for any other time, such as `@2`.
     static func moveTexts(in line: String) throws -> [String] {
+        // Split at every comma and semicolon. That also cuts up a list such as `n2,n5`, which
+        // `append` joins again.
         let words = CommandWord.split(normalized(line), punctuation: ",;")
         var moves: [String] = []
         for part in words.split(whereSeparator: { $0.text == "," || $0.text == ";" }) {
@@ -43,7 +50,8 @@ extension Puzzle {
         // Phones write the first letter as a capital.
         let verb = firstWord.lowercased()
 
-        // A single word continues a list, unless a command can begin with that word.
+        // A single word continues the list that the last move's argument has begun, unless the word
+        // can begin a command of its own, as in `kill n1, heal`.
         let lastMoveHasArgument = moves.last?.contains(" ") ?? false
         let continuesList = rest.isEmpty && lastMoveHasArgument && !Command.canBegin(with: verb)
         if continuesList {
