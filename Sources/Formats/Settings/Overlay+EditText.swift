@@ -56,6 +56,7 @@ extension Overlay {
         var countWithRemoved = nodeCount
         var removed: Set<Int> = []
         for edit in edits {
+            // The numbers of the nodes in the edit: 0 and 24 for `+n0-n24`.
             let namedNodes = edit.editNumbers
             for node in namedNodes where node >= countWithRemoved || removed.contains(node) {
                 throw ValidationError("'\(edit)' names n\(node), which is not in the graph")

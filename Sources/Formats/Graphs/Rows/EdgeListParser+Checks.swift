@@ -3,6 +3,10 @@
 /// Almost any table is a valid edge list: `New York Boston` would link `New` with `York`. Clear
 /// cases are errors, and doubtful ones get a warning. `row[i]` is field i, or empty if the row is
 /// shorter. A *neighbour list* is another format, with a node and all its neighbours in one row.
+///
+/// `refuseOtherTables` and `checkLinkRows` run only if the user has not named the format, and after
+/// `RowFileParser` has found too little evidence for neighbour lists. A field `looksLikeNumber` if
+/// it begins like one: `5` and `8ms`, but also `2-3`.
 extension EdgeListParser {
     /// The number of rows on which a warning about the format is based.
     private static var sampleRowCount: Int { 1_000 }
@@ -16,6 +20,7 @@ extension EdgeListParser {
         let first = rows[0]
 
         if areBrokenLists {
+            // Blame the first later row that is no list, or else the first row.
             let culprit = rows.dropFirst().first { !Self.beginsLikeList($0) } ?? first
             throw GraphFileError(
                 "expected only links, as in 'a b', or only neighbour lists, as in 'a: b, c'",
@@ -27,6 +32,7 @@ extension EdgeListParser {
             throw GraphFileError("put names with commas in quotes", line: first.line)
         }
 
+        // A whole graph in one or two lines would lose all but the first link of each line.
         if rows.count <= 2 && rows.allSatisfy(hasSeveralLinks) {
             throw GraphFileError(
                 "the line seems to have several links: write one per line, as in 'a b', or give "
@@ -71,14 +77,15 @@ extension EdgeListParser {
         return !field.contains(where: "]}".utf8.contains)
     }
 
-    /// Returns true if a row in a file of one or two rows seems to hold several links. All its
-    /// fields begin like numbers, and they are too many (`0 1 1 2 2 0`), or the third is no weight
-    /// (`0-1, 1-2, 2-3`).
+    /// Returns true if a row in a file of one or two rows seems to hold several links:
+    ///
+    ///     0 1 1 2 2 0      true: too many fields for one link
+    ///     0-1, 1-2, 2-3    true: the third field is no weight
+    ///     0 1 5            false: a link with its weight
+    ///     0 1 5 7          true in a file of one row; false in a file of two rows
     private func hasSeveralLinks(_ row: TableRow) -> Bool {
         guard row.fields.allSatisfy(\.looksLikeNumber) else { return false }
 
-        // A file of one row may have a weight after its nodes. With two rows, two further fields
-        // are accepted.
         let maxFieldCount = rows.count == 1 ? 3 : 4
         if row.fields.count > maxFieldCount { return true }
 
@@ -91,14 +98,17 @@ extension EdgeListParser {
     // MARK: Further columns
 
     /// Checks the rows that remain without titles and header, and returns the warnings about them.
+    /// `columns` has the header, if any, and the positions of the `source` and `target` of a link.
     func checkLinkRows(_ columns: EdgeListColumns) throws(GraphFileError) -> [GraphFileError] {
         var warnings: [GraphFileError] = []
         if isSplitAtSpaces {
+            // A third field may be a weight, a further neighbour, or the rest of a name.
             let widths = Set(rows.map { $0.fields.count })
             try refuseRaggedNumbers(widths: widths)
             try refuseNamesWithSpaces(
                 hasHeader: columns.header != nil, hasOneWidth: widths.count == 1)
         } else if columns.header == nil && mayBeNeighborLists(columns) {
+            // With a separator such as a comma, names stay whole, so only neighbours are in doubt.
             warnings.append(.ambiguousFormat(readAs: .edgeList, not: .neighborList))
         }
 
@@ -112,7 +122,8 @@ extension EdgeListParser {
     }
 
     /// Throws if the rows have only digits, and their `widths`, the numbers of their fields, vary
-    /// more than an optional weight explains.
+    /// more than an optional weight explains. Such rows suggest neighbour lists, but these would
+    /// have been accepted earlier if they *agreed*, by listing each link at both of its ends.
     private func refuseRaggedNumbers(widths: Set<Int>) throws(GraphFileError) {
         // `0 1`, `1 2 0` and `2`
         let variesDownToOneField = widths.count > 2 && widths.contains(1)
@@ -166,7 +177,7 @@ extension EdgeListParser {
 
         let furtherFields = sample.map { row in row.fields.filter { !$0.isEmpty }.dropFirst(2) }
 
-        // One word that is a node is enough: the `c` in `a,b,c` above `c,a`.
+        // A word is no weight, so one word that is a node is enough: `c` in `a,b,c` above `c,a`.
         if furtherFields.joined().contains(where: { !$0.looksLikeNumber && isNode($0) }) {
             return true
         }
@@ -178,13 +189,13 @@ extension EdgeListParser {
     }
 
     /// Returns true for rows such as `0 localhost 5000`, which describe one node each: every row
-    /// pairs a number with a word, and its source occurs nowhere else at either end. A header such
-    /// as `source,target` rules that out.
+    /// pairs a number with a word, and its source occurs nowhere else at either end. Returns false
+    /// below a header such as `source,target`.
     private func looksLikeNodeTable(_ columns: EdgeListColumns) -> Bool {
         let sample = rows.prefix(Self.sampleRowCount)
         guard sample.count > 1 else { return false }
-        let namesEndsOfLinks = columns.header?.linkColumns != nil
-        if namesEndsOfLinks { return false }
+        let hasHeaderOfLinks = columns.header?.linkColumns != nil
+        if hasHeaderOfLinks { return false }
 
         let pairsNumbersWithWords = sample.allSatisfy { row in
             let isSourceNumber = row[columns.source].wholeNumberText != nil

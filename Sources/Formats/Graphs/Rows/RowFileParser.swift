@@ -14,13 +14,15 @@
 /// Without evidence for another format, the rows are an edge list. Almost any table is a valid edge
 /// list, whereas lists that agree at both ends of every link hardly arise by chance.
 ///
-/// The evidence for a reading is `.none`, `.possible`, `.likely` or `.conclusive`.
+/// A *reading* of the rows as lists is a `NeighborListInterpretation`. Its `evidence` is `.none`,
+/// `.possible`, `.likely` or `.conclusive`. Lists usually begin with their nodes, but the nodes may
+/// be *implicit*: row i then has only the neighbours of node i, counted from 0 or from 1.
 ///
 /// If two formats remain possible, a warning names both, and `--topology-format` silences it. That
 /// is not an error, because small edge lists with small weights often fit two formats, and must
 /// stay readable.
 struct RowFileParser {
-    /// The most rows that may stand above lists or a matrix.
+    /// The most *titles*: rows such as `Adjacency list:` or `5 4` above lists or a matrix.
     static let maximumTitleRowCount = 3
 
     let bytes: [UInt8]
@@ -68,8 +70,10 @@ struct RowFileParser {
     /// 2. A table that is evidently a matrix.
     /// 3. A table of links or of neighbour lists, perhaps with a table of nodes.
     private mutating func read() throws(GraphFileError) -> GraphFormat {
-        // 1. Keyed lines. They may also be the rows of a matrix, with labels: 'a: 0 1 1'.
+        // Keyed lines that may be lists or links. Step 1 leaves them for step 3 to decide.
         var undecidedLists: NeighborListInterpretation?
+
+        // 1. Keyed lines. They may also be the rows of a matrix, with labels: 'a: 0 1 1'.
         if givenFormat != .edgeList, let keyed = try KeyedLists(bytes) {
             if let matrix = evidentMatrix(in: keyed.titleRows + keyed.lists.map(\.row)) {
                 return try add(matrix)
@@ -78,13 +82,14 @@ struct RowFileParser {
             if let format = try addKeyedLinesIfEvident(keyed, lists: lists) { return format }
 
             // 'a -> b c' has one arrow, and no comma or bracket that shows a list. So 'c' may be a
-            // second neighbour, or belong to a single link. Step 3 decides.
+            // second neighbour, or belong to a single link.
             let mayBeSingleLinks = !keyed.hasChainedArrows && !keyed.hasListNotation
             if mayBeSingleLinks && lists.graph.maximumDegree > 1 { undecidedLists = lists }
         }
 
         let rows = try tableRows()
         guard !rows.isEmpty else { return givenFormat ?? .edgeList }
+        // With semicolons, as in 'a;b;1,5', a comma in a latency is likely a decimal mark.
         builder.hasSemicolons = rows[0].separator == ";"
 
         // 2. A matrix: in the rows as they are, split at spaces instead, or without the last rows.
@@ -179,8 +184,8 @@ struct RowFileParser {
         do {
             builder = try EdgeListParser.parse(rows, into: builder, isFormatGiven: !isGuessing)
         } catch {
-            // The rows are no edge list, so weak evidence is enough for lists that begin with their
-            // nodes.
+            // The rows are no edge list, so weak evidence is enough for lists, unless their nodes
+            // are implicit.
             let rowsBeginWithNodes = lists?.firstImplicitNodeNumber == nil
             guard let lists, mayBeLists, rowsBeginWithNodes else { throw error }
             warn(readAs: .neighborList, not: .edgeList)
@@ -213,29 +218,29 @@ struct RowFileParser {
             var reading = NeighborListInterpretation(rows)
         else { return nil }
 
-        // A header such as 'left,right,km' suggests an edge list, and cancels all but conclusive
-        // evidence. A header that names the ends of a link, such as 'source,target', cancels even
-        // that evidence if the lists have skipped the header as a title.
         if let header = EdgeListColumns(of: rows).header {
+            // Any header, such as 'left,right,km', suggests an edge list.
+            if reading.evidence < .conclusive { reading.evidence = .none }
+
+            // A header that names the ends of a link, such as 'source,target', outweighs even
+            // conclusive evidence if the lists have skipped the header as a title.
             let ignoresLinkHeader = header.linkColumns != nil && reading.titleRows.contains(header)
-            if reading.evidence < .conclusive || ignoresLinkHeader { reading.evidence = .none }
+            if ignoresLinkHeader { reading.evidence = .none }
         }
         return reading
     }
 
     /// Returns true if a long table shows at once that it has no lists, as most edge lists do.
-    ///
-    /// Both kinds of lists must be ruled out:
-    ///
-    /// - Lists that begin with their nodes have one row per node. So no name would begin two rows.
-    /// - Lists in which row i has only the neighbours of node i have as many nodes as rows. So some
-    ///   number would exceed half the number of rows.
     private static func isClearlyEdgeList(_ rows: [TableRow]) -> Bool {
         let body = rows.dropFirst(maximumTitleRowCount)
+
+        // A name that begins two rows rules out lists that begin with their nodes.
         let firstNames = body.prefix(1_000).map { $0[0].prefix(100) }
         let isLong = firstNames.count >= 100
         guard isLong, Set(firstNames).count < firstNames.count else { return false }
 
+        // Lists of implicit nodes have one node per row, so 1,000 rows have numbers up to about
+        // 1,000. They are ruled out if the numbers stop at 500 or less.
         let largestNumber = body.lazy.flatMap(\.fields).compactMap { Int($0) }.max() ?? 0
         return largestNumber <= rows.count / 2
     }
@@ -260,9 +265,11 @@ struct RowFileParser {
     private mutating func addWeightedLinks(
         _ keyed: KeyedLists, evidenceForLists: NeighborListInterpretation.Evidence
     ) throws(GraphFileError) -> Bool {
-        // Each line must be a node, an arrow, and a list of one name and one number. Only an arrow
-        // states a direction, so any other symbol leaves it to be inferred.
+        // Only an arrow states a direction. After a colon, as in 'a: b', it has to be inferred.
         let hasArrowAfterNodes = keyed.direction != .inferredFromConnectivity
+
+        // Each line must be a node, an arrow, and a list of one name and one number.
+        // `withAlternatingWeights` makes the number the weight of the name before it.
         guard hasArrowAfterNodes, keyed.hasListNotation,
             keyed.lists.allSatisfy({ $0.neighbors.count == 2 }),
             let weightedLists = keyed.lists.withAlternatingWeights
@@ -294,17 +301,18 @@ struct RowFileParser {
         let graph = lists.graph
         warn(about: lists.titleRows, above: graph)
 
-        // Rows that have only neighbours are a guess, unless each link is listed at both ends.
+        // Implicit nodes are a guess, unless each link is listed at both ends.
         if let first = lists.firstImplicitNodeNumber, !graph.isSymmetric {
             warn(
                 "the rows are taken for the neighbours of the nodes \(first), \(first + 1) and so "
                     + "on: if they begin with their node, put a colon after it")
         }
 
+        // Links that only one end lists may cause a warning about their direction.
         let directionWarning = try graph.add(to: &builder, direction: lists.direction)
 
-        // networkx lists each link once, at the node that comes first, and writes no colons. Its
-        // files need no warning that the links are taken to go both ways.
+        // networkx lists each link once, at the node that comes first (`isTriangular`), and writes
+        // no colons. Its files need no warning that the links are taken to go both ways.
         let isNetworkX =
             !lists.hasSeparatorAfterNodes && graph.hasListForEveryNode && graph.isTriangular
         if let directionWarning, isGuessing, !isNetworkX {
@@ -347,8 +355,8 @@ struct RowFileParser {
         if !builder.warnings.contains(warning) { builder.warnings.append(warning) }
     }
 
-    /// Warns that the titles are ignored, except for the right counts of nodes and links, and for
-    /// a caption such as `Adjacency list:`.
+    /// Warns about each title that it is ignored. There is no warning for a caption such as
+    /// `Adjacency list:`, nor for `5 4` if `graph` has 5 nodes and 4 links.
     mutating func warn(about titles: [TableRow], above graph: NeighborListGraph) {
         for row in titles where !graph.matchesCounts(row) {
             let isCaption = row.fields.last?.hasSuffix(":") ?? false

@@ -1,6 +1,6 @@
 /// The recognition of numbers in the fields of a graph file, where they may be nodes or weights.
 extension String {
-    /// True for a number in any notation, with or without a unit: `-3`, `.5` or `40ms`.
+    /// True if the text begins like a number, whatever follows: `-3`, `.5`, `40ms` or `2-3`.
     var looksLikeNumber: Bool {
         let firstAfterSigns = utf8.first { !"+-.".utf8.contains($0) }
         return firstAfterSigns?.isASCIIDigit ?? false

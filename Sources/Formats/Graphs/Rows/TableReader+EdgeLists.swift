@@ -3,6 +3,9 @@
 ///
 /// A *mark* is a character that may be the separator. A `separator` of nil stands for white space.
 /// `row[i]` is the field in column i, or "" beyond the end of the row.
+///
+/// `detectSeparator` splits the first rows with each of the dialect's marks in turn, and chooses
+/// a mark with which at least half of them pass a given test.
 extension TableReader {
     /// CSV with comments, and with fields as Python prints them: `a b {'weight': 5}  # note`.
     private static let edgeList = TableDialect(
@@ -16,7 +19,8 @@ extension TableReader {
     init(edgeList bytes: [UInt8]) {
         self.init(bytes.withPlainTypography, dialect: Self.edgeList)
 
-        // 1. Choose the mark with which most rows pass this test. If none does, white space stays.
+        // 1. Choose a mark that gives two or more fields, of which the first could be a name. If no
+        // mark does, white space stays the separator.
         detectSeparator { row in row.nonEmptyIndices.count > 1 && !row[0].isPartOfSpacedLine }
 
         // 2. The mark may belong to the names, as in `Paris,+France12 Lyon,+France7 4`.
@@ -25,6 +29,7 @@ extension TableReader {
         // 3. If the file begins with a list of nodes, one per line, step 1 has seen too few rows
         // with a mark. Choose the mark of the header below that list.
         if separator == nil, let mark = separatorBelowNames {
+            // Each row records the separator that it was split with, so only `mark` can pass.
             detectSeparator { row in row.separator == mark }
         }
     }
@@ -59,12 +64,13 @@ extension TableReader {
 
         // The right split gives more names that occur both as a source and as a target.
         let markedRows = rows(separatedBy: separator, atMost: Self.sampleRowCount)
-        let sharedWithMark = Self.countNamesAtBothEnds(in: markedRows)
-        if Self.countNamesAtBothEnds(in: spacedRows) > sharedWithMark { return true }
+        let countWithMark = Self.countNamesAtBothEnds(in: markedRows)
+        let countWithSpaces = Self.countNamesAtBothEnds(in: spacedRows)
+        if countWithSpaces > countWithMark { return true }
+        if countWithMark > 0 { return false }
 
-        // If neither split gives such a name, each row must be like the example above: two names
-        // that contain the mark, and a weight.
-        guard sharedWithMark == 0 else { return false }
+        // Both counts are 0. Then each row must be like the example above: two names that contain
+        // the mark, and a weight.
         return spacedRows.allSatisfy { row in
             row.fields.count == 3 && Double(row[2]) != nil
                 && row.fields.prefix(2).allSatisfy { $0.utf8.contains(mark) }
@@ -73,6 +79,7 @@ extension TableReader {
 
     /// Returns the number of names that occur in both the first and the second column.
     private static func countNamesAtBothEnds(in rows: [TableRow]) -> Int {
+        // The names are compared as bytes, which are quick to hash.
         let sources = Set(rows.map { Array($0[0].utf8) })
         let targets = rows.map { Array($0[1].utf8) }
         return sources.intersection(targets).count
@@ -114,6 +121,7 @@ extension String {
         }
 
         let areNumbers = words.allSatisfy { $0.utf8.allSatisfy(\.isASCIIDigit) }
+        // Two words begin with a parenthesis, as in `(0 1) (1 2)`.
         let areTuples = words[0].hasPrefix("(") && words.dropFirst().contains { $0.hasPrefix("(") }
         let beginsWithKey = words[0].hasSuffix(":")
         let hasDictionary = words.contains { $0.hasPrefix("{") }
