@@ -20,7 +20,9 @@ import Text
 /// Each line is a *field*. A *scene* is a cluster with its timed commands, and its `scenario` has
 /// the cluster's settings. `broadcast any` makes each node in turn the *origin* of the value.
 extension Puzzle {
-    /// Settings that would make it another puzzle, or read a file.
+    /// The settings that `change` cannot allow: they would make it another puzzle, or read a file.
+    /// Here `protocol` is the setting that can name a Python file. The choice among the built-in
+    /// protocols is the setting `dissemination`, which may be allowed.
     private static let fixedSettings = [
         "preset", "node-count", "seed", "fault", "latency-map", "round-trip", "time-limit",
         "recovery", "until-converged", "nemesis", "protocol", "set",
@@ -28,7 +30,8 @@ extension Puzzle {
     private static let maxConditionCount = 4
     private static let seedCounts = 1...100
 
-    /// Creates the puzzle that `fields` describe; nil if they have no goal.
+    /// Creates the puzzle that `fields` describe; nil if they have no goal. `scenes` are the
+    /// chapter's clusters, of which a puzzle has exactly one.
     init?(_ fields: ChapterFields, scenes: [Chapter.Scene]) throws(LessonError) {
         guard let goalField = fields["goal"] else {
             try Self.checkHasNoPuzzleLines(fields)
@@ -37,7 +40,7 @@ extension Puzzle {
         try Self.checkRequiredAndForbiddenLines(in: fields, goalField: goalField)
 
         let changes = try Self.allowedChanges(in: fields, over: scenes[0].scenario)
-        // A puzzle has a single cluster, whose name is empty.
+        // A condition may mention a cluster by its name. That of a puzzle's cluster is empty.
         let sceneNames = [""]
         self.init(
             initialScene: scenes[0], triesEveryOrigin: try Self.hasAnyOrigin(fields),
@@ -53,8 +56,8 @@ extension Puzzle {
         }
 
         for field in fields.allFields("do") {
-            try checkLeavesMovesAlone(
-                fields.cues(in: field, over: initialScene.scenario), in: field)
+            let cues = try fields.cues(in: field, over: initialScene.scenario)
+            try checkLeavesMovesAlone(cues, in: field)
         }
         for field in fields.allFields("survive") {
             faultRequirements.append(try faultRequirement(field, in: fields))
@@ -124,8 +127,9 @@ extension Puzzle {
         return true
     }
 
-    /// Throws if one of the puzzle's own commands (`cues`) would overwrite a learner's move, or
-    /// could be taken for one.
+    /// Throws if one of the puzzle's own commands (`cues`) changes the topology (`overlay`), or a
+    /// setting that the learner may change. Such a command would overwrite a move, or could be
+    /// taken for one.
     private func checkLeavesMovesAlone(_ cues: [Chapter.Cue], in field: ChapterFields.Field)
         throws(LessonError)
     {
@@ -166,20 +170,24 @@ extension Puzzle {
 
     // MARK: Allowed changes
 
+    /// Returns the kinds of moves that the learner may make.
     private static func allowedChanges(in fields: ChapterFields, over scenario: Scenario)
         throws(LessonError) -> [Change]
     {
-        // The word `fanout` stands for the fan-out setting of the scenario's protocol.
         let forOwnProtocol = try changes(in: fields, over: scenario)
-        let protocolSettingName = "dissemination"
-        let mayChooseProtocol = forOwnProtocol.contains(.setting(protocolSettingName))
+
+        // The line `change: protocol` gives the setting `dissemination`.
+        let mayChooseProtocol = forOwnProtocol.contains(.setting("dissemination"))
         guard mayChooseProtocol else { return forOwnProtocol }
 
-        // Without a scenario, `fanout` stands for the fan-out settings of all protocols.
+        // The learner may switch protocols, so read the lines again, for any protocol.
         return try changes(in: fields, over: nil)
     }
 
     /// Returns the distinct changes in all lines such as `change: links, batch-interval`.
+    ///
+    /// Protocols have different settings for their fan-out. The word `fanout` stands for that of
+    /// the protocol in `scenario`, or for all of them if `scenario` is nil or has no fan-out.
     private static func changes(in fields: ChapterFields, over scenario: Scenario?)
         throws(LessonError) -> [Change]
     {
@@ -201,6 +209,7 @@ extension Puzzle {
         let kinds: [Change] = [.links, .drops, .crashes]
         if let kind = kinds.first(where: { $0.name == name }) { return [kind] }
 
+        // A setting may have several spellings, such as `nodes` for `node-count`.
         let settings = Setting.canonicalNames(for: name, in: scenario).filter {
             !fixedSettings.contains($0)
         }
