@@ -4,10 +4,12 @@ package import Engine
 /// such as: which settings send the fewest messages, and still meet `p99 <= 1s`?
 ///
 /// The *period* is the interval between a node's messages; a longer period makes every protocol
-/// slower and cheaper. A *trial* is a choice of settings with the results of its simulated runs,
-/// and the *baseline* is the trial of the user's current settings. The goals must be met under each
-/// *condition*, such as 100 and 1000 nodes. They are about how fast values spread, or about
-/// *failure detection*, how the nodes notice a crash.
+/// slower and cheaper. The *others* are the remaining settings, such as the topology.
+///
+/// A *trial* is a choice of settings with the results of its simulated runs, and the *baseline* is
+/// the trial of the user's current settings. The goals must be met under each *condition*, such as
+/// 100 and 1000 nodes. They are about how fast values spread, or about *failure detection*, how the
+/// nodes notice a crash.
 ///
 /// The search has three phases, with ever fewer settings and more runs for each:
 ///
@@ -32,7 +34,7 @@ package struct SettingSearch: Sendable {
     /// A finalist that met the goals in the third phase.
     private struct Winner {
         let others: [SearchSpace.SettingChoice]
-        /// The trials at the periods around the finalist's, the fastest first.
+        /// The trials at the periods around the finalist's, the shortest period first.
         let trials: [Trial]
         /// The cost at the longest of those periods that meets the goals.
         let cost: Double
@@ -58,7 +60,7 @@ package struct SettingSearch: Sendable {
     package var goals: [Goal] { runner.goals }
     /// The metric to minimize.
     package var cost: Quantity { runner.cost }
-    /// The number of runs per estimate in the answer.
+    /// The number of seeds for a trial in full.
     package var seedCount: Int { runner.seedCount }
 
     /// Creates a search.
@@ -88,7 +90,8 @@ package struct SettingSearch: Sendable {
     ///    reach those that they consider dead: search with that interval.
     /// 3. Otherwise, search the space as it is.
     package func advice(with cache: RunCache) throws -> Advice {
-        // A baseline that may be the answer gets more seeds while its verdict is uncertain.
+        // A baseline that may be the answer gets more seeds until it clearly meets or misses the
+        // goals. There is no baseline if the current settings are inconsistent.
         let baseline =
             if keepsCurrent {
                 try runner.trialUntilDecided(of: current, with: cache)
@@ -121,10 +124,14 @@ package struct SettingSearch: Sendable {
     // MARK: The three phases
 
     private func adviceFromSearch(baseline: Trial?, with cache: RunCache) throws -> Advice {
+        // 1. Find a period for each choice of the other settings.
         let candidates = try searchPeriods(with: cache)
+
+        // 2. Rank the cheapest choices.
         let finalists = try confirmed(finalists(among: candidates), with: cache)
         let ranking = ranked(finalists)
 
+        // 3. Run the best in full. The answer shows the `trials` of one choice at several periods.
         let trials: [Trial]
         var runnersUp: [Finalist] = []
         if let winner = try winner(in: ranking, with: cache) {
@@ -132,7 +139,8 @@ package struct SettingSearch: Sendable {
             runnersUp = ranking.filter { $0.others != winner.others }
         } else {
             // No finalist meets the goals, so show the candidate that came closest, at the period
-            // where it did. The limit ratio is 1.5 for a p99 of 1.5 s and the goal `p99 <= 1s`.
+            // where it did. A *limit ratio* is a result divided by its limit: 1.5 for a p99 of
+            // 1.5 s and the goal `p99 <= 1s`.
             let closest = candidates.min { $0.closestLimitRatio < $1.closestLimitRatio }
             // There are no candidates only if an axis has no values.
             guard let closest else { throw CancellationError() }
@@ -154,6 +162,7 @@ package struct SettingSearch: Sendable {
         // live nodes dead. Perhaps only one period does neither, so none may be skipped.
         var search = PeriodSearch(in: space, maySkipPeriods: !runner.isAboutFailureDetection)
 
+        // In each pass, `search` names the candidates to try next, each at the period `nextIndex`.
         while true {
             let indices = search.indicesToTry()
             if indices.isEmpty { return search.candidates }
@@ -227,8 +236,8 @@ package struct SettingSearch: Sendable {
     private func winner(in ranking: [Finalist], with cache: RunCache) throws -> Winner? {
         var winner: Winner?
         for finalist in ranking {
-            // With more seeds, the winner may have become costlier than the next finalist. If it
-            // has not, the remaining finalists need no runs.
+            // The winner's cost is from its runs in full, and may be higher than in the ranking. Go
+            // on only if the next finalist now promises to be significantly cheaper.
             if let winner, winner.cost <= finalist.cost * Self.significantCostRatio { break }
 
             let trials = try neighborTrials(
@@ -242,7 +251,7 @@ package struct SettingSearch: Sendable {
     }
 
     /// Runs `others` in full at the period with `periodIndex` and at the periods next to it.
-    /// Returns the trials, the fastest first, without those whose settings are inconsistent.
+    /// Returns the trials by ascending period, without those whose settings are inconsistent.
     private func neighborTrials(
         around periodIndex: Int, others: [SearchSpace.SettingChoice], with cache: RunCache
     ) throws -> [Trial] {
@@ -264,8 +273,7 @@ package struct SettingSearch: Sendable {
     private var currentOthers: ArraySlice<SearchSpace.SettingChoice> { current.dropFirst() }
 
     /// Returns the size of the change from the current settings, not counting the period. It breaks
-    /// ties between finalists. Except for failure detection, it is 1 if anything changes, or else
-    /// 0.
+    /// ties between finalists. For goals about the spread of values, any change has the size 1.
     private func distanceFromCurrent(_ finalist: Finalist) -> Int {
         if runner.isAboutFailureDetection { return changeInSuspicionMultiplier(finalist) }
 
@@ -279,7 +287,7 @@ package struct SettingSearch: Sendable {
     private func changeInSuspicionMultiplier(_ finalist: Finalist) -> Int {
         var distance = 0
         for (new, old) in zip(finalist.others, currentOthers) where new != old {
-            // The fallbacks make a change between two values that are not numbers count as 1.
+            // The values are texts, such as `4`. If neither is a number, the change counts as 1.
             let newNumber = Int(new.text) ?? 0
             let oldNumber = Int(old.text) ?? 1
             distance += abs(newNumber - oldNumber)
@@ -303,7 +311,7 @@ package struct SettingSearch: Sendable {
             around: periodIndex, others: Array(currentOthers), with: cache)
         guard let index = trials.firstIndex(where: { $0.settings == current }) else { return nil }
 
-        // The baseline may have needed more seeds to decide its verdict.
+        // Show the baseline in place of the new trial of the same settings: it may have more seeds.
         trials[index] = baseline
         return Advice(
             trials: trials, bestIndex: index, baseline: baseline, keepsCurrent: true,
@@ -348,6 +356,8 @@ package struct SettingSearch: Sendable {
             let trial = try runner.trialUntilDecided(of: search.current, with: cache)
             if let trial, trial.meetsGoals { break }
         }
+
+        // `rejoining` has cleared `mayAddRejoinInterval`, so this call does not come back here.
         var advice = try search.advice(with: cache)
 
         // `search` counts the interval among its current settings, but to the user it is new. So
