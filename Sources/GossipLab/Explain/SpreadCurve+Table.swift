@@ -27,6 +27,7 @@ extension SpreadCurve {
 
     /// The lines of the table; none unless gossip runs in rounds. A long table skips rounds.
     var lines: [String] {
+        // Each use of the property `points` builds an array, so read it once.
         let points = points
         guard let last = points.last else { return [] }
         let runsInRounds = last.round != nil
