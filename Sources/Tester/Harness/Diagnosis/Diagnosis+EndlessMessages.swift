@@ -17,6 +17,8 @@ extension Diagnosis {
     private static var minCopiesInLoop: Int { 10 }
     /// The number of messages whose timing is examined.
     private static var timingSampleSize: Int { 10 }
+    /// The time that a node may take to react to a message, if its reaction is to count as prompt.
+    fileprivate static var reactionTime: TimeSpan { .milliseconds(20) }
 
     // MARK: Replies that name no request
 
@@ -120,15 +122,15 @@ extension Diagnosis {
         return true
     }
 
-    /// Returns true if the copies of a message typically follow each other within a few latencies:
-    /// at a latency of 10 ms, within 60 ms.
+    /// Returns true if the copies of a message typically follow each other within four latencies
+    /// and the `reactionTime`: at a latency of 10 ms, within 60 ms.
     private func keepsPaceWithNetwork(_ copies: [Message]) -> Bool {
         let intervals = zip(copies, copies.dropFirst()).map { earlier, later in
             later.sentAt - earlier.sentAt
         }
         let interval = intervals.median ?? .zero
         let latency = copies.map { $0.time - $0.sentAt }.median ?? .zero
-        return interval <= latency * 4 + .milliseconds(20)
+        return interval <= latency * 4 + Self.reactionTime
     }
 }
 
@@ -149,14 +151,14 @@ extension ValueFlow {
         return promptCount * 2 > arrivals.count
     }
 
-    /// Returns true if the receiver of `trigger` sent `value`, and no other, within 20 ms.
+    /// Returns true if the receiver of `trigger` sent `value`, and no other, in the `reactionTime`.
     private func forwardsAtOnce(_ value: ValueID, after trigger: Message) -> Bool {
         guard let arrival = trigger.arrivalOrder else { return false }
 
         return carriers.contains { carrier in
             carrier.message.sender == trigger.destination && carrier.values == ValueSet([value])
                 && carrier.message.sendOrder > arrival
-                && carrier.message.sentAt - trigger.time < .milliseconds(20)
+                && carrier.message.sentAt - trigger.time < Diagnosis.reactionTime
         }
     }
 }
