@@ -20,15 +20,17 @@ import Files
 /// simulation asks for them. If a batch takes a node from v1 through v2 to v3 while the simulation
 /// is still at v1, the slot has version v3, and two results wait in its `resultsAhead`.
 ///
-/// - `result` sends the event that is due, with the events that `expect` has announced.
+/// - `result` sends the event that is due. It takes along the *expected* events: the next events of
+///   nodes, as far as the simulation has announced them with `expect`.
 /// - `prefetch` sends a *sequence*: the simulation's next events in order. Python stops early after
 ///   an event that makes that order uncertain, as by setting a timer that fires before the rest.
 ///
 /// ## Lagging behind
 ///
-/// The simulation may know a result without asking Python, and then calls `skip`. After two such
-/// events from v1 on, the slot has version v3, but the Python object is still at v1. `lagBytes`
-/// records that gap, and `prepare` closes it when the object is needed again.
+/// If a rewound run repeats an event, its result may still be in a cache (`RecentResults`). Python
+/// then does not see the event, and `skip` notes it. After two skipped events from v1 on, the slot
+/// has version v3, but the Python object is still at v1. `lagBytes` records that gap, and `prepare`
+/// closes it when the object is needed again.
 struct LiveNodes {
     /// The outcome of a request. A batch that fails midway has both a reply and a failure.
     struct Answer {
@@ -87,16 +89,16 @@ struct LiveNodes {
 
     /// Lets the process forget the nodes in these slots.
     mutating func release(_ slotNumbers: [Int]) {
-        // Empty the slots, and drop the events that were expected in any empty slot.
         for slot in slotNumbers where slot < slots.count { slots[slot] = SlotState() }
+        // An empty slot has no node that could run an expected event.
         expectedEvents.removeAll { [slots] event in slots[event.slot].isEmpty }
         unsentRequests += Frame.request(.release, argumentCount: 1) { $0.append(list: slotNumbers) }
     }
 
     // MARK: Events
 
-    /// Returns the result of an event; nil if the failure of another event has ended the process.
-    /// Throws if this event has failed.
+    /// Returns the result of an event, which may be waiting already. Returns nil if the failure of
+    /// another event has ended the process. Throws if this event has failed.
     mutating func result(of transition: Transition, at node: NodeContext, in slot: Int)
         throws(ProtocolFailure) -> EventResult?
     {
@@ -126,16 +128,16 @@ struct LiveNodes {
         expectedEvents.append(SlotEvent(slot: slot, transition: transition))
     }
 
-    /// Runs a sequence of events ahead of the simulation, each in the slot with the same index in
-    /// `slotNumbers`. Returns the number of events that have run.
+    /// Runs a sequence of events ahead of the simulation: `events[i]` in the slot `slotNumbers[i]`.
+    /// Returns the number of events that have run.
     mutating func prefetch(_ events: [ExpectedEvent], in slotNumbers: [Int]) -> Int {
         guard isRunning else { return 0 }
 
         var batch: [SlotEvent] = []
         var slotsInBatch = Set<Int>()
         for (next, slot) in zip(events, slotNumbers) {
-            // `next.node` has the state from before the whole sequence, so it can be compared with
-            // the slot only at the node's first event.
+            // The sequence ends before a node whose slot has another version. `next.node` has the
+            // state from before the whole sequence, so only the node's first event can check that.
             let version = slots[slot].version
             let isFirstEventOfNode = slotsInBatch.insert(slot).inserted
             if isFirstEventOfNode, version != next.node.state.version { break }
@@ -175,7 +177,9 @@ struct LiveNodes {
         slots[slot].lagBytes = 0
     }
 
-    /// Removes the next waiting result of `slot`, and returns it if it is that of `transition`.
+    /// Removes the next waiting result of `slot`, and returns it if it is that of `transition`. The
+    /// result of any other event is dropped, because the simulation has gone another way.
+    ///
     /// Throws if `transition` is the event that has ended the process.
     private mutating func takeResult(of transition: Transition, in slot: Int)
         throws(ProtocolFailure) -> EventResult?

@@ -13,10 +13,15 @@ package import Engine
 ///
 /// 1. `candidates` finds the models of a stored run, which the sweep then adopts.
 /// 2. `firstRun` plans each combination with the adopted models.
-/// 3. `counterpart` finds the planned run for a stored run whose flags still differ.
+/// 3. The sweep looks up each stored run among the planned ones. If the run is not there because
+///    of its flags, `counterpart` corrects them for a second lookup.
 extension LegacyModel {
     /// Returns the models with which `release` may have made the `stored` run, in a sweep that
     /// today has these `combinations`.
+    ///
+    /// The stored run must show the model's effect, such as its flag. But the user may have chosen
+    /// the same effect on purpose, as with `--no-probes`. So the model counts only if it is flawed,
+    /// or if `release` is early enough to have had it unasked.
     package static func candidates(
         for stored: Scenario, of release: ReleaseNumber, among combinations: [Scenario]
     ) -> [LegacyModel] {
@@ -26,15 +31,14 @@ extension LegacyModel {
             // asked for. Earlier releases did that only in sweeps over several protocols.
             if case .noAntiEntropy = model.effect, hasOneProtocol { return false }
 
-            // Up to `lastImplyingRelease`, a file may have the model without saying so.
-            let isImpliedByRelease = release <= model.lastImplyingRelease
             // Nobody wants a flaw in a new sweep. So even in a run of a later release, a flawed
             // model shows that an old sweep was continued.
             let isFlawed = model.flaw != nil
-            let isPossible = isFlawed || isImpliedByRelease
+            let isEarlyEnough = release <= model.lastImplyingRelease
+            guard isFlawed || isEarlyEnough else { return false }
 
-            // `isSelected` is true if the stored run shows the model's effect, such as its flag.
-            return isPossible && model.isSelected(in: PlannedRun(stored))
+            // `isSelected` is true if the run shows the model's effect.
+            return model.isSelected(in: PlannedRun(stored))
         }
     }
 }
@@ -66,9 +70,10 @@ extension [LegacyModel] {
             }
 
             // 2. Set a flag that the release did not know.
-            let hadCorrectedFlaw = release > model.lastRelease
-            let lackedFlag = hadCorrectedFlaw && !release.couldPrint(flagName)
-            if lackedFlag && !model.isSelected(in: run) {
+            let lastReleaseWithFlaw = model.lastRelease
+            let hadCorrectedFlaw = release > lastReleaseWithFlaw
+            let knewFlag = release.couldPrint(flagName)
+            if hadCorrectedFlaw && !knewFlag && !model.isSelected(in: run) {
                 model.apply(to: &scenario)
                 isDifferent = true
             }
@@ -79,14 +84,15 @@ extension [LegacyModel] {
     /// Returns the seed that picks the nodes of a command such as `kill 30%@1` for all runs; nil if
     /// each run picks them with its own seed.
     fileprivate func seedOfCommands(firstSeed: UInt64) -> UInt64? {
-        // A model without a fixed seed stands for the sweep's first seed.
+        // The first model with this effect decides. If it names no seed, it means `firstSeed`.
         for case .commandsOfOneSeed(let seed) in map(\.effect) { return seed ?? firstSeed }
         return nil
     }
 }
 
 extension GivenSettings {
-    /// Returns the first run of the combination that these settings describe in a sweep.
+    /// Returns the first run of the combination that these settings describe in a sweep, with the
+    /// sweep's first `seed` and its adopted `models`.
     ///
     /// `commands` is the text of `--do`, such as `kill 30%@1 end@9`; nil if there is none. If
     /// `skipsInactive` is true, a setting that has no effect in this combination is left out.
@@ -111,8 +117,8 @@ extension GivenSettings {
         let planned = PlannedRun(run)
         run = try run.adopting(models.filter { $0.affects(planned) })
 
-        // 4. If all runs share the commands of one seed, write out their nodes, so that they stay
-        // the same under every other seed.
+        // 4. With a common seed, replace `kill 30%` by the nodes that this seed has picked, such as
+        // `kill n1,n4`. A run with another seed then cannot pick other nodes.
         if commonSeed != nil, let script = run.script {
             run = try run.session(scriptText: script.text).scenarioWithExplicitNodes()
         }

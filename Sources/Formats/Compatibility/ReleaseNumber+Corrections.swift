@@ -2,7 +2,8 @@ import Engine
 
 /// The corrections that may change the events of a stored run, and the notice that says so.
 ///
-/// Unlike a `LegacyModel`, the earlier behaviour cannot be selected, so a replay can only warn:
+/// Some earlier behaviours can still be selected (`LegacyModel`). Those in this file cannot, so a
+/// replay can only warn:
 ///
 ///     the protocol was corrected after version 0.11.0, so details may differ
 ///
@@ -14,9 +15,12 @@ import Engine
 ///            --do       faults that last beyond the script's last command
 ///     0.14   protocol   a hub that repairs with version vectors
 ///
-/// A *script* is the commands of `--do`. `self` is the release that stored the run. The hub,
-/// Plumtree and `acked-flood` are broadcast protocols. *Version vectors* summarize a node's values
-/// for repairs, and a *durable* node keeps its values when it restarts.
+/// A *script* is the timed commands of `--do`, and a *series* runs one scenario with many seeds.
+/// The hub, Plumtree and `acked-flood` are broadcast protocols. *Version vectors* summarize a
+/// node's values for repairs, and a *durable* node keeps its values when it restarts.
+///
+/// `self` is the release that stored the run. The checks see only the run's settings and commands,
+/// and not its events, so they may warn about a run that has not changed.
 extension ReleaseNumber {
     /// Returns a notice if `run` may have other events today, because of a correction after this
     /// release; otherwise nil.
@@ -28,7 +32,7 @@ extension ReleaseNumber {
         }
 
         let hasOutdatedScript =
-            (self < ReleaseNumber(0, 12) && run.hasScriptDecidedByFirstSeed)
+            (self < ReleaseNumber(0, 12) && run.hasSeedDependentScript)
             || (self < ReleaseNumber(0, 13) && run.scenario.hasPermanentScriptedFaults)
         return hasOutdatedScript ? "the effect of '--do' was \(ending)" : nil
     }
@@ -38,13 +42,13 @@ extension ReleaseNumber {
     private func hasOutdatedProtocol(in scenario: Scenario) -> Bool {
         let spreading = scenario.broadcastProtocol
 
-        // These runs differ if the hub makes large repairs, or if replies are lost or late.
+        // 0.14: The correction shows if the hub makes large repairs, or replies are lost or late.
         let repairsWithVectors = spreading.antiEntropy?.usesVectors ?? false
         let isHubWithVectors = spreading.rule == .hub && repairsWithVectors
         if isHubWithVectors { return self < ReleaseNumber(0, 14) }
 
-        // These differ if a durable node restarts more than once, or if `acked-flood` gets a new
-        // value while a retry is due.
+        // 0.12: The corrections show if a durable node restarts more than once, or if `acked-flood`
+        // gets a new value while a retry is due.
         let hasDurableVectors = spreading.keepsVersionVectors && scenario.hasDurableNodes
         let retriesSingleValues = spreading.singleRetryInterval != nil
         return (hasDurableVectors || retriesSingleValues) && self < ReleaseNumber(0, 12)
@@ -63,13 +67,14 @@ extension PlannedRun {
         }
     }
 
-    /// True if the script leaves a choice to the seed, which the first seed of a series made for
-    /// all its runs before release 0.12. The seed decides:
+    /// True if the effect of the script may depend on the seed. Before release 0.12, all runs of a
+    /// series got the effect that the script had with the first seed. There are two cases:
     ///
-    /// - the node that gets the first value, if random nodes crash at the start;
-    /// - whether an *edit* of a random topology, such as `link n0 n3`, and the opposite edit cancel
-    ///   each other. This is assumed for any script that has both edits.
-    fileprivate var hasScriptDecidedByFirstSeed: Bool {
+    /// - Random nodes crash at the start. The first broadcast avoids them, so its node varies.
+    /// - The script adds and removes the same link, such as that from n0 to n3. The two *edits*
+    ///   cancel each other unless the topology had the link before, which in a random topology
+    ///   depends on the seed. Any script with both edits counts, whatever its topology.
+    fileprivate var hasSeedDependentScript: Bool {
         let commands = scenario.script?.steps.map(\.command) ?? []
         return commands.contains { command in
             switch command {

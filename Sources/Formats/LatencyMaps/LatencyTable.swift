@@ -10,8 +10,8 @@
 ///     iad;;1;78               fra,nrt,116
 ///     nrt;;;1                 iad,nrt,78
 ///
-/// The *body* begins at the first row with a latency. Above it are the *top rows*, and any *unit
-/// rows*, which count only if no top row names a unit:
+/// The *body* begins at the first row with a latency. The titles and headers above it are the *top
+/// rows*. A *unit row* gives the units of the columns, unless a top row names them:
 ///
 ///     Our regions             a top row: the title
 ///     site,fra,iad            a top row: the header
@@ -53,18 +53,25 @@ struct LatencyTable {
             return
         }
 
-        // A matrix has one or more columns with the names of senders. The row with the fewest names
-        // counts, because the `slow` in `fra,slow,45,116` is a wrong latency, not a second name.
-        let fewestNames = rows[bodyStart...].filter(\.hasLatency).map(\.leadingNames.count).min()
-        let nameColumnCount = max(1, fewestNames ?? rows[bodyStart].leadingNames.count)
+        let nameColumnCount = Self.nameColumnCount(ofMatrixBody: rows[bodyStart...])
         let matrix = try LatencyMatrix(
             rows, topRows: topRows, unitRows: unitRows, nameColumnCount: nameColumnCount)
         groups = matrix.groups
         entries = matrix.entries
     }
 
-    /// Returns the titles and headers in `rows`. The first row always counts. Below it, unit rows
-    /// are left out, and so is a row such as `fra,fra,`, which is a pair with an empty latency.
+    /// Returns the number of columns with the names of senders: 1 for `fra,1,45`, and 2 for
+    /// `Frankfurt,fra,1,45`.
+    private static func nameColumnCount(ofMatrixBody body: ArraySlice<LatencyTableRow>) -> Int {
+        // The row with the fewest names counts, because the `slow` in `fra,slow,45,116` is a wrong
+        // latency, not a second name. If no row has a latency, the first row counts.
+        let fewestNames = body.filter(\.hasLatency).map(\.leadingNames.count).min()
+        return max(1, fewestNames ?? body[body.startIndex].leadingNames.count)
+    }
+
+    /// Returns the titles and headers among `rows`, the rows above the body. The first row always
+    /// counts. Any other row counts unless it is a unit row, or is like `fra,fra,`: a pair that is
+    /// above the body only because its latency is empty.
     private static func topRows(among rows: ArraySlice<LatencyTableRow>) -> [LatencyTableRow] {
         guard let first = rows.first else { return [] }
         return [first] + rows.dropFirst().filter { !$0.hasOnlyUnits && !$0.hasNamesThenBlanks }
@@ -73,9 +80,12 @@ struct LatencyTable {
     /// Reads `rows` as a list of pairs; nil if they are a matrix. `bodyStart` is the index of the
     /// first row with a latency.
     ///
-    /// A row of a list begins with two names, as in `fra,iad,45`. So does a row of a matrix with
-    /// two columns of names, as in `Tokyo,nrt,116,78,1`, but the matrix has one of the two names,
-    /// here `nrt`, in its header too.
+    /// A row of a list begins with two names. So does a row of a matrix with two columns of names,
+    /// but the matrix repeats one of the two in its header, here `fra`:
+    ///
+    ///     a list          a matrix
+    ///     from,to,ms      city,code,fra,iad
+    ///     fra,iad,45      Frankfurt,fra,1,45
     private static func pairList(
         in rows: [LatencyTableRow], bodyStart: Int, topRows: [LatencyTableRow],
         unitRows: [LatencyTableRow]
@@ -83,8 +93,8 @@ struct LatencyTable {
         let names = rows[bodyStart].leadingNames
         guard names.count == 2 else { return nil }
 
-        // A pair such as `fra,iad,slow` has no latency, and so may have been taken for a top row.
-        // The list then begins with that row, so that its wrong latency is reported.
+        // If a list begins with a mistake such as `fra,iad,slow`, that row has no latency, and so
+        // is above the body. Read the list from that row on, so that the mistake is reported.
         if let wrongPair = firstPairWithoutLatency(in: rows, before: bodyStart) {
             let rowsAbove = topRows.filter { $0.line < rows[wrongPair].line }
             return try LatencyPairList(rows[wrongPair...], topRows: rowsAbove, unitRows: unitRows)
@@ -110,14 +120,14 @@ struct LatencyTable {
             guard width >= 3, cells[0].isNameCell, cells[1].isNameCell else { return false }
 
             // A third group, as in `fra,iad,nrt`, would make the row the header of a matrix.
-            let latency = cells[2]
-            guard !latency.isEmptyCell, !isGroup(latency) else { return false }
+            let thirdCell = cells[2]
+            guard !thirdCell.isEmptyCell, !isGroup(thirdCell) else { return false }
 
             // The row may still be a header such as `from,to,ms`. It is a pair if it names a group
             // of the rows below, or if it is not the first row and ends in text such as `about 45`.
             let namesGroup = isGroup(cells[0]) || isGroup(cells[1])
             let isFirstRow = index == 0
-            let endsInTextWithDigit = width == 3 && latency.contains(where: \.isNumber)
+            let endsInTextWithDigit = width == 3 && thirdCell.contains(where: \.isNumber)
             return namesGroup || (!isFirstRow && endsInTextWithDigit)
         }
     }
@@ -130,8 +140,8 @@ struct LatencyTable {
     ///     45,iad,fra                 fra,iad,45
     private static func movingPairsToFront(_ rows: [LatencyTableRow]) -> [LatencyTableRow] {
         guard let bodyStart = rows.firstIndex(where: \.hasLatency),
-            let header = rows[..<bodyStart].lastIndex(where: { $0.linkColumns != nil }),
-            let (source, target) = rows[header].linkColumns
+            let headerIndex = rows[..<bodyStart].lastIndex(where: { $0.linkColumns != nil }),
+            let (source, target) = rows[headerIndex].linkColumns
         else { return rows }
 
         let areInFront = source == 0 && target == 1
@@ -145,7 +155,7 @@ struct LatencyTable {
             rows[bodyStart].cells[source].isNameCell, rows[bodyStart].cells[target].isNameCell
         else { return rows }
 
-        return rows[header...].map { row in
+        return rows[headerIndex...].map { row in
             guard hasBothColumns(row) else { return row }
 
             let otherColumns = row.cells.indices.filter { $0 != source && $0 != target }

@@ -28,10 +28,12 @@ struct LegacyLineDetector {
         let text: String
     }
 
+    /// The text of `--do`, split into its timed commands and the marks before them, such as
+    /// `version=0.8.0`.
     let line: SessionLine
     /// The options that were given with the line.
     let given: GivenSettings
-    /// The line's session under today's models.
+    /// The scenario and the commands that the line gives today, without any old model.
     let session: Session
 
     /// The release that has printed the line and would run it differently; nil if there is none.
@@ -39,7 +41,7 @@ struct LegacyLineDetector {
     /// A release has printed the line if all of these hold:
     ///
     /// 1. The line has an `end`, and its values and commands have their printed forms.
-    /// 2. The words before the commands are those that the release would have put there.
+    /// 2. The line has one of the release's three layouts (see `hasLayout`).
     /// 3. The release knew every name in the line.
     var printingRelease: ReleaseNumber? {
         // Each old model that would change this run gives one candidate: the last release that had
@@ -50,47 +52,47 @@ struct LegacyLineDetector {
         guard session.end != nil, hasPrintedValues, hasPrintedCommands else { return nil }
 
         return candidates.first { release in
-            // With the candidates 0.6.0 and 0.9.0, this is true for 0.9.0: it had corrected the
-            // model of 0.6.0, and so ran the line differently.
-            let differsFromEarlierRelease = candidates.contains { $0 < release }
-            return hasPrefixWords(of: release, differsFromEarlierRelease: differsFromEarlierRelease)
+            // With the candidates 0.6.0 and 0.9.0, a line of 0.9.0 needs the mark `engine=4`.
+            // Without the mark, it would pass for a line of 0.6.0, which ran differently.
+            let needsEngineMark = candidates.contains { $0 < release }
+            return hasLayout(of: release, needsEngineMark: needsEngineMark)
                 && neededWords(for: release).allSatisfy(release.couldPrint)
         }
     }
 
-    /// Returns true if `release` would have printed the words before the first command.
+    /// Returns true if `release` would have printed the line with these marks and options.
     ///
     /// In place of a version, early releases could name their *engine*, the revision of the
-    /// simulator, which is 4 since 0.7.0. They printed three forms of lines:
+    /// simulator, which is 4 since 0.7.0. Their lines had three layouts:
     ///
-    /// 1. Short, without an engine, if `differsFromEarlierRelease` is false:
+    /// 1. Short, without an engine, unless `needsEngineMark`:
     ///    `--dissemination hub --do 'kill n0@2 end@14'`.
-    /// 2. Short, with `engine=4` before the commands, if `differsFromEarlierRelease` is true.
+    /// 2. Short, with `engine=4` before the commands, if `needsEngineMark`.
     /// 3. Full, in the reports of `gossip-lab`, always with the engine, a seed and this preset:
     ///
     ///        --protocol hub --seed 42 --preset maelstrom-grid
     ///        --do 'engine=4 endless kill n0@2 end@14'
     ///
-    /// A run with `--latency-map` has no short form.
-    private func hasPrefixWords(of release: ReleaseNumber, differsFromEarlierRelease: Bool) -> Bool
-    {
-        // A line with `version=` or `origin=` is never taken for an old one.
+    /// A run with `--latency-map` has no short layout.
+    private func hasLayout(of release: ReleaseNumber, needsEngineMark: Bool) -> Bool {
+        // A line with a mark such as `version=0.8.0` or `origin=n0` is never taken for an old one.
         guard line.release == nil, line.originWord == nil else { return false }
 
-        // Form 1, which never has the word `endless`.
-        let mayBeShortForm = !given.contains("latency-map")
+        // Layout 1, which never has the mark `endless`.
+        let mayBeShort = !given.contains("latency-map")
         guard let engine = line.engine else {
-            return mayBeShortForm && !differsFromEarlierRelease && !line.isEndless
+            return mayBeShort && !needsEngineMark && !line.isEndless
         }
 
         // A line that 0.7.0 printed with `engine=4` cannot be told from the same line of a later
         // release. So only releases from 0.8.0 on are considered here.
         guard engine.number == 4, release >= ReleaseNumber(0, 8) else { return false }
 
-        // Form 3 or form 2.
-        let isFullForm =
+        // Layout 2 or layout 3.
+        let isShortWithEngine = mayBeShort && needsEngineMark
+        let isFull =
             given.presetName == NamedScenario.maelstromGrid.name && given.contains("seed")
-        return isFullForm || (mayBeShortForm && differsFromEarlierRelease)
+        return isShortWithEngine || isFull
     }
 
     /// True if the numbers, durations and faults among the options have their printed forms, as in
@@ -100,7 +102,8 @@ struct LegacyLineDetector {
 
         // A fault may have been printed with either of these two texts.
         let printedFaults = scenario.faults.flatMap { ["\($0)", scenario.text(of: $0)] }
-        guard mayHaveNodeNames || given.faultTexts.allSatisfy(printedFaults.contains) else {
+        let areFaultsComparable = !mayHaveNodeNames
+        if areFaultsComparable, !given.faultTexts.allSatisfy(printedFaults.contains) {
             return false
         }
 
@@ -117,7 +120,10 @@ struct LegacyLineDetector {
     private var hasPrintedCommands: Bool {
         let commands = printedCommands
         let typedCountWithoutEnd = line.timedCommands.count - 1
-        guard commands.count == typedCountWithoutEnd, !line.hasCommaAfterTime else { return false }
+        guard commands.count == typedCountWithoutEnd else { return false }
+
+        // No release has printed a comma as in `kill n3@2, end@9`.
+        guard !line.hasCommaAfterTime else { return false }
 
         // Times were printed in seconds, without a unit.
         var moments = commands.map(\.entry.moment)

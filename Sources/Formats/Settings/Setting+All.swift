@@ -62,7 +62,8 @@ extension Setting {
             example: "100, operations a second",
             steps: ["0", "1", "2", "5", "10", "20", "50", "100", "200", "500", "1000"],
             get: { $0.workload.rate },
-            // As in a running cluster, a new rate ends a schedule that sending clients follow.
+            // As in a running cluster, a new rate cancels `--rest` and `--value-interval`, unless
+            // the previous rate was 0.
             set: { scenario, rate in LiveChange.rate(rate).apply(to: &scenario) }),
 
         Setting(

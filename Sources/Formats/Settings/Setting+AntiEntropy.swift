@@ -67,14 +67,14 @@ extension Setting {
     /// Returns the reason why anti-entropy has no use; nil if it may be given.
     ///
     /// Anti-entropy has no use if the protocol both repairs losses itself and computes a result
-    /// (its `goal`) instead of spreading values, as push-sum does with its average. The message's
-    /// "has no repair" means that such a protocol takes no options of the group `.repair`.
+    /// (its `goal`) instead of spreading values, as push-sum does with its average.
     @Sendable private static func antiEntropyInactivity(_ scenario: Scenario) -> Inactivity? {
         let traits = scenario.broadcastProtocol.traits
         let repairsLossesItself = traits.recovery.hasBuiltInFullRepair
         let computesResult = traits.goal != nil
         guard repairsLossesItself, computesResult else { return nil }
 
+        // Here "repair" is the menu's group of options, which such a protocol does not take.
         return Inactivity(
             reason: "\(traits.name) has no repair",
             advice: "has no use with '--protocol \(traits.name)', whose rounds have "

@@ -8,9 +8,12 @@ import Search
 ///
 ///     gossip-lab advise --node-count 100,1000 --gossip-nodes 3,4 --goal 'p99 <= 1s'
 ///
-/// An *axis* is an option with its list of values. The search may change `--gossip-nodes`, so that
-/// axis *restricts* the search to 3 and 4. Any other list gives *conditions*: the goal must be met
-/// with 100 and with 1000 nodes.
+/// An *axis* is an option with its one or more values. There are two kinds:
+///
+/// - `--gossip-nodes` is a setting that the search may change. Its axis *restricts* the search to 3
+///   and 4. A single value would fix the setting.
+/// - The search never changes `--node-count`. Its values are *conditions*: the goal must be met
+///   with 100 and with 1000 nodes.
 ///
 /// The goals are either about *dissemination*, how values spread, or about *failure detection*, how
 /// the nodes notice a crash.
@@ -34,14 +37,14 @@ struct AdviceQuestion {
     let givenValues: MemberlistProgram.SettingValues
     /// True if the goals are about failure detection rather than dissemination.
     let isAboutFailureDetection: Bool
-    /// The settings that were given under each condition.
+    /// The user's settings for each condition, including those that all conditions share.
     let conditions: [GivenSettings]
     /// The scenario that supplies the defaults.
     let base: Scenario
     /// The settings that the user has restricted to some values.
     let restrictedAxes: [SearchSpace.Axis]
 
-    /// The minimum number of values per run for a meaningful quantile.
+    /// The minimum number of broadcast values per run for a meaningful quantile.
     private static let minValueCount = 200.0
 
     /// The cluster that the user's options change, unless they choose a protocol.
@@ -72,7 +75,7 @@ struct AdviceQuestion {
         let baseline = try given.scenario(base: base)
         if !isAboutFailureDetection { try Self.checkSearchable(baseline) }
 
-        // 2. Options for searchable settings restrict the search. The other lists give conditions.
+        // 2. The axes of searchable settings restrict the search, even those with a single value.
         let isSearchable = { (axis: SweepAxis) in
             SearchSpace.isSearchable(
                 axis.name, for: baseline, isAboutFailureDetection: isAboutFailureDetection)
@@ -80,7 +83,10 @@ struct AdviceQuestion {
         restrictedAxes = try axes.filter(isSearchable).map {
             try Self.restriction($0, of: baseline)
         }
-        let combinations = try Self.combinations(of: axes.filter { !isSearchable($0) }, with: given)
+
+        // 3. The other axes give the conditions: one for each combination of their values.
+        let conditionAxes = axes.filter { !isSearchable($0) }
+        let combinations = try Self.combinations(of: conditionAxes, with: given)
         if isAboutFailureDetection {
             conditions = try combinations.map { [base] in
                 try $0.forFailureDetection(goals: goals, under: faults, base: base)
@@ -90,12 +96,12 @@ struct AdviceQuestion {
         }
         conditionScenarios = try conditions.map { [base] in try $0.scenario(base: base) }
 
-        // 3. Note what the report says about the options.
+        // 4. Note what the report says about the options.
         warnings = try Self.ambiguityWarnings(about: axes, in: baseline)
         isRateAssumed = !axes.contains { $0.name == "rate" }
         givenValues = Self.memberlistValues(of: given, in: baseline)
 
-        // 4. Set up the search, which starts from the baseline's value of each setting.
+        // 5. Set up the search, which starts from the baseline's value of each setting.
         var space = SearchSpace(
             for: baseline, given: restrictedAxes,
             hasFaults: conditionScenarios.contains(where: \.hasFaults),
@@ -112,18 +118,22 @@ struct AdviceQuestion {
             goals: goals, cost: cost, seedCount: seedCount ?? defaultSeedCount,
             scenarios: { [conditions, conditionScenarios, base] settings in
                 Self.trialScenarios(
-                    with: settings, under: conditions, scenarios: conditionScenarios, base: base)
+                    with: settings, under: conditions, conditionScenarios: conditionScenarios,
+                    base: base)
             })
     }
 
     /// Returns the scenario in which the search tries `settings`, for each condition; nil if the
-    /// settings are inconsistent. `scenarios` are those of the conditions without the settings.
+    /// settings are inconsistent.
+    ///
+    /// Each is built anew from `base`, the condition and `settings`. The condition's own scenario
+    /// only supplies the probe time-out, which is scaled with the probe interval that is tried.
     private static func trialScenarios(
         with settings: [SearchSpace.SettingChoice], under conditions: [GivenSettings],
-        scenarios: [Scenario], base: Scenario
+        conditionScenarios: [Scenario], base: Scenario
     ) -> [Scenario]? {
         let values = settings.map { (name: $0.name, value: $0.text) }
-        return try? zip(conditions, scenarios).map { condition, scenario in
+        return try? zip(conditions, conditionScenarios).map { condition, scenario in
             try condition.scenario(adding: values, to: scenario, defaults: base)
         }
     }
@@ -173,7 +183,8 @@ struct AdviceQuestion {
         return SearchSpace.Axis(name: axis.name, values: values)
     }
 
-    /// Returns every combination of the values in lists, each with the `given` settings.
+    /// Returns every combination of the values of `axes`, each added to the `given` settings. These
+    /// already contain the axes with a single value.
     private static func combinations(of axes: [SweepAxis], with given: GivenSettings) throws
         -> [GivenSettings]
     {

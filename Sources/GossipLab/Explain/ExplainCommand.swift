@@ -130,7 +130,8 @@ struct ExplainCommand: ParsableCommand {
         return isFolderWithLog
     }
 
-    /// Returns true for a word with a slash that stands for no option, as a protocol file would.
+    /// Returns true for a word with a slash, such as `store/typo`, unless it is short for an
+    /// option, as `./mine.py` is for `--protocol ./mine.py`.
     private static func isUnknownPath(_ word: String) -> Bool {
         word.contains("/") && !standsForOption(word)
     }

@@ -63,8 +63,8 @@ extension SweepReport {
         return !endsAtConvergence
     }
 
-    /// True if runs without clients get a chart: if x is an option, as in a plot of the messages
-    /// against the fan-out, or if the user has replaced the default axes for such runs.
+    /// True if runs without clients get a chart: if the x axis shows an option, as in a plot of the
+    /// messages against the fan-out, or if the user has replaced the default axes for such runs.
     private var hasChartWithoutClients: Bool {
         let hasOptionOnXAxis = axes.x.metric.subject == .settings
         return hasOptionOnXAxis || axes != axesWithoutClients

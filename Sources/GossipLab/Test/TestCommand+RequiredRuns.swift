@@ -24,9 +24,8 @@ extension TestCommand {
     /// valid. Returns the result of the whole test, and writes the report if it is JSON.
     func finishMustPassTest(_ initial: TestResult) throws -> TestResult {
         var addedRuns: [AddedRun] = []
-        var whole = initial
         let isValid = initial.exitStatus == 0
-        if isValid { whole = try addRequiredRuns(to: initial, &addedRuns) }
+        let whole = isValid ? try addRequiredRuns(to: initial, &addedRuns) : initial
 
         // Only a JSON report waits for the final verdict. A text report has been written already.
         guard let report = initial.pendingReport else { return whole }
@@ -34,7 +33,8 @@ extension TestCommand {
         let noTextReport = ""
         try format.write(noTextReport, finalReport)
 
-        // Only a test without failures gets the hint that its challenge left partitions untested.
+        // Some challenges can be passed without any partition. If the test has not failed, say how
+        // to test partitions too.
         let results = whole.exitStatus == 0 ? initial.outcomes.compactMap(\.challengeResult) : []
         for line in try plan.linesOnUntestedPartitions(after: results) {
             StandardError.writeLine(line)
@@ -53,9 +53,9 @@ extension TestCommand {
         // The result that counts for the challenge's limits.
         var judged = initial
         if initial.challengeGaps == [.faults], let seed = initial.outcomes.first?.seed {
-            var plan = try plan.withoutFaults
-            plan.scenario.seed = seed
-            judged = try addRun(plan, titled: "no faults", to: &addedRuns) { outcome in
+            var planWithoutFaults = try plan.withoutFaults
+            planWithoutFaults.scenario.seed = seed
+            judged = try addRun(planWithoutFaults, titled: "no faults", to: &addedRuns) { outcome in
                 outcome.challengeResult?.overallVerdict.text ?? "valid"
             }
             if judged.exitStatus != 0 { return judged }
@@ -64,19 +64,20 @@ extension TestCommand {
         let needsPartitions = initial.outcomes.allSatisfy(\.lacksPartitions)
         if needsPartitions {
             // `partitioned` searches for a seed whose partitions suit the challenge.
-            guard let plan = try plan.partitioned else {
+            guard let planWithPartitions = try plan.partitioned else {
                 StandardError.writeLine(
                     "Error: no partition separates nodes: raise '--time-limit'.")
                 return TestResult(exitStatus: Self.unknownStatus)
             }
             // A valid run completes the challenge, unless the limits could not be judged.
-            let added = try addRun(plan, titled: "partitions", to: &addedRuns) { _ in
+            let added = try addRun(planWithPartitions, titled: "partitions", to: &addedRuns) { _ in
                 judged.challengeGaps.isEmpty ? "passed" : "valid"
             }
             if added.exitStatus != 0 { return added }
         }
 
-        // The exit status stays 0 here: the caller turns remaining gaps into "unknown".
+        // The result keeps the exit status 0 despite its gaps. Later, `run()` and `verdictMembers`
+        // turn the gaps into `unknownStatus`.
         if !judged.challengeGaps.isEmpty {
             let verdict = ChallengeVerdict.notJudged(judged.challengeGaps).text
             StandardError.writeLine("'--must-pass' fails, because the challenge was \(verdict).")
@@ -84,9 +85,9 @@ extension TestCommand {
         return judged
     }
 
-    /// Runs `plan`, and prints a line that ends with the kind of failure, or else with the word
-    /// from `verdict`. With JSON output, the line goes to standard error, so that the output
-    /// remains one document.
+    /// Runs `plan`, and prints a line such as `a second run, with seed 7: passed`. Unless the run
+    /// fails, `verdict` supplies the end of the line. With JSON output, the line goes to standard
+    /// error, so that the output remains one document.
     ///
     /// Each run points the link `store/latest` at its own folder. If the added run passes, the link
     /// is put back to the previous run. If it fails, text output continues with its full report.
@@ -103,7 +104,7 @@ extension TestCommand {
         let outcomes = pool.run([plan]) { progress.update { "the run with \(title)" } }.outcomes
         progress.clear()
 
-        // The outcome is nil if the run has not finished.
+        // The outcome is nil if the run has not finished. The pool's `obstacle` may say why.
         guard let outcome = outcomes.compactMap(\.self).first else {
             if ProgressLine.isInterrupted {
                 return TestResult(exitStatus: ExitCode.interrupted.rawValue)
@@ -156,12 +157,14 @@ extension TestCommand.TestResult {
             ("store", .string(outcome.path)),
         ]
 
-        // The verdict is that of a test with only this run. Gaps are taken from `outcomes`, so a
-        // run with partitions is left out of them: it need only be valid.
+        // The verdict is that of a test with only this run.
         var result = Self(exitStatus: outcome.exitStatus)
         if outcome.failure != nil { result.failures = [outcome] }
-        let doLimitsApply = outcome.faultFamilies.isEmpty
-        if doLimitsApply { result.outcomes = [outcome] }
+
+        // `challengeGaps` looks at the runs in `outcomes`. The run with partitions need only be
+        // valid, so its gaps must not count.
+        let isRunWithoutFaults = outcome.faultFamilies.isEmpty
+        if isRunWithoutFaults { result.outcomes = [outcome] }
 
         return JSONValue(members: identity + result.verdictMembers)
     }

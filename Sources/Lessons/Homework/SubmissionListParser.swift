@@ -17,8 +17,9 @@ import Text
 /// name of its own. An owner who gets no solution still gets a row. A line that could belong to
 /// either of two students gets a warning.
 ///
-/// An owner is of one of three kinds: a `label`, like Ada above, a `heading`, like Bob, or the
-/// sender of a `message`, like Cy.
+/// An owner's `kind` says how the name was given: as a `.label` like Ada, as a `.heading` like Bob,
+/// or as the sender of a `.message` like Cy. The owner's `row` has the name, and `puzzles` lists
+/// the puzzles for which the owner has given a solution so far.
 struct SubmissionListParser {
     private typealias Line = SubmissionLineReader.Line
     /// A solution, with the text before and after it in its line.
@@ -70,7 +71,7 @@ struct SubmissionListParser {
 
     private mutating func read(_ line: Line, before nextText: String) {
         let text = line.text
-        // A line with a command is read even if it begins like a comment.
+        // A line with a command, which has `--solution`, is read even if it begins like a comment.
         if text.hasPrefix("#"), !text.containsBytes(SolutionScanner.solutionOption) {
             readComment(line)
             return
@@ -137,7 +138,7 @@ struct SubmissionListParser {
     /// Finds the student for the `matches` of one line, of which there is at least one.
     private mutating func readSolutions(_ matches: [Match], in line: Line) {
         if let sender = owner, sender.isSender {
-            readSolutions(matches, in: line, ofMessageFrom: sender)
+            readSolutionsInMessage(matches, in: line, from: sender)
             return
         }
 
@@ -190,8 +191,8 @@ struct SubmissionListParser {
     /// 1. After another student's name, as in `Bob: link n3 n9`, they count for that student.
     /// 2. If the sender quotes them, as in `> link n0 n6`, they are not graded.
     /// 3. They count for the sender.
-    private mutating func readSolutions(
-        _ matches: [Match], in line: Line, ofMessageFrom sender: Owner
+    private mutating func readSolutionsInMessage(
+        _ matches: [Match], in line: Line, from sender: Owner
     ) {
         let senderName = sender.row.student.excerpt
         if let name = otherStudent(before: matches[0], in: line, sender: sender.row) {
@@ -200,6 +201,7 @@ struct SubmissionListParser {
             return
         }
 
+        // If the message's header is quoted too, the quoted lines are the sender's own.
         if line.isQuoted, !sender.isSenderOfQuotation {
             file.warn(
                 line.number,
@@ -247,21 +249,21 @@ struct SubmissionListParser {
     /// 3. `I added link n0 n6` may be the solution that the owner awaits.
     /// 4. Any other line is a remark.
     private mutating func readLineWithoutSolution(_ line: Line) {
-        // `Answer: too hard` has the label `Answer`. A line without a colon is all label.
+        // The caption is the text before the colon, as in `Answer: too hard`, or else the whole
+        // line. `ColumnHeading` tells from its words whether it announces an ID, a name and so on.
         let labeled = LabeledText(line.text)
-        let label = labeled?.label ?? line.text
-        // A label is classified by its words, like the heading of a column.
-        let heading = ColumnHeading(label)
-        if isSolutionAwaited, let labeled, heading.isID || heading.isEmailAddress {
+        let captionText = labeled?.label ?? line.text
+        let caption = ColumnHeading(captionText)
+        if isSolutionAwaited, let labeled, caption.isID || caption.isEmailAddress {
             owner?.row.id = labeled.text.terminalEscaped
             return
         }
-        if isSolutionAwaited, scanner.isLabelOfSolution(label) {
+        if isSolutionAwaited, scanner.isLabelOfSolution(captionText) {
             owner?.row.textInsteadOfSolution = labeled?.text ?? ""
             return
         }
 
-        let row = candidateRow(in: line, labeled: labeled, heading: heading)
+        let row = candidateRow(in: line, labeled: labeled, caption: caption)
         if row.student.mayBeStudentName {
             let kind: Owner.Kind = row.textInsteadOfSolution.isEmpty ? .heading : .label
             replaceOwner(with: Owner(kind: kind, row: row))
@@ -274,19 +276,19 @@ struct SubmissionListParser {
     }
 
     /// Returns the row of the student whom `line` may name, as `Ada` and `Ada: too hard` do.
-    private func candidateRow(in line: Line, labeled: LabeledText?, heading: ColumnHeading)
+    private func candidateRow(in line: Line, labeled: LabeledText?, caption: ColumnHeading)
         -> Submission
     {
         var row = emptyRow(of: scanner.studentName(in: line.text), in: line)
         if let labeled {
             // In `Name: Ada`, the text after the colon is the name itself.
-            if !heading.isName { row.textInsteadOfSolution = labeled.text }
+            if !caption.isName { row.textInsteadOfSolution = labeled.text }
             return row
         }
 
         // Neither a name such as `Lovelace, Ada` nor a title such as `Name, Solution` is split into
         // a student and a text.
-        if row.student.mayBeStudentName || heading.isTitle { return row }
+        if row.student.mayBeStudentName || caption.isTitle { return row }
         return rowFromCells(of: line) ?? row
     }
 
@@ -362,7 +364,7 @@ struct SubmissionListParser {
             row.textInsteadOfSolution = ""
             file.warn(row.line, ofSentenceWith: solution)
         } else if !previous.isSender, let nextRow = next?.row {
-            // The next owner may be a mistake: a title or a label that stands between a name and
+            // The next owner may be a mistake: a title or a caption that stands between a name and
             // its solution can look like a name, and then takes the solution.
             file.warn(
                 row.line,
