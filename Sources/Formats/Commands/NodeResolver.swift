@@ -16,6 +16,10 @@ import Text
 /// unless the name is in quotes. If a name looks like the position of another node, positions are
 /// not accepted.
 ///
+/// A `NodeReference` is one such word as the user wrote it, with any quotes. A `NodeGroup` is
+/// either `.everyone` or a set of nodes, and a `LinkGroup` is the links from one `NodeGroup` to
+/// another: `n1|n2` in both directions (`isMutual`), or `n1>n2` in one.
+///
 /// The methods throw a `ValidationError` that lists the names if a word stands for no node.
 package struct NodeResolver: Sendable {
     private static let randomTargets: [NodeTarget] = [
@@ -81,10 +85,12 @@ package struct NodeResolver: Sendable {
 
     // MARK: Single nodes
 
+    // The *ends* of a word are one node for `n3`, and two nodes for a range such as `n0-n4`.
+
     /// Returns true if `reference` names a node or a range of them. Any word like `n3` or `n0-n4`
     /// counts too, even if it cannot be looked up.
     package func isNode(_ reference: NodeReference) -> Bool {
-        lookUp(reference) != nil || Self.isPositionOrRange(reference.text[...])
+        lookUpEnds(reference) != nil || Self.isPositionOrRange(reference.text[...])
     }
 
     /// Returns the node of the cluster that `reference` names.
@@ -96,7 +102,7 @@ package struct NodeResolver: Sendable {
 
     /// Returns a node of the cluster, or the two nodes of a word such as `n3-n0`, in that order.
     package func endpoints(of reference: NodeReference) throws -> [NodeID] {
-        guard let nodes = lookUp(reference) else { throw unknown(reference) }
+        guard let nodes = lookUpEnds(reference) else { throw unknown(reference) }
         if let missing = nodes.first(where: { $0.index >= nodeCount }) {
             throw unknown(NodeReference("\(missing)"))
         }
@@ -133,10 +139,10 @@ package struct NodeResolver: Sendable {
         return .nodes(try list(references).nodes)
     }
 
-    /// Returns the random choice for a keyword such as `minority`; nil for any other word, or if
-    /// a real node has that name.
+    /// Returns the random choice for a keyword such as `minority`; nil for any other word.
     private func randomTarget(_ reference: NodeReference) -> NodeTarget? {
-        let isNodeName = lookUp(reference) != nil
+        // A keyword is found as a node only if a real node has that name, which then wins.
+        let isNodeName = lookUpEnds(reference) != nil
         if isNodeName { return nil }
         return Self.randomTargets.first { "\($0)" == reference.text }
     }
@@ -144,7 +150,9 @@ package struct NodeResolver: Sendable {
     /// Returns the links of a reference such as `n1,n2|eu`. The caller checks that positions are in
     /// the cluster.
     func links(_ links: LinkReference) throws -> LinkGroup {
-        if try nodeShare(links.sources) != nil, try nodeShare(links.destinations) != nil {
+        let areBothEndsShares =
+            try nodeShare(links.sources) != nil && nodeShare(links.destinations) != nil
+        if areBothEndsShares {
             throw ValidationError("only one end of the links can be a share, as in '20%|*'")
         }
 
@@ -167,7 +175,7 @@ package struct NodeResolver: Sendable {
         }
 
         guard case .nodes(let nodes) = try list(side).nodes else {
-            // The side is `*`, which leaves no other nodes.
+            // The side has `*`, which leaves no other nodes. The result then has no links.
             return LinkGroup(from: .everyone, to: .nodes(NodeSet()), isMutual: true)
         }
         let others = nodes.complement(nodeCount: nodeCount)
@@ -178,7 +186,7 @@ package struct NodeResolver: Sendable {
     /// way.
     func nodeShare(_ references: [NodeReference]) throws -> NodeShare? {
         // A word that ends in `%` is a percentage, unless a node has that name.
-        let percentage = references.first { $0.text.hasSuffix("%") && lookUp($0) == nil }
+        let percentage = references.first { $0.text.hasSuffix("%") && lookUpEnds($0) == nil }
         guard let word = percentage?.text, let percent = Double(word.dropLast()) else { return nil }
 
         guard (0...100).contains(percent) else {
@@ -196,10 +204,11 @@ package struct NodeResolver: Sendable {
     /// Returns the nodes at one end of links. Opposite a group, `*` stands for the other nodes, so
     /// that `cut eu|*` cuts no link within `eu`.
     private func nodes(of end: NodeList, opposite otherEnd: NodeList) -> NodeGroup {
-        // Only a `*` opposite a list with a group is changed.
-        guard end.nodes == .everyone, otherEnd.hasGroup,
-            case .nodes(let excluded) = otherEnd.nodes, let groups
-        else { return end.nodes }
+        let isStarOppositeGroup = end.nodes == .everyone && otherEnd.hasGroup
+        guard isStarOppositeGroup, let groups else { return end.nodes }
+
+        // The other end may have a `*` beside its group, as in `eu,*|*`. Nothing is excluded then.
+        guard case .nodes(let excluded) = otherEnd.nodes else { return end.nodes }
 
         // A group of one node has no internal links to exclude, and a group of all nodes would
         // leave no other nodes.
@@ -218,7 +227,7 @@ package struct NodeResolver: Sendable {
         var hasGroup = false
         for reference in references {
             // A single node is a range whose first and last node are the same.
-            if let ends = lookUp(reference), let first = ends.first, let last = ends.last {
+            if let ends = lookUpEnds(reference), let first = ends.first, let last = ends.last {
                 guard first <= last else {
                     let forwards = nodeNames.naming("\(last)-\(first)")
                     throw ValidationError("'\(reference.text)' is backwards: write '\(forwards)'")
@@ -239,7 +248,8 @@ package struct NodeResolver: Sendable {
     // MARK: Names and positions
 
     /// Returns the node of a name or a position, or both ends of a range; nil for any other word.
-    private func lookUp(_ reference: NodeReference) -> [NodeID]? {
+    /// A position may be beyond the cluster.
+    private func lookUpEnds(_ reference: NodeReference) -> [NodeID]? {
         // The text still has its quotes, so `all` is reserved, but `"all"` is not.
         if !prefersNames, isReserved(reference.text) { return nil }
 
@@ -310,6 +320,7 @@ package struct NodeResolver: Sendable {
         let name = reference.text.withQuotationsPercentEncoded.percentDecoded
         let escapedName = name.terminalEscaped
 
+        // A node has this name, but the reserved word hides it.
         if isReserved(reference.text), displayNames.contains(name) || names.contains(name) {
             return ValidationError(
                 "'\(escapedName)' is a keyword or a group: for the node, write \"\(escapedName)\"")
@@ -342,7 +353,7 @@ package struct NodeResolver: Sendable {
         if displayNames.isEmpty {
             text = ": nodes are n0 to n\(nodeCount - 1)"
         } else {
-            // `listed` marks a list as cut off only if it gets more names than it shows.
+            // Pass one name more than is shown, so that `listed` marks a longer list as cut off.
             let maxListedNames = 8
             let firstNames = displayNames.prefix(maxListedNames + 1)
             let quoted = firstNames.map { $0.contains(" ") ? "\"\($0)\"" : $0 }
@@ -351,7 +362,8 @@ package struct NodeResolver: Sendable {
         guard inList else { return text }
 
         if let groups { text += "; groups are \(groups.names.listed(atMost: 12, separator: ", "))" }
-        if Double(name) != nil { text += "; a share of them is written like 20%" }
+        let isNumber = Double(name) != nil
+        if isNumber { text += "; a share of them is written like 20%" }
         return text
     }
 }

@@ -1,15 +1,19 @@
 /// A row of a table with latencies, such as `fra,1,45,-`.
 ///
-/// The shape of a table is guessed from the kinds of its cells: a *name* such as `fra`, a *latency*
-/// such as `45`, or an *empty* cell such as `-` or `n/a` (`isEmptyCell`). A *blank* cell is an
-/// empty cell without any character (`isEmpty`).
+/// The shape of a table is guessed from the kinds of its cells:
+///
+///     fra             a name       `isNameCell`
+///     45              a latency    `isLatencyCell`
+///     -, n/a or ""    no value     `isEmptyCell`
+///
+/// Only "", the cell without any character, is called *blank*.
 struct LatencyTableRow {
-    /// All cells, which may be empty.
+    /// All cells, including those without a value.
     let cells: [Substring]
     /// The number of the row's line, counted from 1.
     let line: Int
 
-    /// The names at the start of the row, before the first latency or empty cell.
+    /// The names at the start of the row, up to the first cell of another kind.
     var leadingNames: ArraySlice<Substring> { cells.prefix(while: \.isNameCell) }
 
     /// The number of names anywhere in the row.
@@ -17,14 +21,15 @@ struct LatencyTableRow {
 
     var hasLatency: Bool { cells.contains(where: \.isLatencyCell) }
 
-    /// True if the row has one or two names, and only empty cells after them: `fra,fra,`.
+    /// True if the row has one or two names, and then only cells without a value: `fra,fra,` or
+    /// `fra,-,-`.
     var hasNamesThenBlanks: Bool {
         let names = leadingNames
         let rest = cells[names.endIndex...]
         return (1...2).contains(names.count) && !rest.isEmpty && rest.allSatisfy(\.isEmptyCell)
     }
 
-    /// True if the row has nothing but units in all cells but the first: `unit,ms,ms,%`.
+    /// True if the row has a unit or no value in each cell after the first: `unit,ms,ms,%`.
     var hasOnlyUnits: Bool {
         guard cells.count > 1 else { return false }
         return cells.dropFirst().allSatisfy { cell in
@@ -34,7 +39,8 @@ struct LatencyTableRow {
 
     // MARK: Rows from lines
 
-    /// Returns the rows of the table in `lines`, without empty rows and blank columns.
+    /// Returns the rows of the table in `lines`. Leaves out the columns that are all blank, and the
+    /// rows in which no cell has a value.
     static func rows(in lines: [LatencyMapLine]) -> [LatencyTableRow] {
         var grid = grid(of: lines)
         removeBlankColumns(from: &grid)
@@ -57,11 +63,11 @@ struct LatencyTableRow {
             return isTitle ? [Substring(line.words.joined(separator: "-"))] : line.cells
         }
 
-        // Tabs may just align columns, as in `fra⇥⇥iad⇥45` above `frankfurt⇥nrt⇥116`. Then all
-        // lines have the same number of words, but not of cells.
+        // Tabs (⇥) may just align columns, as in `fra⇥⇥iad⇥45` above `frankfurt⇥nrt⇥116`. These
+        // lines have 4 and 3 cells, but 3 words each, so the words serve as the cells.
         guard lines.contains(where: { $0.separator == "\t" }) else { return grid }
-        let cellCounts = Set(grid.map(\.countToLastFilledCell))
-        let tabsOnlyAlign = cellCounts.count > 1 && Set(lines.map(\.words.count)).count == 1
+        let doCellCountsDiffer = Set(grid.map(\.countToLastFilledCell)).count > 1
+        let tabsOnlyAlign = doCellCountsDiffer && Set(lines.map(\.words.count)).count == 1
         return tabsOnlyAlign ? lines.map(\.words) : grid
     }
 
@@ -71,6 +77,7 @@ struct LatencyTableRow {
             grid.allSatisfy { cells in cells.count <= column || cells[column].isEmpty }
         }
 
+        // Remove from the right, so that the remaining indices stay valid.
         for column in blankColumns.reversed() {
             for row in grid.indices where grid[row].count > column {
                 grid[row].remove(at: column)

@@ -151,14 +151,18 @@ extension String {
     /// wrapped line keeps its indentation.
     func helpLines(indent: Int = 0) -> [String] {
         let margin = "".padded(to: indent)
-        return split(separator: "\n", omittingEmptySubsequences: false).flatMap {
-            line -> [String] in
+        var lines: [String] = []
+        for line in split(separator: "\n", omittingEmptySubsequences: false) {
             let fits = indent + line.count <= HelpEntry.pageWidth
-            if fits { return [line.isEmpty ? "" : margin + line] }
+            if fits {
+                lines.append(line.isEmpty ? "" : margin + line)
+                continue
+            }
 
             let indentation = margin + line.prefix { $0 == " " }
             let wrapped = String(line).wrapped(to: HelpEntry.pageWidth - indentation.count)
-            return wrapped.map { indentation + $0 }
+            lines += wrapped.map { indentation + $0 }
         }
+        return lines
     }
 }

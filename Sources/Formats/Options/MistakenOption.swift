@@ -22,8 +22,7 @@ struct MistakenOption {
 
         // After the removal, `index` is that of the next word.
         let mayValueFollow = index < rest.count && !rest[index].hasPrefix("-")
-        // `--csv` takes no value: in `run --csv heap`, the word
-        // `heap` remains an argument.
+        // `--csv` takes no value: in `run --csv heap`, the word `heap` remains an argument.
         let isFlag = option == "--csv"
         if parts.count > 1 {
             value = parts[1]

@@ -4,12 +4,14 @@ import JSON
 /// The warnings that a repeated *session*, a saved run with the user's commands, may differ from
 /// the original run.
 ///
-/// There are two times to warn:
+/// A run's *digest* is the hash of its trace. There are two times to warn:
 ///
 /// - Before the repetition, `replayWarning` tells what is known to have changed.
-/// - After it, `mismatchWarning(forDigest:)` explains why its *digest*, the hash of its trace,
-///   differs from the saved one. It does so only if another version of this program saved the
-///   session. That version's number is `otherVersion`.
+/// - After it, if the digest differs from the saved one, `mismatchWarning(forDigest:)` gives the
+///   likely cause. It knows a cause only if another version of this program saved the session.
+///   That version's number is `otherVersion`, which is otherwise nil.
+///
+/// A *correction* is a change in a later release that gives some runs other results.
 extension Session {
     /// The `replayWarning`, and notes on commands that may not do what was meant. The commands are
     /// examined as they were typed in `--do`, or else as they were recorded in `entries`.
@@ -43,35 +45,38 @@ extension Session {
         return engine.replayWarning
     }
 
-    /// The closest repetition if another version may have run the protocol differently; otherwise
-    /// nil. It has the same commands at the same times, but no digest and no saved counts of
-    /// events.
+    /// The session to run instead of this one, once its commands have failed to reproduce its
+    /// digest; nil if no other version explains that failure.
+    ///
+    /// It has the same commands at the same times. It has no digest, and it does not place its
+    /// commands by the saved counts of events, which belong to the run of the other version.
     var approximateReplay: Session? {
-        guard let versionWarning else { return nil }
+        guard let mismatchCause else { return nil }
 
         let entriesByTime = entries.map {
             RunHistory.Entry(moment: $0.moment.byTimeOnly, command: $0.liveCommand)
         }
         var session = Session(
             scenario: scenario, entries: entriesByTime, end: end?.byTimeOnly, engine: engine)
-        session.protocolWarning = versionWarning
+        session.protocolWarning = mismatchCause
         session.challenge = challenge
         session.comparisonFacts = comparisonFacts
         return session
     }
 
-    /// Returns a warning if another version has saved the session or report with a different
-    /// digest than `today`, and may have run its protocol differently; otherwise nil.
+    /// Returns the likely cause if `today`, the digest of the repeated run, differs from the saved
+    /// digest. Returns nil if they are equal, if none was saved, or if no cause is known.
     package func mismatchWarning(forDigest today: UInt64) -> String? {
-        // A report has its digest as a JSON string, and a session as a number.
+        // A session may be read from the report on a run, whose digest is kept as JSON.
         let savedDigest: JSONValue? = reportedDigest ?? digest.map { .string($0.digestText) }
         guard let savedDigest, savedDigest != .string(today.digestText) else { return nil }
-        return versionWarning
+        return mismatchCause
     }
 
-    /// A reason why the `otherVersion` may have run the session differently: the protocol is a
-    /// user's Python file, or a later correction affects the run. Nil if there is no such reason.
-    private var versionWarning: String? {
+    /// The warning for a run that is already known to differ from the saved run. It blames the
+    /// `otherVersion` if the protocol is a user's Python file, or if a correction affects the run.
+    /// Otherwise it is nil.
+    private var mismatchCause: String? {
         guard let otherVersion else { return nil }
         guard let file = scenario.protocolFile else { return correctionWarning }
         return "this run differs from the saved run: version \(otherVersion), or its Python, "
@@ -83,6 +88,8 @@ extension Session {
     ///     the protocol was corrected after version 0.12.0, so details may differ
     var correctionWarning: String? {
         guard let otherVersion, let release = ReleaseNumber(otherVersion) else { return nil }
+
+        // A `PlannedRun` is a scenario with its commands.
         if let notice = release.correctionNotice(for: plannedRun) { return notice }
 
         // Some corrections affect only a script, the form in which `--do` runs its commands. So
@@ -97,6 +104,7 @@ extension WatchedRun.Moment {
     /// The moment after all events of the same instant, however many there are. A moment before
     /// the run's first event stays as it is.
     var byTimeOnly: Self {
-        Self(instant: instant, eventCount: eventCount == 0 ? 0 : .max)
+        let isBeforeFirstEvent = eventCount == 0
+        return Self(instant: instant, eventCount: isBeforeFirstEvent ? 0 : .max)
     }
 }

@@ -19,7 +19,8 @@ extension StrayTextDetector {
         let columns = EdgeListColumns(of: rows)
         let headingCount = columns.header?.fields.count ?? 0
 
-        for row in rows.dropFirst(columns.firstLinkRowIndex).prefix(sampleSize) {
+        let firstLinkRows = rows.dropFirst(columns.firstLinkRowIndex).prefix(sampleSize)
+        for row in firstLinkRows {
             let fields = row.nonEmptyIndices.map { row[$0] }
             guard fields.count > 1 else { continue }
 
@@ -75,13 +76,14 @@ extension StrayTextDetector {
     private static func mayBeLinks(_ first: String, _ second: String) -> Bool {
         let firstEnds = words(in: first)
         let secondEnds = words(in: second)
+        // As links, both would need two different ends.
         guard firstEnds.count == 2, firstEnds[0] != firstEnds[1],
             secondEnds.count == 2, secondEnds[0] != secondEnds[1]
         else { return false }
 
-        let formPath = firstEnds[1] == secondEnds[0]
-        let areAlike = isPairOfNames(first) && isPairOfNames(second)
-        return formPath || (areAlike && first.contains("-"))
+        let secondContinuesFirst = firstEnds[1] == secondEnds[0]
+        let areBothPairs = isPairOfNames(first) && isPairOfNames(second)
+        return secondContinuesFirst || (areBothPairs && first.contains("-"))
     }
 
     /// Returns true if `text` is two single letters (`a-b`), or two words that differ only in their
@@ -95,47 +97,55 @@ extension StrayTextDetector {
         return areSingleLetters || haveSameLetters
     }
 
-    /// Returns true if the `fields` of `row` after its two nodes may be more than the attributes of
-    /// one link.
+    /// Returns true if `row` may have more after its two nodes than the attributes of one link.
+    /// `fields` are its fields that are not empty.
+    ///
+    /// Attributes are plain columns, and then perhaps a dictionary: `a b 5 ms {'kind': 'fibre'}`.
     private static func hasMoreThanAttributes(_ row: TableRow, in fields: [String]) -> Bool {
-        let rest = fields.dropFirst(2)
-        // The attributes are plain columns, and then perhaps a dictionary.
-        let columns = rest.prefix { !$0.hasPrefix("{") }
+        let afterNodes = fields.dropFirst(2)
+        let plainColumns = afterNodes.prefix { !$0.hasPrefix("{") }
 
-        // A dictionary with one plain list opens two brackets. With more, it may hold a graph:
-        // a b {'path': [[1, 2], [3, 4]]}
-        // A dictionary that the reader has recognized is not in `fields`, but in
-        // `pythonDictionary`.
-        let dictionary = rest.dropFirst(columns.count).joined() + row.pythonDictionary
+        // The dictionary is either the last fields or, if the reader of rows has already recognized
+        // it and taken it out of the fields, `pythonDictionary`.
+        let dictionary = afterNodes.dropFirst(plainColumns.count).joined() + row.pythonDictionary
+
+        // `{'path': [1, 2]}` opens two brackets. A dictionary with more may hold a graph, as
+        // `{'path': [[1, 2], [3, 4]]}` does.
         if dictionary.utf8.count(where: openingBrackets.contains) > 2 { return true }
 
         // Numbers and units, as in `a b 5 ms`, are attributes. Only the other columns are in doubt.
-        let texts = columns.filter { Double($0) == nil && !LinkLatencyReader.isUnit($0) }
+        let textColumns = plainColumns.filter { Double($0) == nil && !LinkLatencyReader.isUnit($0) }
 
         // A column with nested brackets may hold a graph too.
-        if texts.contains(where: hasNestedBrackets) { return true }
+        if textColumns.contains(where: hasNestedBrackets) { return true }
 
-        // ["dc-1", "dc-2", "link-1"] may be one link with a label. But it may also be three links,
-        // from `dc` to `1`, from `dc` to `2`, and from `link` to `1`.
         let nodeWords = fields.prefix(2).flatMap(words)
-        if texts.contains(where: { mayBeFurtherLink($0, nodeWords: nodeWords) }) { return true }
+        let hasFurtherLink = textColumns.contains { mayBeFurtherLink($0, nodeWords: nodeWords) }
+        if hasFurtherLink { return true }
 
-        // A sentence: Graph with 4 nodes and 4 edges
+        // Several more words suggest a sentence: `Graph with 4 nodes and 4 edges`.
         let isSplitAtSpaces = row.separator == nil
-        return isSplitAtSpaces && texts.count { !$0.looksLikeNumber } > 1
+        return isSplitAtSpaces && textColumns.count { !$0.looksLikeNumber } > 1
     }
 
-    /// Returns true if `text` has an unmatched bracket, or is two words of which one also occurs in
-    /// a node, and some node has several words. `nodeWords` are the words of both nodes.
+    /// Returns true if `text`, a field after the two nodes, may be another link or a part of one.
+    /// `nodeWords` are the words of both nodes.
     ///
-    /// After the nodes `dc-1` and `dc-2`, this is true for `link-1`, but not for `link-3` or
-    /// `v1.2`.
+    /// The line ["dc-1", "dc-2", "link-1"] may be one link with a label. But it may also be three
+    /// links: from `dc` to `1`, from `dc` to `2`, and from `link` to `1`. After these two nodes:
+    ///
+    ///     link-1    true: as a link, it shares its end `1` with `dc-1`
+    ///     link-3    false: it shares no end
+    ///     v1.2      false: a point does not join the ends of a link
     private static func mayBeFurtherLink(_ text: String, nodeWords: [Substring]) -> Bool {
-        if openBracketCount(in: text) != 0 { return true }
+        // A field such as `(2` is a piece of something longer, such as the link `(2, 3)`.
+        let hasUnmatchedBracket = openBracketCount(in: text) != 0
+        if hasUnmatchedBracket { return true }
 
         let textWords = words(in: text)
         let isPair = textWords.count == 2 && !text.contains(".")
-        let hasCompoundNode = nodeWords.count > 2
-        return isPair && hasCompoundNode && textWords.contains(where: nodeWords.contains)
+        // Nodes of one word each, such as `a` and `b`, cannot be links themselves.
+        let mayNodesBeLinks = nodeWords.count > 2
+        return isPair && mayNodesBeLinks && textWords.contains(where: nodeWords.contains)
     }
 }
