@@ -13,7 +13,8 @@ import Search
 ///   whose values the user has given.
 /// - The goals must be met under each *condition*, such as with 100 and with 1000 nodes.
 /// - Memberlist gossips each value a few times, as its *retransmit multiplier* decides. A periodic
-///   exchange of the whole state, *push-pull*, delivers the values that gossip has missed.
+///   exchange of the whole state, *push-pull*, delivers the values that gossip has missed. Our name
+///   for the interval of push-pull is `gossip-interval`.
 extension AdviceQuestion {
     /// The programs that the question may apply to; empty unless the protocol is memberlist.
     var programs: [MemberlistProgram] {
@@ -29,8 +30,9 @@ extension AdviceQuestion {
         return Set((axesWithChoice + restrictedAxes).map(\.name))
     }
 
-    /// True if all goals are latency goals and bandwidth is unlimited. A program is then never
-    /// advised to gossip less often than by default, even if probes or push-pull would suffice.
+    /// True if all goals limit the latency of values, and bandwidth is unlimited. A program is then
+    /// never advised to gossip less often than by default, even if that would meet the goals
+    /// because probes or push-pull also carry the values.
     private var wantsSpeed: Bool {
         if isAboutFailureDetection { return false }
         if conditionScenarios.contains(where: \.network.hasBandwidthLimit) { return false }
@@ -61,58 +63,54 @@ extension AdviceQuestion {
             return axis.withValue(allowedDefault ?? axis.values[0])
         }
 
-        // - `keepsCurrent`: the first settings win if they meet the goals, even at a higher cost.
-        // - `isBrief`: the result has fewer intervals next to the best one.
-        // - The closure turns a choice of settings into a scenario for each condition; nil if the
-        //   settings are inconsistent.
-        return SettingSearch(
-            space, current: baselineSettings, keepsCurrent: true, goals: search.goals,
-            cost: search.cost, seedCount: search.seedCount, isBrief: true
-        ) { [conditions, conditionScenarios, base] settings in
-            let values = program.values(given: given, chosen: settings)
+        // The search calls this for each choice of settings. It gives a scenario for each
+        // condition; nil if the settings are inconsistent. `base` has the defaults of all runs.
+        let scenariosForChoice: @Sendable ([SearchSpace.SettingChoice]) -> [Scenario]? = {
+            [conditions, conditionScenarios, base] choice in
+            let values = program.values(given: given, chosen: choice)
             return try? zip(conditions, conditionScenarios).map { condition, scenario in
+                // In a small cluster, the fan-out may exceed the number of other nodes.
                 let clamped = MemberlistProgram.clampingFanout(
                     values, nodeCount: scenario.nodeCount)
                 let pairs = clamped.map { (name: $0.key, value: $0.value) }
                 return try condition.scenario(adding: pairs, to: scenario, defaults: base)
             }
         }
+
+        // - `keepsCurrent`: the baseline wins if it meets the goals, even at a higher cost.
+        // - `isBrief`: the result has fewer intervals next to the best one.
+        return SettingSearch(
+            space, current: baselineSettings, keepsCurrent: true, goals: search.goals,
+            cost: search.cost, seedCount: search.seedCount, isBrief: true,
+            scenarios: scenariosForChoice)
     }
 
     /// Returns the values of `axis` to try for `program`; nil to leave the setting out of the
-    /// search. The first rule that applies decides:
-    ///
-    /// 1. A setting that the program does not expose keeps its default.
-    /// 2. A setting that the user has restricted has the user's values.
-    /// 3. The period, the interval between a node's messages, has all its values. If the question
-    ///    `wantsSpeed`, it has none above the default.
-    /// 4. The push-pull interval has the default and the usual intervals, if the search for
-    ///    memberlist varies it, or if the program does not expose the retransmit multiplier.
-    /// 5. A setting that the search for memberlist does not vary keeps its default.
-    /// 6. Any other setting has only the default, the value in `answer`, and the maximum.
+    /// search. `axis` comes with the values that the search for memberlist itself tries.
     private func valuesToTry(
         on axis: SearchSpace.Axis, for program: MemberlistProgram,
         near answer: [SearchSpace.SettingChoice]
     ) -> [String]? {
         // This is empty for a setting that memberlist lacks, such as the topology.
         let onlyDefault = program.defaults[axis.name].map { [$0] } ?? []
-        let isPeriod = axis.name == search.space.period.name
 
-        // 1. A search space always has a period, so that axis cannot be left out.
+        // A setting that the program does not expose keeps its default. The *period*, the interval
+        // between a node's messages, is the only axis that a search cannot do without.
+        let isPeriod = axis.name == search.space.period.name
         guard program.exposes(axis.name) else { return isPeriod ? onlyDefault : nil }
 
-        // 2. The user's values.
-        if restrictedAxes.contains(where: { $0.name == axis.name }) { return axis.values }
+        let hasUsersValues = restrictedAxes.contains { $0.name == axis.name }
+        if hasUsersValues { return axis.values }
 
-        // 3. The values of the period are in ascending order.
+        // All periods are tried, but for speed none above the default. They are in ascending order.
         if isPeriod {
             guard wantsSpeed, let defaultIndex = axis.values.firstIndex(where: onlyDefault.contains)
             else { return axis.values }
             return Array(axis.values[...defaultIndex])
         }
 
-        // 4. Without a higher multiplier, only push-pull can deliver missed values sooner.
-        // Our name for the push-pull interval is `gossip-interval`.
+        // The push-pull interval is varied if it is varied for memberlist. It is also varied if the
+        // multiplier cannot be raised, since only push-pull can then deliver missed values sooner.
         let isPushPullInterval = axis.name == "gossip-interval"
         let isVariedForMemberlist = axis.values.count > 1
         if isPushPullInterval && (isVariedForMemberlist || !program.exposes("retransmit-mult")) {
@@ -120,11 +118,11 @@ extension AdviceQuestion {
             return onlyDefault + others
         }
 
-        // 5. The search for memberlist has no choice here.
-        let hasSingleValue = axis.values.count == 1
-        if hasSingleValue { return onlyDefault }
+        // A setting that is fixed in the search for memberlist keeps the program's default.
+        let isFixedForMemberlist = axis.values.count == 1
+        if isFixedForMemberlist { return onlyDefault }
 
-        // 6. The default, the answer and the maximum.
+        // Any other setting has at most three values: the default, the answer and the maximum.
         let inAnswer = answer.filter { $0.name == axis.name }.map(\.text)
         let maximum = axis.values.suffix(1)
         var values = onlyDefault

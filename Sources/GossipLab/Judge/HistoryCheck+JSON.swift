@@ -24,38 +24,40 @@ extension HistoryCheck {
         return .object(json)
     }
 
-    /// Returns the output line for one of a file's many histories, and the worst verdict in it.
-    /// Transactions get a verdict per consistency model:
+    /// Returns the output line for one of a file's many histories, and the history's validity.
+    /// Transactions get a verdict per consistency model, and the worst of them counts:
     ///
     ///     {"id":"a","verdict":{"valid":true}}
     ///     {"id":"b","verdict":{"read-committed":{"valid":true},"serializable":{"valid":true}}}
+    ///
+    /// A history is *unjudged* if Maelstrom finds it valid only because it checks no reply. The
+    /// line then keeps "valid" and adds the reason, but the returned validity is unknown.
     func verdictLine(id: JSONValue) -> (json: JSONValue, validity: Validity) {
-        let models = options.consistencyModels
-        let verdictJSON: JSONValue
-        var worst: Validity
+        let (verdictJSON, validity) = maelstromVerdict()
+        var line: JSONObject = ["id": id, "verdict": verdictJSON]
 
-        // An obstacle, such as an empty history, prevents all findings. Only the checker of
-        // transactions has findings for each model.
+        if validity == .valid, let unjudgedReason {
+            line["unjudged"] = .string(unjudgedReason)
+            return (.object(line), .unknown)
+        }
+        return (.object(line), validity)
+    }
+
+    /// Returns the member `verdict` of a line, and the worst validity in it.
+    private func maelstromVerdict() -> (json: JSONValue, validity: Validity) {
+        let models = options.consistencyModels
+
+        // An `obstacle`, such as an empty history, prevents all findings. Only the checker of
+        // transactions has findings for each model; the other checkers return nil.
         if obstacle == nil, let findingsByModel = judge.checker.findings(underEach: models) {
             let members = zip(models, findingsByModel).map { model, findings in
                 (model.name, findings.briefJSON)
             }
-            verdictJSON = JSONValue(members: members)
-            worst = findingsByModel.map(\.validity).min() ?? .valid
-        } else {
-            // This is the judge's plain verdict, which is valid even if no reply was checked.
-            let findings = judge.verdict(obstacle: obstacle).findings
-            verdictJSON = findings.briefJSON
-            worst = findings.validity
+            let worst = findingsByModel.map(\.validity).min() ?? .valid
+            return (JSONValue(members: members), worst)
         }
 
-        // If no reply was checked, the line keeps "valid" and gives the reason beside it, but the
-        // returned verdict is unknown.
-        var line: JSONObject = ["id": id, "verdict": verdictJSON]
-        if worst == .valid, let unjudgedReason {
-            line["unjudged"] = .string(unjudgedReason)
-            worst = .unknown
-        }
-        return (.object(line), worst)
+        let findings = judge.verdict(obstacle: obstacle).findings
+        return (findings.briefJSON, findings.validity)
     }
 }

@@ -12,17 +12,18 @@ import Text
 /// - A run is *invalid* if it lost a broadcast value or left it missing at a node. A protocol may
 ///   have a *goal* of its own instead, and its run is then invalid if it misses the goal.
 /// - A run *ends early* if its script of commands stops it before it can be judged.
-/// - The *reach* is the share of the nodes that get a value.
+/// - The *reach* is the share of the nodes that get a value. A side may save time and messages
+///   merely by leaving nodes out, so a lower reach can make cost and speed incomparable.
 extension RaceReport {
     /// Returns a sentence on a race of more than two contenders, which has a report on each pair.
     /// It names the contender that wins all its pairs, or else those that lose none.
     static func winnerText(ofPairs pairs: [RaceReport]) -> String {
-        let first = pairs[0]
+        let firstPair = pairs[0]
 
         // Without a finished seed, or without clients that broadcast, there is nothing to judge.
         // The verdict on the first pair then says so.
-        let canBeJudged = !first.heats.isEmpty && first.a.scenario.hasClients
-        guard canBeJudged else { return first.verdictText }
+        let canBeJudged = !firstPair.heats.isEmpty && firstPair.a.scenario.hasClients
+        guard canBeJudged else { return firstPair.verdictText }
         if pairs.allSatisfy({ $0.verdict.validSideCount == 0 }) {
             return "no contender is valid in all runs."
         }
@@ -61,26 +62,31 @@ extension RaceReport {
 
         let verdict = verdict
         let areAllRunsValid = verdict.validSideCount == 2
+        let result = areAllRunsValid ? textOnValidRuns(verdict) : textWithInvalidRuns(verdict)
+        return result + repairText
+    }
 
-        // In runs that are invalid or end early, a side may have saved time and messages merely by
-        // leaving nodes out. If one side has a lower reach, cost and speed are thus not compared.
-        guard areAllRunsValid else {
-            if let side = sideWithLowerReach {
-                return
-                    "\(validityText) On average, \(unequalReachText(lowerSide: side))\(repairText)"
-            }
-            // `validityText` has already named the winner, if there is one.
-            let comparisonText = advantagesText(in: verdict, declaresWinner: false) ?? tieText
-            return "\(validityText) Otherwise, \(comparisonText)\(repairText)"
-        }
+    /// Returns the comparison of cost and speed in a race whose runs are all valid.
+    private func textOnValidRuns(_ verdict: RaceVerdict) -> String {
+        // Here, a lower reach rules the comparison out only if some run has ended early.
         if endsEarly, let side = sideWithLowerReach {
-            return "on average, \(unequalReachText(lowerSide: side))\(repairText)"
+            return "on average, \(unequalReachText(lowerSide: side))"
         }
 
         // If no latencies can be compared, fewer messages alone do not win a race.
         let canWin = verdict.areLatenciesKnown
-        let comparisonText = advantagesText(in: verdict, declaresWinner: canWin) ?? tieText
-        return comparisonText + repairText
+        return advantagesText(in: verdict, declaresWinner: canWin) ?? tieText
+    }
+
+    /// Returns the sentence on the invalid runs, followed by the comparison of cost and speed.
+    private func textWithInvalidRuns(_ verdict: RaceVerdict) -> String {
+        if let side = sideWithLowerReach {
+            return "\(validityText) On average, \(unequalReachText(lowerSide: side))"
+        }
+
+        // `validityText` has already named the winner, if there is one.
+        let comparisonText = advantagesText(in: verdict, declaresWinner: false) ?? tieText
+        return "\(validityText) Otherwise, \(comparisonText)"
     }
 
     /// True if any run has ended early.
@@ -109,6 +115,7 @@ extension RaceReport {
 
     /// Returns the clause that says what is wrong in an invalid run of `scenario`.
     private static func failureText(in scenario: Scenario) -> String {
+        // The goal's `condition` is a clause that says what must hold in the end.
         if let goal = scenario.broadcastProtocol.traits.goal { return "not \(goal.condition)" }
 
         // A run until convergence does not wait for the nodes that faults have crashed.
@@ -172,6 +179,7 @@ extension RaceReport {
             return "all runs were identical: the difference has no effect here."
         }
         if heats.count == 1 {
+            // A race is partial if it was stopped before all its seeds had run.
             return isPartial
                 ? "the one seed that both finished shows no difference."
                 : "one seed shows no difference: take '--runs 2' or more."
@@ -213,14 +221,15 @@ extension RaceReport {
 }
 
 extension RaceVerdict {
-    /// The number of sides without an invalid run: 0, 1 or 2.
+    /// The number of sides without an invalid run, which `complete` lists: 0, 1 or 2.
     fileprivate var validSideCount: Int { complete.count }
 }
 
 extension RaceReport.Comparison {
-    /// Returns `text` for the lower and the higher mean; empty if the difference is not
-    /// significant.
+    /// Returns the phrase that `text` makes of the two sides' means; empty if their difference is
+    /// not significant.
     fileprivate func advantage(_ text: (_ low: Double, _ high: Double) -> String) -> String {
+        // `lower` is the side with the significantly lower mean.
         guard let lower, let low = self[lower].mean, let high = self[lower.other].mean else {
             return ""
         }

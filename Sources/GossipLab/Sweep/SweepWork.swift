@@ -8,8 +8,8 @@ import Formats
 /// these runs. A *shard* is a part of them; `gossip-lab report` later joins the shards' files.
 ///
 /// This type joins the `plan` with the runs that are already stored, in `--output` or in the files
-/// of `--skip`. With `--shard 3/20`, `sweep` has only that part of the plan's runs, so an index in
-/// `sweep` need not be the run's index in `plan`.
+/// of `--skip`. With `--shard 3/20`, `sweep` has only that part of the plan's runs. So a run has
+/// two indices: its *plan index* in `plan`, and its *sweep index* in `sweep`.
 ///
 /// Stored runs may come from an earlier release. The plan then adopts that release's behaviour, its
 /// legacy *models*, such as `--legacy-memberlist`, so that old and new runs are comparable.
@@ -20,8 +20,8 @@ struct SweepWork {
     let file: SweepFile?
     /// The runs of this command, with the outcomes of those that are complete.
     var sweep: Sweep
-    /// Returns the *job* of the run with an index in `sweep`: the run's place in the whole sweep,
-    /// which is stored with its results.
+    /// Returns the *job* of the run with a sweep index. A job is the run's place in the whole
+    /// sweep, and is stored with the run's results.
     let jobForRun: @Sendable (Int) -> SweepJob
     /// `origins[i]` is the version of the program that has made, or will make, run i of `sweep`.
     private let origins: [Provenance]
@@ -29,18 +29,18 @@ struct SweepWork {
     /// axes, differ from those of some stored runs. That matters only if `gossip-lab report` will
     /// give the answer, because it takes the criteria from the stored runs.
     private let hasOtherCriteria: Bool
-    /// The file that a warning about legacy models names: that of `--output`, or nil if the models
-    /// come from the files of `--skip`.
-    private let pathWithModels: String?
+    /// The path of `--output` if that file is the source of the plan's legacy models; nil if there
+    /// are no such models, or if the files of `--skip` have brought some.
+    private let outputPathWithModels: String?
 
-    /// Opens the files that `command` names, and finds their runs of `plan`. The runs in the files
-    /// of `--skip` count as made, and those files are never changed.
+    /// Opens the files that `command` names, and finds their runs of `typedPlan`, the plan of the
+    /// command line. The runs in the files of `--skip` count as made, and those files never change.
     init(_ command: SweepCommand, plan typedPlan: SweepPlan) throws {
         let outputPath = Self.outputPath(of: command)
         let skipped = try Self.readSkipFiles(of: command, except: outputPath)
 
-        // 1. Settle the plan. The plan of the command line adopts the legacy models of the files of
-        // `--skip`. Opening the output file then adds the legacy models of that file.
+        // 1. Settle the plan. It adopts the legacy models of the files of `--skip`, and then those
+        // of the output file, which returns the final plan as `file.plan`.
         let planAfterSkip = typedPlan.withLegacyModels(ofSweepIn: skipped)
         let use: LineFile.Use = command.listJobs ? .reading : .appending
         let file = try outputPath.map { try SweepFile(path: $0, plan: planAfterSkip, for: use) }
@@ -49,18 +49,19 @@ struct SweepWork {
         self.plan = plan
 
         let areModelsFromSkip = !planAfterSkip.legacyModels.isEmpty
-        pathWithModels = areModelsFromSkip ? nil : outputPath
+        let areModelsFromOutput = !plan.legacyModels.isEmpty && !areModelsFromSkip
+        outputPathWithModels = areModelsFromOutput ? outputPath : nil
 
         // 2. Pick this command's runs from the plan.
         let criteria = command.axes.criteriaText
         let planIndices = plan.indices(in: command.shard)
-        let jobInPlan = plan.jobFactory(comparing: criteria, in: command.shard)
-        jobForRun = { jobInPlan(planIndices[$0]) }
+        let jobForPlanIndex = plan.jobFactory(comparing: criteria, in: command.shard)
+        jobForRun = { sweepIndex in jobForPlanIndex(planIndices[sweepIndex]) }
         let runs = planIndices.map { plan[$0] }
 
         // 3. Find the stored results, in the output file or else in the files of `--skip`.
         // Every job has the same *outline*, which identifies the sweep, so any job can supply it.
-        let skippedRuns = SkippedRuns(skipped, outline: jobInPlan(0).outline)
+        let skippedRuns = SkippedRuns(skipped, outline: jobForPlanIndex(0).outline)
         let storedRuns = zip(planIndices, runs).map { planIndex, run -> StoredRun? in
             if let inOutput = file?.storedRuns[planIndex] { return inOutput }
 
@@ -68,9 +69,10 @@ struct SweepWork {
             let hasFirstSeed = planIndex < plan.combinations.count
             return skippedRuns.result(of: run, hasFirstSeed: hasFirstSeed)
         }
-        sweep = Sweep(runs: runs) { storedRuns[$0]?.outcome }
+        sweep = Sweep(runs: runs) { sweepIndex in storedRuns[sweepIndex]?.outcome }
         origins = storedRuns.map { $0?.origin ?? .current }
 
+        // 4. A shard or a list of jobs gives no answer itself: 'gossip-lab report' does so later.
         let leavesAnswerToReport = command.shard != nil || command.listJobs
         hasOtherCriteria =
             leavesAnswerToReport && Self.hasCriteria(otherThan: criteria, in: storedRuns)
@@ -111,8 +113,8 @@ struct SweepWork {
 
         // The file's notice is about lines that are not runs.
         var warnings = [file?.notice, remarkOnModels].compactMap(\.self)
-        if !missingIndices.isEmpty, let correction {
-            warnings.append("\(correction) in the new runs")
+        if !missingIndices.isEmpty, let correctionNotice {
+            warnings.append("\(correctionNotice) in the new runs")
         }
         if hasOtherCriteria {
             warnings.append(
@@ -120,12 +122,13 @@ struct SweepWork {
         }
         Scenario.printWarnings(warnings)
 
+        // Only the runs that are still to be made get warnings about their settings and their cost.
         Scenario.warnAboutSettingsAndCost(of: missingIndices.lazy.map { sweep.runs[$0] })
     }
 
     /// The notice on the first stored run that would be different today, such as `the protocol was
     /// corrected after version 0.12.0, so details may differ`; nil if there is none.
-    private var correction: String? {
+    private var correctionNotice: String? {
         for (origin, run) in zip(origins, sweep.runs) where origin != .current {
             if let notice = origin.release.correctionNotice(for: PlannedRun(run)) { return notice }
         }
@@ -137,7 +140,8 @@ struct SweepWork {
     private var remarkOnModels: String? {
         guard !plan.legacyModels.isEmpty else { return nil }
 
-        let subject = pathWithModels.map { "'\($0)' was" } ?? "the files of '--skip' were"
+        let subject = outputPathWithModels.map { "'\($0)' was" } ?? "the files of '--skip' were"
+        // Each model is named by its option or, if it has none, by what it is about.
         let models = plan.legacyModels.map(\.optionOrSubject).joined(separator: " and ")
         var remark = "\(subject) begun with an earlier model, so the sweep continues with \(models)"
 
@@ -146,7 +150,7 @@ struct SweepWork {
             remark += "; its runs from \(version) lack that, and only 'report' keeps them apart"
         }
 
-        let advice = pathWithModels == nil ? "leave them out" : "name another file"
+        let advice = outputPathWithModels == nil ? "leave them out" : "name another file"
         return "\(remark); for today's, \(advice)"
     }
 
@@ -196,9 +200,11 @@ private struct SkippedRuns {
 
     /// Returns the stored result of `run`; nil if the sweep must make that run itself.
     func result(of run: Scenario, hasFirstSeed: Bool) -> StoredRun? {
-        // `asStored` is the scenario as it is read back from a file.
         let hasAnyRuns = !collection.runKeys.isEmpty
-        guard hasAnyRuns, let stored = collection[run.asStored] else { return nil }
+        guard hasAnyRuns else { return nil }
+
+        // `asStored` is the scenario as it is read back from a file.
+        guard let stored = collection[run.asStored] else { return nil }
 
         // A run from a version of the simulation engine with other events is not comparable.
         guard stored.origin.engine.hasSameEvents(as: .current) else { return nil }
