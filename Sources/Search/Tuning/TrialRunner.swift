@@ -9,9 +9,12 @@ import Engine
 /// must be met with 100 and with 1000 nodes, a trial with 10 seeds has 20 runs. A trial is nil if
 /// its settings are inconsistent.
 ///
-/// A trial's *verdict* is that the goals are met or missed. It is *close* if a metric is so near
-/// its limit that other seeds might change it, and only then are many seeds worth their time. It
-/// is *undecided* if the goals are missed, but their limits are within the confidence intervals.
+/// A trial's *verdict* is that the goals are met or missed. Two tests say how sure it is:
+///
+/// - It is *clear* if the metrics are far from their limits, as 500 ms is from a limit of 1 s. Few
+///   seeds then suffice. Any other verdict is *close*, and is worth all `seedCount` seeds.
+/// - It is *undecided* if the goals are missed, but their limits are within the confidence
+///   intervals, as with 1020 ± 50 ms. The trial then gets even more seeds.
 ///
 /// A *shortened* run has fewer broadcasts and ends sooner, for a quick estimate.
 struct TrialRunner: Sendable {
@@ -49,6 +52,9 @@ struct TrialRunner: Sendable {
 
     // MARK: Choosing the number of seeds
 
+    /// Returns a third of `seedCount`, but at least 2.
+    private static func reduced(_ seedCount: Int) -> Int { max(2, seedCount / 3) }
+
     /// Returns a rough trial of each choice, from one shortened run per condition.
     ///
     /// Failure detection gets more runs, because a run has only one crash, which says little: a
@@ -59,7 +65,7 @@ struct TrialRunner: Sendable {
         guard isAboutFailureDetection else {
             return try trials(of: choices, seedCount: 1, isShortened: true, with: cache)
         }
-        var results = try trials(of: choices, seedCount: max(2, seedCount / 3), with: cache)
+        var results = try trials(of: choices, seedCount: Self.reduced(seedCount), with: cache)
 
         let closeIndices = results.indices.filter { index in
             guard let trial = results[index] else { return false }
@@ -71,8 +77,7 @@ struct TrialRunner: Sendable {
         return results
     }
 
-    /// Runs `settings` with few seeds if they are far from the limits, and with more if the verdict
-    /// is close.
+    /// Runs `settings` with few seeds if that gives a clear verdict, and otherwise with more.
     func trialWithSeedsAsNeeded(
         of settings: [SearchSpace.SettingChoice], with cache: RunCache
     ) throws -> Trial? {
@@ -84,8 +89,8 @@ struct TrialRunner: Sendable {
         return try trialUntilDecided(of: settings, with: cache)
     }
 
-    /// Samples sequentially: doubles the number of seeds until the confidence intervals decide the
-    /// verdict. If a limit on the seeds or the work comes first, the goals count as missed.
+    /// Begins with `seedCount` seeds, and doubles their number as long as the verdict is undecided.
+    /// If a limit on the seeds or the work comes first, the goals count as missed.
     func trialUntilDecided(
         of settings: [SearchSpace.SettingChoice], with cache: RunCache
     ) throws -> Trial? {
@@ -170,26 +175,27 @@ struct TrialRunner: Sendable {
 
     /// Returns the scenario under each condition; nil if the settings are inconsistent.
     ///
-    /// For failure detection, each faulty condition is also run without its faults. Those runs get
-    /// a crash from `scenarioForRun`.
+    /// For failure detection, a condition with faults becomes two: one with its faults, and one
+    /// without, in whose runs `scenarioForRun` crashes a single node.
     private func conditions(with settings: [SearchSpace.SettingChoice]) -> [Scenario]? {
         guard let given = scenarios(settings) else { return nil }
         guard isAboutFailureDetection else { return given }
         return given.flatMap { $0.hasFaults ? [$0.withoutFaults, $0] : [$0] }
     }
 
+    /// Returns the number of runs under `condition` in a trial with `seedCount` seeds.
     private func runCount(of condition: Scenario, seedCount: Int) -> Int {
-        // A run without faults of its own tests one node, by crashing it. The faults of a condition
+        // For failure detection, a run with a single crash tests one node. A condition's own faults
         // test many nodes in each run, so fewer runs suffice.
         let needsFewerRuns = isAboutFailureDetection && condition.hasFaults
-        return needsFewerRuns ? max(2, seedCount / 3) : seedCount
+        return needsFewerRuns ? Self.reduced(seedCount) : seedCount
     }
 
     /// Returns run `number` of a scenario, which has a seed of its own.
     ///
     /// For failure detection without other faults, a different node crashes in each run, at a
-    /// different time. Of 10 nodes, n9 crashes at 10 s in run 0, and n8 at 10.217 s in run 1. After
-    /// the upper half of the nodes, n9 is next again.
+    /// different time. The upper half of the nodes take turns, from the last node down. Of 10
+    /// nodes, n9 crashes at 10 s in run 0, n8 at 10.217 s in run 1, and n9 again in run 5.
     func scenarioForRun(_ number: Int, of scenario: Scenario) -> Scenario {
         var run = scenario.seeded(scenario.seed &+ UInt64(number))
         guard isAboutFailureDetection, !scenario.hasFaults else { return run }
@@ -198,7 +204,10 @@ struct TrialRunner: Sendable {
         let victim = NodeID(run.nodeCount - 1 - number % victimCount)
         let onlyVictim = NodeGroup.nodes(NodeSet([victim]))
         let crash = Fault.kill(.nodes(onlyVictim))
-        let crashTime = TimeSpan.seconds(10) + .milliseconds(Int64(number) * 217)
+
+        let firstCrashTime = TimeSpan.seconds(10)
+        let millisecondsLaterPerRun: Int64 = 217
+        let crashTime = firstCrashTime + .milliseconds(Int64(number) * millisecondsLaterPerRun)
         run.faults = [ScheduledFault(crash, from: crashTime)]
         return run
     }
