@@ -32,7 +32,7 @@ struct CellJoiner {
         while pieces.count > headings.count, pieces.last == "" { pieces.removeLast() }
 
         var cells: [String] = []
-        // The number of cells that the row still has too many. Each join removes one.
+        // The number of cells that the row has beyond its columns. Each join removes one.
         var surplusCount = pieces.count - headings.count
         for piece in pieces {
             let isOutOfPlace = surplusCount > 0 || isMisplacedMove(piece, inColumn: cells.count)
@@ -67,24 +67,33 @@ struct CellJoiner {
     /// - Parameter isOutOfPlace: True if the row has too many cells, or if `piece` is a move in a
     ///   column for other text.
     private func continues(_ cell: String, with piece: String, isOutOfPlace: Bool) -> Bool {
-        // Other text that fits into its column is a cell of its own.
+        // Three kinds of piece continue nothing: text in its right place that is no move, an empty
+        // piece, and a piece with a command, which is a solution of its own.
         let isMove = scanner.beginsWithMove(piece)
-        guard isMove || isOutOfPlace else { return false }
-
-        // An empty piece adds nothing, and a piece with a command is a solution of its own.
-        guard !piece.isEmpty, scanner.commands(in: piece).isEmpty else { return false }
+        let isOtherTextInPlace = !isMove && !isOutOfPlace
+        if isOtherTextInPlace || piece.isEmpty { return false }
+        let hasOwnCommand = !scanner.commands(in: piece).isEmpty
+        if hasOwnCommand { return false }
 
         // The first case: the quote is still open.
-        let command = scanner.commands(in: cell).last
-        if let command, command.hasOpenQuote { return true }
+        let lastCommand = scanner.commands(in: cell).last
+        if let lastCommand, lastCommand.hasOpenQuote { return true }
 
-        // The second case: `cell` has a command without quotes, or bare moves.
-        let endsInUnquotedMoves = command?.isUnquoted ?? scanner.beginsWithMove(cell)
-        guard isOutOfPlace, endsInUnquotedMoves else { return false }
+        // The second case: `cell` ends in moves without quotes, and the piece is out of place.
+        let endsInUnquotedMoves =
+            if let lastCommand {
+                // `--solution link n0 n4`
+                lastCommand.isUnquoted
+            } else {
+                // `link n0 n4`
+                scanner.beginsWithMove(cell)
+            }
+        guard endsInUnquotedMoves, isOutOfPlace else { return false }
+        if isMove { return true }
 
-        // A piece that does not begin with a move must make sense together with the moves so far.
-        let movesSoFar = command?.solution.moves ?? cell
-        return isMove || scanner.isAttempt("\(movesSoFar), \(piece)")
+        // Any other piece must make sense together with the moves so far.
+        let movesSoFar = lastCommand?.solution.moves ?? cell
+        return scanner.isAttempt("\(movesSoFar), \(piece)")
     }
 
     // MARK: Names
@@ -97,8 +106,11 @@ struct CellJoiner {
             let actualColumn = row.cells.firstIndex(where: scanner.hasSolution)
         else { return row }
 
-        // Each comma in the name adds a cell, and moves the solution one column to the right.
-        let commaCount = min(actualColumn - expectedColumn, row.cells.count - headings.count)
+        // Each comma in the name moves the solution one column to the right, and adds a cell.
+        // Only a comma with both effects counts.
+        let shift = actualColumn - expectedColumn
+        let surplusCount = row.cells.count - headings.count
+        let commaCount = min(shift, surplusCount)
         guard commaCount > 0 else { return row }
 
         var row = row

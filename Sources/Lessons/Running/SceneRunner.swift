@@ -78,7 +78,8 @@ struct SceneRunner {
         run.stepCostDivisor = budget.otherWorkFactor
     }
 
-    /// Runs the scene to `end`. A quantity whose time is after `end` gets no reading.
+    /// Runs the scene to `end`, or until the run is over if that is sooner. A quantity whose time
+    /// is after `end` gets no reading.
     private mutating func finish(at end: Instant, moves: MoveCounts) throws -> Outcome {
         try budget.spend(operands.count)
 
