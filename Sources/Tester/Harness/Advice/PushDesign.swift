@@ -9,6 +9,15 @@ import Engine
 /// The *load* of a one-way link is the number of different values that are pushed over it. A *tick*
 /// is one firing of a node's timer. A run has an *operating time*, in which clients send values,
 /// and then a *recovery period* without new values.
+///
+/// The evidence is the `audit`, which counts the run's messages:
+///
+/// * A *delivery* is the first arrival of a value at a node. It is *unpushed* if the value came in
+///   a reply or in a whole set.
+/// * A `directMessageCount` is the number of messages with one purpose, such as pushing, without
+///   their acknowledgements.
+/// * On a link, a *first push* has some value that was not pushed there before. A *mixed push* is a
+///   first push that also repeats an earlier value.
 struct PushDesign {
     /// The way in which a value is pushed over the same link again.
     enum Retries: Equatable {
@@ -22,8 +31,7 @@ struct PushDesign {
 
     /// The run's plan and timing, and the `audit` of its messages.
     let advisor: CostAdvisor
-    /// The links over which values are pushed. Of a link's pushes, a *first push* has some value
-    /// that was not pushed there before, and a *mixed push* is a first push that also repeats some.
+    /// The links over which values are pushed.
     let links: [LinkHistory]
     /// True if values usually go back to the node that they came from.
     let echoesToSender: Bool
@@ -34,9 +42,6 @@ struct PushDesign {
     private(set) var batchInterval = TimeSpan.zero
     private(set) var retries = Retries.noneObserved
 
-    /// The counts of messages by their purpose, and of *deliveries*: first arrivals of a value at a
-    /// node. A `directMessageCount` leaves out acknowledgements. A delivery is *unpushed* if it
-    /// came in a reply or in a whole set.
     var audit: TrafficAudit { advisor.audit }
 
     /// Describes the nodes of a run; nil if they spread values in another way, for example through
@@ -51,14 +56,16 @@ struct PushDesign {
         links = audit.links.values.filter { $0.firstPushCount > 0 }
         guard !links.isEmpty else { return nil }
 
-        // A push makes 2 messages if it is acknowledged, so over 90 % of the pushes must be.
+        // An *exchange* is a push with its acknowledgement, if it has one. A mean of 1.9 messages
+        // per exchange means that 90 % of the pushes are acknowledged.
         hasAcknowledgements = audit.messagesPerExchange(of: .pushing) > 1.9
 
         let emptyBatchCount = audit.directMessageCount(of: .sendingEmptyBatches)
         sendsEmptyBatches = emptyBatchCount * 10 > audit.directMessageCount(of: .pushing)
 
         // An *echo* is a value that is pushed to the peer that it was learned from. A few happen by
-        // accident, if two threads handle two copies at once. A habit echoes most deliveries.
+        // accident, if two threads handle two copies at once. So echoing counts as a habit only if
+        // there are echoes for more than half of the deliveries.
         var echoCount = 0
         for link in links {
             let learnedFromPeer = link.learnedValues
@@ -66,11 +73,13 @@ struct PushDesign {
         }
         echoesToSender = echoCount * 2 > deliveries.count
 
+        // The interval comes first, because the retries are inferred from it.
         batchInterval = inferredInterval
         retries = inferredRetries
 
         // Nodes that repeat values without using acknowledgements follow a rule that is unknown.
-        guard hasAcknowledgements || retries == .noneObserved else { return nil }
+        let repeatsValues = retries != .noneObserved
+        if repeatsValues && !hasAcknowledgements { return nil }
     }
 
     /// Returns the sum of `count` over all `links`.
@@ -84,7 +93,9 @@ struct PushDesign {
     /// mean path is shorter than 1.1 hops.
     var sendsDirectly: Bool { audit.deliveries.totalHops * 10 < audit.deliveries.count * 11 }
 
-    /// Returns the expected number of batches that are not empty, on links with these `loads`.
+    /// Returns the expected number of batches that are not empty, on links with these `loads`. With
+    /// an `interval` of zero, each value is a batch of its own.
+    ///
     /// `areOwnValues` is true if each link carries only the values that clients gave to its sender.
     func batchCount(of loads: [Int], areOwnValues: Bool, every interval: TimeSpan) -> Double {
         let totalLoad = Double(loads.reduce(0, +))
@@ -94,15 +105,24 @@ struct PushDesign {
         // audit counts their batches from the actual times of the requests.
         if areOwnValues { return totalLoad * audit.batchesPerOwnValue(every: interval) }
 
-        // The values of several origins come at random times. Timers are not aligned with the
-        // clients' start, which adds one tick. Each value falls into exactly one tick.
+        return batchCount(ofValuesAtRandomTimes: loads, every: interval)
+    }
+
+    /// Returns the expected number of batches if each value falls into a random tick, as the values
+    /// of several origins do. A tick sends a batch unless all values of its link miss it.
+    ///
+    /// With 10 ticks, a value misses a given tick with the chance 0.9. On a link with 2 values,
+    /// 0.9 × 0.9 = 81 % of the ticks are empty, which leaves 1.9 batches.
+    private func batchCount(ofValuesAtRandomTimes loads: [Int], every interval: TimeSpan) -> Double
+    {
+        // Timers are not aligned with the clients' start, which adds one tick.
         let tickCount = advisor.operatingTime.inSeconds / interval.inSeconds + 1
         let chanceToMissTick = 1 - 1 / tickCount
 
-        // A tick has no batch if all values of the link miss it: `chanceToMissTick` to the power
-        // of `load`. Sorting fixes the order of the sum, and so its rounding.
+        // Sorting fixes the order of the sum, and so its rounding.
         var count = 0.0
         for load in loads.sorted() {
+            // `chanceToMissTick` to the power of `load`.
             let shareOfEmptyTicks = repeatElement(chanceToMissTick, count: load).reduce(1, *)
             count += tickCount * (1 - shareOfEmptyTicks)
         }
@@ -125,7 +145,8 @@ struct PushDesign {
         let joinsValues = total(\.pushedValues.count) > 1.01 * observedBatchCount
         guard joinsValues else { return .zero }
 
-        // A longer interval makes fewer batches, so a binary search finds the interval.
+        // A longer interval makes fewer batches. So a binary search finds the shortest interval, up
+        // to 10 s, that makes no more batches than were observed.
         let loads = links.map(\.pushedValues.count)
         let milliseconds = (1..<10_000).partitioningIndex { milliseconds in
             let interval = TimeSpan.milliseconds(Int64(milliseconds))
@@ -147,6 +168,7 @@ struct PushDesign {
 
         // A value is then in its first batch, and in those that leave before the reply is back:
         // 1 + 4 batches with a round trip of 200 ms and a batch every 50 ms. Allow 20 % more.
+        // If there is latency but no timer, the quotient is infinite, and any count passes.
         let roundTripSeconds = 2 * advisor.hopLatency.inSeconds
         let expectedCopies = roundTripSeconds / batchInterval.inSeconds + 1
         let stopsAfterReply = copiesPerValue < 1.2 * expectedCopies
@@ -161,6 +183,7 @@ struct PushDesign {
     var hasAntiEntropy: Bool { audit.latestWholeSetTime.sinceStart > advisor.operatingTime / 2 }
 
     /// True if the anti-entropy goes on without new values, as it must after a late partition.
+    /// The latest whole set must be from after the first third of the recovery period.
     var hasLastingAntiEntropy: Bool {
         let thirdOfRecovery = advisor.plan.scenario.recovery / 3
         return audit.latestWholeSetTime.sinceStart > advisor.operatingTime + thirdOfRecovery

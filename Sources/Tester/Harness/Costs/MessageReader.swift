@@ -46,7 +46,7 @@ package struct MessageReader: Sendable {
     /// does not prove this: a JSON library that omits `"message":0` hides only the value 0.
     var areValuesOpaque: Bool { hiddenValues.count > 1 }
 
-    /// True if the messages have values, and these explain what the nodes have shown.
+    /// True if some kind of message carries values, and these explain what the nodes have shown.
     var explainsShownValues: Bool {
         !areValuesOpaque && audit.kinds.contains(where: \.spreadsValues)
     }

@@ -7,11 +7,14 @@ import Workloads
 ///
 ///     VALID        no acknowledged value was lost, but too slow and too costly for 3d
 ///
-/// The `verdict` is Maelstrom's, and rests on the *findings* of the checker of the clients'
-/// operations. A *mistake* is something wrong that the tester saw a node do, and the *cause* is the
-/// mistake that explains the verdict. A *defect* is a proof that the nodes are broken, even in a
-/// valid run. A *challenge*, such as 3d, is an exercise that may have *limits* on latency and
-/// messages.
+/// The `verdict` is the one that the test tool Maelstrom would give: valid, invalid or unknown. It
+/// rests on the *findings* of the checker of the clients' operations, and counts only if the run
+/// `isJudged`: it reached its end, and no node exited. The judgement adds what the tester knows:
+///
+/// * A *mistake* is something wrong that a node did. Its `clause` is like `n1 did not answer read`.
+/// * The *cause* is the mistake that explains the verdict.
+/// * A *defect* is a proof that the nodes are broken, even in a valid run.
+/// * A *challenge*, such as 3d, is an exercise that may have *limits* on latency and messages.
 extension TestRecord {
     /// The verdict in words. It is recomputed on each access until the run ends.
     package var judgement: Judgement {
@@ -29,8 +32,8 @@ extension TestRecord {
         judgement.challengeResults = challengeResults(isValid: judgement.isValid, findings)
         judgement.stableLatencies = LatencyHistogram(ofMilliseconds: findings.stableLatencies)
 
-        // A decisive cause explains the wrong result. Without such a cause, show the operations
-        // that prove the result wrong.
+        // A *decisive* cause suffices to explain a wrong result. Without such a cause, show the
+        // operations that prove the result wrong.
         let hasDecisiveCause = cause?.kind.isDecisive ?? false
         if !hasDecisiveCause, let anomaly = findings.worstForbiddenAnomaly {
             judgement.counterexample = Counterexample(anomaly, in: plan)
@@ -42,14 +45,16 @@ extension TestRecord {
         let areNodesCorrect = isValid && judgement.defect == nil
         if areNodesCorrect && !judgement.exceededLimits.isEmpty { addMissedLimits(to: &judgement) }
 
-        // Correct nodes have a cause only if they have missed a limit.
-        let hasFailed = !areNodesCorrect || judgement.cause != nil
-        if hasFailed { judgement.busyMachineWarning = busyMachineWarning }
+        // If the run has failed in any way, a busy machine may be to blame. A valid run has no
+        // `cause`, unless `addMissedLimits` has just set one.
+        let hasPassed = areNodesCorrect && judgement.cause == nil
+        if !hasPassed { judgement.busyMachineWarning = busyMachineWarning }
         return judgement
     }
 
     /// The proof that the nodes are broken, whatever Maelstrom's verdict is, as a clause; nil if
-    /// there is none.
+    /// there is none. It is a mistake, an *observation* (a fact that names no cause), or something
+    /// that the checker has noticed in a run that it accepts.
     package var defect: String? {
         if let mistake = mistakesToReport.first(where: \.kind.isDefect) { return mistake.clause }
         if let observation = observations.first(where: \.isDefect) { return observation.text }
@@ -67,6 +72,8 @@ extension TestRecord {
         // If Maelstrom has tolerated a mistake, the reason is already "as in Maelstrom, but …".
         let conjunction = judgement.toleratedMistake == nil ? ", but " : "; also "
         let complaints = causes.map { $0.kind == .tooSlow ? "too slow" : "too costly" }
+
+        // Name the run's own challenge or, if it has none, all whose limits are meant for it.
         let challenges = judgement.decisiveResults.map(\.name).joined(separator: " or ")
         judgement.reason +=
             "\(conjunction)\(complaints.joined(separator: " and ")) for \(challenges)"
@@ -80,11 +87,11 @@ extension TestRecord {
     /// 3. The run is valid despite a mistake: `VALID`, `as in Maelstrom, but …`.
     /// 4. Otherwise Maelstrom's verdict, with the `cause` or else the checker's finding.
     private func headline(for verdict: Verdict, cause: Mistake?) -> Judgement {
-        if let failure {
+        if let reasonForAbort = failure {
             // A run that has started reports why it was aborted, whatever else the nodes did. A run
             // that never started reports the mistake of a node instead, if there is one.
             let hasStarted = eventCount > 0
-            let reason = hasStarted ? failure : (cause?.clause ?? failure)
+            let reason = hasStarted ? reasonForAbort : (cause?.clause ?? reasonForAbort)
             return Judgement(verdictWord: "NO VERDICT", reason: reason)
         }
         if !nodeExits.isEmpty {
@@ -131,18 +138,22 @@ extension TestRecord {
         return "\(share) nodes ended by themselves: \(cause.clause)"
     }
 
-    /// A mistake that Maelstrom accepts in a valid run, or a remark such as `3 of 50 requests had
-    /// no answer`; nil if there is neither.
+    /// The text after `as in Maelstrom, but` for a valid run, by the first rule that applies; nil
+    /// if none does:
+    ///
+    /// 1. The run has a defect: that defect.
+    /// 2. A mistake is no *consequence*, a kind that may merely follow from another mistake, as a
+    ///    missing reply may: the worst such mistake.
+    /// 3. There are consequences, and requests have timed out: `3 of 50 requests had no answer`.
     private var remarkOnSuccess: String? {
         if let defect { return defect }
 
         let mistakes = mistakesToReport
-        // A consequence, such as a missing reply, is a mistake that may merely follow from another.
         if let mistake = mistakes.first(where: { !$0.kind.isConsequence }) { return mistake.clause }
 
-        // Only consequences are left, if there are any mistakes. Sum them up by the time-outs.
+        let hasConsequences = !mistakes.isEmpty
         let unansweredCount = measurements.traffic.timeOutCount
-        guard !mistakes.isEmpty, unansweredCount > 0 else { return nil }
+        guard hasConsequences, unansweredCount > 0 else { return nil }
         return "\(unansweredCount) of \(verdict.total.all) requests had no answer"
     }
 }

@@ -17,6 +17,9 @@ import Workloads
 ///   the client: its next request comes from a new name, such as `c9` in place of `c3`. From then
 ///   on, the old name is *retired*.
 ///
+/// Each ending has three steps: `clientTracker` ends the pending request, if there is one,
+/// `continueClient` prepares the client's next operation, and the simulation is told the outcome.
+///
 /// A `job` is an operation with its client's number, and a `call` is a request that awaits a reply.
 /// `clientMessages` keeps an operation's request or reply until the simulation reports its start or
 /// end, so that both can be shown together.
@@ -48,13 +51,15 @@ extension ProcessRun {
             trafficLog.timing.finalReadsStart = entry.instant
         }
 
-        // Ask the workload what the client does. If the user has ordered the operation, as with
-        // `broadcast n4`, its client has no number, and uses that of the node.
+        // `client` is nil if the user has ordered the operation, as with `broadcast n4`. The index
+        // of the node then stands in for the client's number.
         let client = simulation?.client(of: operation)
         let turn = ClientTurn(
             client: client ?? operation.node.index, action: operation.action, isFinal: isFinal,
             at: entry.instant)
-        // `invocation` describes the whole operation, as in `{"type":"add","element":2}`.
+
+        // Ask the workload what the client does. `invocation` describes the whole operation, as in
+        // `{"type":"add","element":2}`, and `step` is the first thing to do for it.
         let (invocation, step) = clients.begin(turn)
         clientMessages[operation.number] = .request(invocation, client: client)
         let job = ClientTracker.Job(
@@ -100,7 +105,8 @@ extension ProcessRun {
     private func record(_ reply: NodeReply) {
         let text = reply.body.bytes
 
-        // If `src` names a client, the log lists the node that has printed the reply as its sender.
+        // The sender in the log is the reply's `src`. But if `src` names a client, the sender is
+        // the node that has printed the reply.
         let isFromNodeOrService = idsByAddress[reply.source] != nil
         let sender = isFromNodeOrService ? reply.source : plan.nodeNames[reply.nodeIndex]
         trafficLog.recordSend(
@@ -121,9 +127,11 @@ extension ProcessRun {
 
         switch plan.workload.check(reply.body, to: request.type) {
         case .ok:
+            // A reply that is far longer than needed is reported, but still counts.
             if reply.line.count > maxReplyLength {
                 reportLongReply(to: request, reply.nodeIndex, reply.line)
             }
+
             // A well-formed reply may still have been meant for another request.
             reportIfMismatched(reply, with: call)
             takeNextStep(after: reply, to: call, of: job)
@@ -196,7 +204,8 @@ extension ProcessRun {
             clientMessages[job.operation.number] = .reply(result, from: node)
             continueClient(after: job, isIndeterminate: false)
 
-            // Tell the simulation which broadcast values the result lists or acknowledges.
+            // Tell the simulation which values the result lists or acknowledges. Clients have added
+            // the numbers below `valueCount`, so anything else is left out.
             let values = plan.workload.values(shownBy: result, to: job.operation.action)
             simulation?.complete(
                 job.operation, showing: values.valueIDs(below: valueCount),
@@ -238,14 +247,17 @@ extension ProcessRun {
         }
     }
 
-    /// True if the operation changes nothing, so that it counts as failed without a valid reply.
+    /// True if the operation changes nothing, so that even a time-out leaves no doubt about its
+    /// effect.
     func isReadOnly(_ job: ClientTracker.Job) -> Bool {
         plan.workload.readOnlyTypes.contains(job.type)
     }
 
     /// Prepares a client's next operation: as a new process if this operation `isIndeterminate`,
-    /// and with another final read if needed. Must be called before the operation ends, because the
-    /// run ends with its last operation.
+    /// and with another final read if needed.
+    ///
+    /// Call it before the simulation is told the outcome. Otherwise the run could end with this
+    /// operation, before the next read is planned.
     func continueClient(after job: ClientTracker.Job, isIndeterminate: Bool) {
         // An operation that the user has ordered has no client that would continue.
         guard let client = job.clientIndex else { return }

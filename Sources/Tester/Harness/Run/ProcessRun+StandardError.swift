@@ -100,7 +100,8 @@ extension ProcessRun {
         let path = stderrPath(of: nodeIndex)
         let lastLines = StderrLines(endOf: path, length: Self.logPartLength).lines
 
-        // The tester may have appended the node's stack dump to the log.
+        // Count the bytes before those last lines. A stack dump that the tester has appended to the
+        // log does not count.
         let remainingLength = NodeLogs.lengthWithoutStacks(of: path) - Self.logPartLength
         guard remainingLength > 0 else { return ErrorLog(lastLines) }
 

@@ -185,7 +185,7 @@ extension ProcessRun {
         let text = reply.body["text"].map { ", \($0.summary)" } ?? ""
         let finding = "answered \(request.type) with error \((code ?? .null).summary)\(text)"
         let advice = effectOfError(code, on: job, isDefinite: isDefinite)
-        // The code is excused only in workloads with keys: key-value stores and logs.
+        // "Not the leader" is an excuse only in workloads with keys: key-value stores and logs.
         let isNotLeader = code == Self.notLeaderCode && mayRefuse && plan.workload.hasKeys
 
         if request.type == "commit_offsets" {

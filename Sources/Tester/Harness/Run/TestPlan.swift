@@ -97,9 +97,10 @@ package struct TestPlan: Sendable {
     /// True if the program is the node that this package builds.
     var runsOwnNode: Bool { program.hasSuffix("maelstrom-broadcast") }
 
-    /// True if the program is our node with a *protocol file*, a user's protocol in Python. The
-    /// node's time-outs rule out virtual time, and tracing its Python processes would only make it
-    /// too slow to pass.
+    /// True if the program is our node with a *protocol file*, a user's protocol in Python.
+    ///
+    /// Such a run uses real time, without tracing: the node's time-outs rule out virtual time, and
+    /// tracing its Python processes would only make it too slow to pass.
     package var runsProtocolFile: Bool {
         runsOwnNode && protocolArguments.contains { !Setting.isBuiltInProtocol($0) }
     }

@@ -13,12 +13,13 @@ import Synchronization
 /// Virtual time relies on *tracing* the nodes' system calls, which does not work for every program.
 /// The pool learns that from its runs:
 ///
-/// * Once a run has fallen back to real time, later batches count as real-time runs
-///   (`hasFallenBack`).
-/// * Once the nodes have got ready only without tracing, later runs start untraced
-///   (`reasonForRealTime`).
+/// * Once a run has had to fall back to real time, later batches start all their runs at once
+///   (`hasFallenBack`). That alone does not stop the tracing.
+/// * If a traced run fails and tracing may be to blame, an untraced *rerun* replaces it. If the
+///   nodes get ready in that rerun, later runs start untraced (`reasonForRealTime`).
 ///
-/// In a *low-priority* run, the nodes have a low scheduling priority.
+/// A run that a busy machine has spoiled gets a rerun too, unless it is a *low-priority* run, whose
+/// nodes have a low scheduling priority. Such a run is discarded.
 package final class TestPool: Sendable {
     /// The state that the threads share.
     private struct SharedState {
@@ -66,8 +67,8 @@ package final class TestPool: Sendable {
     private let mustPass: Bool
     private let shared = Mutex(SharedState())
 
-    /// Creates a pool whose results go into the folder `store`. If `mustPass` is true, a valid run
-    /// fails if it has an `Objection`, such as a deadlock.
+    /// Creates a pool whose results go into the folder `store`. If `mustPass` is true, a run with
+    /// correct replies still fails if it has another flaw (an `Objection`), such as a deadlock.
     package init(storingIn store: String, mustPass: Bool = false) {
         self.store = store
         self.mustPass = mustPass
@@ -114,7 +115,8 @@ package final class TestPool: Sendable {
         }
 
         let lateness = Self.waitMeasuringLateness(for: batch.threads)
-        // In virtual time all CPUs are busy, and each run measures its own lateness.
+        // In virtual time the pool itself keeps the CPUs busy, and each run measures its own
+        // lateness.
         return (batch.outcomes.withLock(\.self), isVirtualTime ? .zero : lateness)
     }
 
@@ -135,7 +137,7 @@ package final class TestPool: Sendable {
     }
 
     /// Runs a plan, and stores its outcome in the batch. If tracing or a busy machine may have
-    /// spoiled the result, starts a *rerun* in its place.
+    /// spoiled the result, starts a rerun in its place.
     private func perform(_ plan: TestPlan, at index: Int, of batch: Batch) {
         var plan = plan
         if let reason = reasonForRealTime { plan = plan.untraced(because: reason) }
@@ -147,10 +149,10 @@ package final class TestPool: Sendable {
             return
         }
 
-        // A low-priority run that a busy machine has spoiled is discarded, not repeated. Only a
-        // rerun that is due to tracing has a `reasonForRealTime`.
-        let wasMachineBusy = rerun.plan.reasonForRealTime == nil
-        if plan.isLowPriority && wasMachineBusy {
+        // If tracing is to blame, the rerun's plan gives the reason. Otherwise the machine was
+        // busy, and a low-priority run is discarded, not repeated.
+        let isTracingBlamed = rerun.plan.reasonForRealTime != nil
+        if plan.isLowPriority && !isTracingBlamed {
             shared.withLock { $0.wasBusy = true }
             return
         }
@@ -161,8 +163,8 @@ package final class TestPool: Sendable {
         }
     }
 
-    /// Waits in short pauses until `threads` have finished. Returns the p99 of the time by which
-    /// the pauses overran.
+    /// Waits in short pauses until `threads` have finished. Returns the 99th percentile of the
+    /// time by which the pauses overran.
     private static func waitMeasuringLateness(for threads: DispatchGroup) -> Duration {
         let pauseMilliseconds = 10
         var overruns: [Duration] = []
@@ -179,6 +181,7 @@ package final class TestPool: Sendable {
     }
 
     /// Runs `plan` to its end; nil if the run could not start, was stopped, or could not be stored.
+    /// If it could not start or be stored, the reason becomes the pool's `obstacle`.
     private func finishedRun(of plan: TestPlan, while shouldContinue: () -> Bool) -> TestRun? {
         do {
             let run = try TestRun(plan, storingIn: store)
@@ -188,22 +191,29 @@ package final class TestPool: Sendable {
             if let obstacle = run.store.failureMessage {
                 shared.withLock { $0.obstacle = obstacle }
             }
-            if run.record.isPartial || run.store.failure != nil { return nil }
+            let wasStopped = run.record.isPartial
+            if wasStopped || run.store.failure != nil { return nil }
 
-            let hasFallenBack = run.record.virtualTimeObstacle != nil
-            if hasFallenBack { shared.withLock { $0.hasFallenBack = true } }
-
-            // If the nodes got ready in an untraced rerun, later runs skip the traced attempt.
-            let wasAborted = run.record.failure != nil
-            if let reason = plan.reasonForRealTime, !wasAborted {
-                shared.withLock { $0.reasonForRealTime = reason }
-            }
+            noteNeedForRealTime(in: run, of: plan)
             return run
         } catch {
             shared.withLock {
                 $0.obstacle = TestRun.startFailureReason(for: error, plan, storingIn: store)
             }
             return nil
+        }
+    }
+
+    /// Remembers for later runs whether this finished run had to do without virtual time.
+    private func noteNeedForRealTime(in run: TestRun, of plan: TestPlan) {
+        let hasFallenBack = run.record.virtualTimeObstacle != nil
+        if hasFallenBack { shared.withLock { $0.hasFallenBack = true } }
+
+        // A plan has a reason if tracing was blamed for an earlier failure. If the untraced nodes
+        // could start and continue, later runs skip the traced attempt.
+        let wasAborted = run.record.failure != nil
+        if let reason = plan.reasonForRealTime, !wasAborted {
+            shared.withLock { $0.reasonForRealTime = reason }
         }
     }
 

@@ -9,8 +9,10 @@ import Workloads
 /// A *kind* of failure is a few words without the details of one run, such as `a wrong sum` or
 /// `no answer to any read`. Two runs fail in the same way if they share a kind.
 ///
-/// An *anomaly* is a wrong result that the checker finds in the clients' replies. A *mistake* is
-/// wrong behaviour that the tester finds in a node, such as a deadlock.
+/// The `verdict` is the one that the test tool Maelstrom would give. A run has one (`isJudged`) if
+/// it reached its end and no node exited. An *anomaly* is a wrong result that the checker finds in
+/// the clients' replies; it makes the run invalid if it `isForbidden`. A *mistake* is wrong
+/// behaviour that the tester finds in a node, such as a deadlock.
 extension TestRecord {
     /// The kind of failure of a program that does not even start.
     static let neverReadyKind = "nodes did not get ready"
@@ -25,9 +27,11 @@ extension TestRecord {
         if isAcceptedByMaelstrom { return [] }
 
         if wasAborted {
-            if eventCount == 0 { return [Self.neverReadyKind] }
+            let hasStarted = eventCount > 0
+            guard hasStarted else { return [Self.neverReadyKind] }
 
-            // Only a storm of messages aborts a run midway and still leaves a complete log.
+            // The tester aborts a run midway if the nodes send far too many messages. It also does
+            // if the log cannot be written, but such a run is not counted.
             return ["a message storm"]
         }
         if !nodeExits.isEmpty { return ["a node ended by itself"] }
@@ -43,8 +47,8 @@ extension TestRecord {
         return kinds.isEmpty ? ["no clear verdict"] : kinds.map { "\($0), no clear verdict" }
     }
 
-    /// Returns the checker's own kind of failure. For two likely causes, a more specific kind comes
-    /// first: `["a wrong sum (a change was written over)", "a wrong sum"]`.
+    /// Returns the checker's own kind of failure. Two mistakes, if they are its likely cause, put a
+    /// more specific kind first: `["a wrong sum (a change was written over)", "a wrong sum"]`.
     ///
     /// If the checker names no kind, returns the types of the anomalies that make the run invalid.
     private func failureKinds(foundByChecker findings: Findings) -> [String] {
@@ -61,7 +65,8 @@ extension TestRecord {
     /// The reason why the run does not pass, whatever Maelstrom's verdict is; nil if there is none.
     ///
     /// 1. The run has a `defect`: a clause that describes a proven fault of the program.
-    /// 2. The run is valid, but exceeds a limit, such as on latency, of a *challenge* (exercise).
+    /// 2. The run is valid, but is too slow or too costly for a *challenge*, an exercise with
+    ///    limits on latency and messages.
     var objection: TestPool.Objection? {
         if let defect { return TestPool.Objection(kind: kind(ofDefect: defect), text: defect) }
 
@@ -74,7 +79,8 @@ extension TestRecord {
             text: "the run exceeds limits of \(challengeNames)")
     }
 
-    /// Returns the kind of the mistake or observation whose text is `defect`, such as `deadlock`.
+    /// Returns the kind of `defect`, such as `deadlock`. The defect is the text of a mistake, or of
+    /// an *observation*, a fact that names no cause. If it is neither, the checker has found it.
     private func kind(ofDefect defect: String) -> String {
         if let mistake = mistakesToReport.first(where: { $0.clause == defect }) {
             return mistake.kind.rawValue.replacing("-", with: " ")
@@ -101,8 +107,9 @@ extension TestRecord {
         }
     }
 
-    /// True if the nodes fail by doing nothing, which a correct node may do early in a run: it may
-    /// wait for an election, or for its first batch. Shrinking then keeps the time limit.
+    /// True if the nodes fail by doing nothing: a type of request never succeeds, or they do not
+    /// replicate. Early in a run, a correct node may do the same while it waits for an election, or
+    /// for its first batch. So shrinking must not shorten such a run.
     ///
     /// This concerns `lin-kv` and transactions. The other workloads with shared data are judged by
     /// final reads, which follow a recovery period.
@@ -118,15 +125,17 @@ extension TestRecord {
         return hasUnansweredType || mistakesToReport.first?.kind == .noReplication
     }
 
-    /// True if the run had a disturbed schedule (*stress*) and took real time, although its program
-    /// could have run in virtual time, which skips idle periods. The run may have hit a race
-    /// condition that virtual time hides, so it is repeated in real time.
+    /// True if an attempt to reproduce this run must use real time, and not *virtual time*, which
+    /// skips idle periods and may hide a race condition.
+    ///
+    /// This holds for a run with a deliberately disturbed schedule (*stress*) that took real time,
+    /// unless it had only fallen back to real time, or was aborted.
     var isStressedInRealTime: Bool {
         let tookRealTime = skippedTime == .zero
         let wasForcedIntoRealTime = virtualTimeObstacle != nil
         return plan.isStressed && tookRealTime && !wasForcedIntoRealTime && !wasAborted
     }
 
-    /// True if the log that was read lacks its last line.
+    /// True if this record was read from a log that lacks its last line.
     package var isCutOff: Bool { lacksEndLine }
 }

@@ -64,7 +64,7 @@ package struct Judge: Sendable {
         var remark: ReplyMistake?
         for operation in operations where operation.outcome != .open {
             // A counter is judged by only the latest final read of each client. The other checkers
-            // get every operation at once.
+            // get each operation as soon as it ends.
             if operation.isFinal && workload.kind == .counter {
                 replaceFinalRead(with: operation)
             } else {
