@@ -4,11 +4,14 @@ import Harness
 
 /// The tester's judgement of a run as the dashboard shows it.
 ///
-/// An `Outcome` is a verdict such as `VALID` or `3d NOT PASSED`, with a reason and a status: kept
-/// (✓), broken (✗), or unmeasured (—), which here marks a result that is neither.
+/// An `Outcome` has a `word`, such as `VALID` or `3d NOT PASSED`, a reason, and one of three
+/// statuses: `kept` (✓), `broken` (✗), or `unmeasured` (—), which here means "neither".
 ///
-/// *Valid* is the verdict of the Maelstrom test suite. A valid run may still exceed the limits of a
-/// *challenge* (an exercise such as `3d`), or have a `defect`: proof that the nodes are broken.
+/// *Valid* is the verdict of the Maelstrom test suite. A valid run may still have these flaws:
+///
+/// - `exceededLimits`: it is too slow or too costly for a *challenge*, an exercise such as `3d`.
+/// - `toleratedMistake`: a mistake that Maelstrom accepts, such as `3 of 50 requests had no
+///   answer`. If the mistake proves that the nodes are broken, it is also the `defect`.
 extension Judgement {
     /// The verdict with its reason.
     var outcome: Outcome {
@@ -26,25 +29,30 @@ extension Judgement {
         return isFlawless ? .kept : .unmeasured
     }
 
-    /// The outcome in the run's own challenge or, if it has none, in each challenge whose limits
-    /// are meant for such a run. It is empty unless the run is valid.
+    /// The outcome in the challenge for which the user has started the run. Without such a
+    /// challenge, one outcome for each challenge whose limits are meant for the run's cluster and
+    /// load. Empty unless the run is valid.
     var challengeOutcomes: [Outcome] {
         guard let isValid, isValid else { return [] }
         return decisiveResults.map(challengeOutcome)
     }
 
-    /// Returns the outcome in one challenge. A `toleratedMistake`, which Maelstrom accepts,
-    /// replaces the reason if the nodes have a defect, or if the run has passed.
+    /// Returns the outcome in one challenge, amended for a `toleratedMistake`.
     private func challengeOutcome(of result: ChallengeResult) -> Outcome {
         let outcome = Outcome(result)
         guard let toleratedMistake else { return outcome }
 
-        // A run can pass by Maelstrom's rules without solving the task; show that caveat.
-        let areNodesBroken = defect != nil
-        if areNodesBroken { return Outcome(outcome.word, "\(toleratedMistake).", .broken) }
+        // A defect replaces any other reason, and gets a ✗.
+        let isMistakeADefect = defect != nil
+        if isMistakeADefect { return Outcome(outcome.word, "\(toleratedMistake).", .broken) }
+
+        // A lesser mistake leaves a pass standing, but with a caveat in place of the ✓:
+        // `3b PASSED  but 3 of 50 requests had no answer.`
         if result.overallVerdict == .passed {
             return Outcome(outcome.word, "but \(toleratedMistake).", .unmeasured)
         }
+
+        // A run that has not passed keeps the reason for that.
         return outcome
     }
 }

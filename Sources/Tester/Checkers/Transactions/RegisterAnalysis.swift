@@ -47,7 +47,7 @@ struct RegisterAnalysis {
 
     /// The transaction that wrote each version, or `noWriter`.
     private(set) var writers: [Int32]
-    /// True for each version that its transaction did not overwrite itself.
+    /// True for each *final* version: one that its own transaction did not overwrite.
     private var areFinal: [Bool]
     private(set) var reads: [ValueRead] = []
     private var nilReads: [NilRead] = []
@@ -92,14 +92,14 @@ struct RegisterAnalysis {
             for write in writes {
                 latestVersionOfKey[Int(write.key)] = write.version
 
-                // A value may be written again if one of the two transactions failed. A failed
-                // transaction does not replace a writer that may have committed.
+                // The version may have been written before. Then:
+                // - If the earlier writer failed, this transaction replaces it.
+                // - If only this transaction failed, the earlier one stays the writer.
+                // - If neither failed, the history cannot be judged.
                 let earlierWriter = writers[Int(write.version)]
-                let mayBeCommittedAlready =
-                    earlierWriter != Self.noWriter
-                    && log[transaction: earlierWriter].mayHaveCommitted
-                if mayBeCommittedAlready && !transaction.mayHaveCommitted { continue }
-                if mayBeCommittedAlready {
+                if earlierWriter != Self.noWriter, log[transaction: earlierWriter].mayHaveCommitted
+                {
+                    guard transaction.mayHaveCommitted else { continue }
                     anomalies.obstacle = log.duplicateWriteReason(of: write.version)
                 }
                 writers[Int(write.version)] = Int32(number)
@@ -113,7 +113,8 @@ struct RegisterAnalysis {
         }
     }
 
-    /// Returns the transaction whose last write to a key made `version`; nil unless it succeeded.
+    /// Returns the transaction that wrote `version`; nil unless that transaction succeeded and the
+    /// version is final.
     func successfulWriter(of version: Int32) -> Int32? {
         let writer = writers[Int(version)]
         guard writer != Self.noWriter, areFinal[Int(version)] else { return nil }
@@ -122,10 +123,19 @@ struct RegisterAnalysis {
 
     // MARK: Within transactions
 
-    /// A transaction's knowledge of a key, after some of its steps.
+    /// A transaction's knowledge of a key, after some of its steps. In the table, a dash is an
+    /// empty optional, and `null` is the nil version:
+    ///
+    ///     steps so far          expected   firstRead   externalRead
+    ///     read 3                3          3           3
+    ///     read 3, write 4       4          3           3
+    ///     write 4, read 4       4          4           –
+    ///     read null             –          null        null
+    ///     read null, write 4    4          null        null
+    ///
+    /// Nothing is expected after `read null`: if a transaction begins by reading the nil version,
+    /// Maelstrom lets any value follow.
     private struct KeyState {
-        // In these optionals, `nil` means "none". It differs from `TransactionLog.nilVersion`.
-
         /// The version that the transaction must see next; nil if it may see any.
         private(set) var expected: Int32?
         /// The version of the first read, even if it follows a write. Lost updates rest on it.
@@ -136,17 +146,17 @@ struct RegisterAnalysis {
         /// True if a write has followed the first read.
         var hasUpdated = false
 
-        /// True if the steps so far are reads of the nil version.
+        /// True if all steps so far are reads of the nil version, as in the row `read null`.
         var hasOnlyReadNil: Bool { firstRead == TransactionLog.nilVersion && expected == nil }
 
         mutating func record(read: TransactionLog.Step) {
             if firstRead == nil { firstRead = read.version }
             if externalRead == nil, !hasWritten { externalRead = read.version }
 
-            // The next read must agree with this one. But if a transaction begins by reading the
-            // nil version, Maelstrom lets any value follow.
-            let isLeadingNilRead = !read.hasVersion && expected == nil
-            if !isLeadingNilRead { expected = read.version }
+            // The next read must agree with this one, except in the row `read null`.
+            let isNilRead = !read.hasVersion
+            let staysUnconstrained = isNilRead && expected == nil
+            if !staysUnconstrained { expected = read.version }
         }
 
         mutating func record(write: TransactionLog.Step) {
@@ -197,7 +207,7 @@ struct RegisterAnalysis {
         if let expected = state.expected, expected != read.version {
             anomalies.addInternalAnomaly(read, in: reader)
         }
-        // The nil version has no writer to check.
+        // A read of the nil version (`hasVersion` is false) has no writer to check.
         guard read.hasVersion else { return }
 
         // Reading null and then 3 is no anomaly for Maelstrom, so it only gets a note.
@@ -240,10 +250,10 @@ struct RegisterAnalysis {
                 } else {
                     nilReads.append(NilRead(key: step.key, transaction: transaction))
                 }
-            } else if areFinal[Int(step.version)], let seen = states[step.key]?.externalRead,
-                seen != TransactionLog.nilVersion
-            {
+            } else if areFinal[Int(step.version)] {
                 // The nil version needs no edge: see `addDependenciesOfNilReads`.
+                guard let seen = states[step.key]?.externalRead, seen != TransactionLog.nilVersion
+                else { continue }
                 versionEdges.append(VersionEdge(from: seen, to: step.version))
             }
         }
@@ -264,7 +274,8 @@ struct RegisterAnalysis {
         return Adjacency(nodeCount: log.versions.count, edges: edges)
     }
 
-    /// Reports each key whose versions form a cycle, and removes all its version edges.
+    /// Reports each key whose versions form a cycle, and removes all its version edges. For
+    /// example, one transaction reads 3 and writes 4, and another reads 4 and writes 3.
     private mutating func dropCyclicVersionOrders() {
         // The edge 3 → 3 of `[["r", 1, 3], ["w", 1, 3]]` does not count as a cycle here.
         let graph = versionGraph(of: versionEdges.filter { $0.from != $0.to })
@@ -299,6 +310,7 @@ struct RegisterAnalysis {
 
     /// Orders the writer and the readers of each version before the writers of its successors.
     private mutating func addDependenciesOfVersionEdges() {
+        // A `GroupedLists` is a table: `readsOfVersions[v]` lists the reads of the version `v`.
         let readsOfVersions = GroupedLists(reads, count: log.versions.count) { $0.version }
         let edgesFromVersions = GroupedLists(versionEdges, count: log.versions.count) { $0.from }
         for version in 0..<Int32(log.versions.count) {
@@ -324,6 +336,7 @@ struct RegisterAnalysis {
         }
     }
 
+    /// Pairs each version with its `successfulWriter`, and leaves out the versions that have none.
     private func successfulWrites(of versions: [Int32]) -> [TransactionLog.Write] {
         versions.compactMap { version in
             guard let writer = successfulWriter(of: version) else { return nil }

@@ -69,7 +69,8 @@ extension TestRun {
     package var rerun: Rerun? {
         guard let rerun = rerunWithoutTracing ?? rerunForLimits else { return nil }
 
-        // Our node can keep its values on disk. It must not find those of the first run.
+        // This package's own node, `maelstrom-broadcast`, can keep its values on disk. It must not
+        // find those of the first run.
         let plan = rerun.plan.usingDataSubfolder("again")
         return Rerun(plan: plan, cause: rerun.cause, followsRealTime: !record.plan.usesVirtualTime)
     }

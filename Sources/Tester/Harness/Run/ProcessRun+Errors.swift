@@ -3,6 +3,10 @@ import Maelstrom
 
 /// Reports programs and threads that have ended, with the error that they printed to standard
 /// error: "n0 ended with KeyError: 'echo' (line 9 of node.py)".
+///
+/// Each *node* is a program under test, and its *log* is the file with its standard error. A report
+/// has a *finding*, which is the words after the node's name, the lines that show it (*evidence*),
+/// and advice on how to fix it.
 extension ProcessRun {
     /// The bytes at the end of a log that are searched for the errors of threads.
     private static let threadErrorSearchLength: Int64 = 1 << 20
@@ -14,6 +18,8 @@ extension ProcessRun {
     private static let endsUnrelatedToErrors: [Termination] = [
         .exited(status: 0), .killed(signal: 9), .killed(signal: 11),
     ]
+    /// The advice for an exit whose cause is unknown.
+    private static let ruleAgainstExits = "A node must run until it is killed."
 
     /// Returns the path of a node's standard error log.
     func stderrPath(of nodeIndex: Int) -> String {
@@ -46,60 +52,64 @@ extension ProcessRun {
 
     /// Reports that a program has exited, or could not be restarted. `end` says how, as in
     /// `ended with status 1`.
-    ///
-    /// The advice is the first of these that applies:
-    ///
-    /// 1. While the nodes start: the program's file has a flaw, such as being empty.
-    /// 2. While the nodes start: the program could not find a file whose path may be relative.
-    /// 3. The program's last error says that it does not know the type of a reply.
-    /// 4. The general rule that a node must not end.
     func reportExit(of nodeIndex: Int, _ end: String) {
-        let rule = "A node must run until it is killed."
-
         // A program that could not be restarted has neither a termination nor a log to examine.
         guard let termination = programs[nodeIndex]?.termination else {
-            report(.ended, nodeIndex, end, advice: rule)
+            report(.ended, nodeIndex, end, advice: Self.ruleAgainstExits)
             return
         }
 
         let log = ErrorLog(errorLines(of: nodeIndex, length: Self.exitErrorSearchLength).lines)
 
-        // Advice 1.
+        // While the nodes start, a flaw of the program's file, such as being empty, explains the
+        // exit. The text of the flaw includes advice.
         if state == .starting, let flaw = programFileCheck.flaw {
             let lastLines = log.lines.suffix(2).joined(separator: "\n")
             report(.ended, nodeIndex, end, evidence: [lastLines], advice: flaw)
             return
         }
 
-        // Begin with advice 4. The later steps overwrite it, so they come in reverse order.
-        // `finding` is the text after the node's name.
         let arrivals = trafficLog.arrivals(at: plan.nodeNames[nodeIndex])
         var finding = end
-        var evidence = arrivals.last.map { ["the last message delivered to it: \($0.line)"] } ?? []
-        var advice = (log.lines.isEmpty ? "It printed nothing to standard error. " : "") + rule
+        var unknownReply: TrafficLog.Message?
 
-        // Name the error at the end of the log, if there is one. It is a crash if the runtime has
-        // reported it as uncaught, and has exited accordingly.
+        // If the log ends with an error or a warning (`finalEntry`), the finding names it. It is a
+        // crash if the runtime has reported it as uncaught, and has exited accordingly.
         if let entry = log.finalEntry, !Self.endsUnrelatedToErrors.contains(termination) {
             let error = log.error(of: entry)
             let hasCrashed = log.isCrashReport(entry, before: termination)
             finding = hasCrashed ? "ended with \(error)" : "\(end) after it printed \(error)"
 
-            // Advice 3.
             let errorText = String(log.lines[entry.errorLineIndex]) + error.message
-            if let reply = Self.unknownReply(namedBy: errorText, among: arrivals) {
-                evidence = ["the last \(reply.type) delivered to it: \(reply.line)"]
-                advice = "Nodes get replies to what they send: handle \(reply.type), or ignore it."
-            }
+            unknownReply = Self.unknownReply(namedBy: errorText, among: arrivals)
         }
 
-        // Advice 2.
+        var evidence: [String] = []
+        if let unknownReply {
+            evidence = ["the last \(unknownReply.type) delivered to it: \(unknownReply.line)"]
+        } else if let lastArrival = arrivals.last {
+            evidence = ["the last message delivered to it: \(lastArrival.line)"]
+        }
+
+        let advice = adviceOnExit(log: log, unknownReply: unknownReply)
+        report(.ended, nodeIndex, finding, evidence: evidence, advice: advice)
+    }
+
+    /// Returns the most specific advice for a program that has exited. `unknownReply` is a reply
+    /// whose type the program's last error calls unknown.
+    private func adviceOnExit(log: ErrorLog, unknownReply: TrafficLog.Message?) -> String {
         if state == .starting, missesRelativePath(in: log) {
-            advice =
+            return
                 "As in Maelstrom, nodes run in \(LocalMachine.workingFolder), so that is the working "
                 + "directory in which relative paths are looked up."
         }
-        report(.ended, nodeIndex, finding, evidence: evidence, advice: advice)
+        if let unknownReply {
+            return "Nodes get replies to what they send: handle \(unknownReply.type), or ignore it."
+        }
+        if log.lines.isEmpty {
+            return "It printed nothing to standard error. " + Self.ruleAgainstExits
+        }
+        return Self.ruleAgainstExits
     }
 
     /// Returns true if the log ends with a missing file whose path may be relative, as in
@@ -110,7 +120,8 @@ extension ProcessRun {
         return file.mayBeRelative(among: plan.arguments)
     }
 
-    /// Returns the last reply to the node whose type `error` calls unknown; nil if there is none.
+    /// Returns the last reply whose type the text `error` calls unknown; nil if there is none.
+    /// `arrivals` are the messages that have reached the node.
     ///
     /// * Symptom: an error such as `unknown message broadcast_ok`, or `KeyError: 'broadcast_ok'`.
     /// * Evidence: a reply of that type has arrived at the node.

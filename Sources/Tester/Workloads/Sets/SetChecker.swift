@@ -40,6 +40,7 @@ struct SetChecker: HistoryChecker {
     private struct ValueState: Sendable {
         /// The request to add the value; nil if the request has not ended yet.
         var addition: Step?
+        /// The earliest end of a successful addition of the value, or of a read that has it.
         var knownSince: Moment?
         /// The last settled reads, by invocation, without the value and with it.
         var lastAbsent: Step?
@@ -98,9 +99,11 @@ struct SetChecker: HistoryChecker {
     private mutating func recordAddition(_ operation: HistoryOperation, _ step: Step) {
         additionName = operation.function
 
-        // Keep the limit ahead of the number of values, so that consecutive ones need no interning.
-        // Interned IDs count from the limit, so it is fixed once there is one.
-        if interned.values.isEmpty, 2 * states.count > directIDLimit { directIDLimit *= 2 }
+        // Keep the limit well above the number of values, so that 0, 1, 2 … need no interning.
+        // Interned IDs count from the limit, so it must not move once a value is interned.
+        let canLimitMove = interned.values.isEmpty
+        let isLimitHalfUsed = 2 * states.count > directIDLimit
+        if canLimitMove && isLimitHalfUsed { directIDLimit *= 2 }
 
         let id = id(of: operation.request)
         states[id, default: ValueState()].addition = step
@@ -111,37 +114,48 @@ struct SetChecker: HistoryChecker {
         if operation.outcome == .ok { markKnown(id, at: step.end) }
     }
 
-    /// Records a successful read. Returns a mistake if it lists a value that was never added, or
-    /// else if it lists a value twice.
+    /// Records a successful read. Returns a mistake if it lists a value that nobody added, or else
+    /// if it lists a value twice.
+    ///
+    /// A read may show a value whose addition is still open, and so not yet in `addedValues`. Live
+    /// clients add 0, 1, 2 …, with an entry for each. So in a read that ends after 40 entries, the
+    /// numbers 0 to 39 are *plausible*, and count as added.
     private mutating func recordRead(_ operation: HistoryOperation, _ step: Step) -> ReplyMistake? {
-        // A read may show a value whose addition is still open, and so not yet in `addedValues`.
-        // Live clients add 0, 1, 2 …, with an entry for each. So after 40 entries, the numbers 0 to
-        // 39 are *plausible*: they may have been added.
-        let entryCount = step.end.index
-        let plausibleIDLimit = min(entryCount, directIDLimit)
-
-        // A read may come *compact*: as a set of IDs, in place of a JSON list. A set has no
-        // duplicates, so if all its values are plausible, nothing is wrong.
-        let compact = operation.compactReadValues as? ValueSet
-        if let compact, compact.count(below: plausibleIDLimit) == compact.count {
-            keep(Read(step: step, values: compact))
-            return nil
+        // To save time, a read may come as a `ValueSet` of numbers, in place of a JSON list.
+        guard let numbers = operation.compactReadValues as? ValueSet else {
+            return recordRead(listing: operation.result.arrayOrEmpty, step)
         }
 
-        let elements = compact?.map { JSONValue($0.index) } ?? operation.result.arrayOrEmpty
+        // Such a set has no duplicates. If all its numbers are plausible and are their own IDs, it
+        // is kept as it is.
+        if numbers.count(below: plausibleIDLimit(for: step)) == numbers.count {
+            keep(Read(step: step, values: numbers))
+            return nil
+        }
+        return recordRead(listing: numbers.map { JSONValue($0.index) }, step)
+    }
+
+    /// Returns the limit below which a number is both plausible in `read` and its own ID.
+    private func plausibleIDLimit(for read: Step) -> Int { min(read.end.index, directIDLimit) }
+
+    /// Does the work of `recordRead` by looking at each of the read's `elements`.
+    private mutating func recordRead(listing elements: [JSONValue], _ step: Step) -> ReplyMistake? {
+        let plausibleNumbers = 0..<step.end.index
+        let plausibleIDLimit = plausibleIDLimit(for: step)
+
         var values = ValueSet()
         var firstRepeated: JSONValue?
         var firstUnexpected: JSONValue?
         for element in elements {
             let id = id(of: element)
-            let isPlausibleID = id.index < plausibleIDLimit
-            // The last test finds plausible numbers from `directIDLimit` on, whose IDs do not show
-            // their size.
-            let mayHaveBeenAdded =
-                isPlausibleID || addedValues.contains(id)
-                || (0..<entryCount).contains(element.integer ?? -1)
-            if !mayHaveBeenAdded { firstUnexpected = firstUnexpected ?? element }
-            if !values.insert(id) { firstRepeated = firstRepeated ?? element }
+            // The first test is only a shortcut for the last, which needs the element's number.
+            let countsAsAdded =
+                id.index < plausibleIDLimit || addedValues.contains(id)
+                || plausibleNumbers.contains(element.integer ?? -1)
+            if !countsAsAdded { firstUnexpected = firstUnexpected ?? element }
+
+            let isNew = values.insert(id)
+            if !isNew { firstRepeated = firstRepeated ?? element }
         }
         keep(Read(step: step, values: values))
         if firstRepeated != nil { duplicateReadCount += 1 }
@@ -180,7 +194,8 @@ struct SetChecker: HistoryChecker {
 
         // Each value needs only the last read without it and the last read with it. So visit the
         // reads from last to first. A value leaves `seekingLastAbsent` at the first visited read
-        // that lacks it, and `seekingLastPresent` at the first that has it.
+        // that lacks it, and `seekingLastPresent` at the first that has it. A read that was settled
+        // earlier may have been invoked later, so `replace(ifOlderThan:)` compares the two.
         var seekingLastAbsent = addedValues
         var seekingLastPresent = knownValues
         for read in oldReads.sorted(by: { $0.step.begin.index > $1.step.begin.index }) {
@@ -236,9 +251,11 @@ struct SetChecker: HistoryChecker {
             let lastAbsentIndex = state.lastAbsent?.begin.index ?? -1
             let lastPresentIndex = state.lastPresent?.begin.index ?? -1
             if lastAbsentIndex < lastPresentIndex {
+                // Stable: a read has the value, and no later read lacks it.
                 let latency = Self.milliseconds(from: state.knownSince, to: state.lastAbsent)
                 result.stableLatencies.append(latency)
             } else if let knownSince = state.knownSince, knownSince.index < lastAbsentIndex {
+                // Lost: the last read lacks the value, although it was known before.
                 let latency = Self.milliseconds(from: knownSince, to: state.lastPresent)
                 result.lost.append(id)
                 result.lostLatencies.append(latency)
@@ -251,7 +268,8 @@ struct SetChecker: HistoryChecker {
         return result
     }
 
-    /// Returns the time until the invocation of a read; 0 if it came earlier, or if either is nil.
+    /// Returns the time from `known` until `read` was invoked; 0 if the read was invoked first, or
+    /// if either is nil.
     private static func milliseconds(from known: Moment?, to read: Step?) -> Int {
         guard let known, let read else { return 0 }
         // As in the log, times have microsecond resolution.
@@ -272,8 +290,9 @@ struct SetChecker: HistoryChecker {
             findings.failureKind = "lost values"
             findings.reason = summary
             findings.firstLost = value(of: firstLost).integer
-            // The anomaly is not certain, because a later read could still show the values. It has
-            // no advice, because the fix depends on the messages between nodes.
+            // An `Anomaly` is a kind of misbehaviour with the lines that show it. This one is not
+            // certain, because a later read could still show the values. It has no advice, because
+            // the fix depends on the messages between nodes.
             findings.anomalies = [
                 Anomaly(
                     "lost", count: values.lost.count, summary: summary,
