@@ -26,7 +26,8 @@ extension Scenario {
         }
 
         // A cut of the links `n0-n9|*` isolates each of the ten nodes, although the user may have
-        // meant a partition into two sides. A fault with a percentage of nodes gets no such note.
+        // meant a partition into two sides. The note advises `partition n0-n9`. It is left out for
+        // a cut such as `20%|*`; `partition` takes no percentage.
         let faultsWithoutPercentage = faults.filter { $0.share == nil }
         warnings += faultsWithoutPercentage.compactMap { $0.fault.isolationNote(in: self) }
 

@@ -1,11 +1,14 @@
 import ArgumentParser
 package import Engine
 
-/// Converts the commands of a running cluster to and from the text that a session stores, such as
-/// `heap`, `loss 0.3 *|*` or `broadcast n4`. The text has the grammar of `Command`.
+/// Converts the commands of a running cluster to and from text, such as `latency 50ms`,
+/// `loss 0.3 *|*` or `broadcast n4`. A *session*, a saved run with its commands, stores this text.
 ///
 /// Both directions need the *scenario*, the set of all settings, that is in force at that moment,
 /// because the text of a change names only some settings, and leaves the others as they are.
+///
+/// A *change* (`LiveChange`) replaces a whole group of settings: it carries the loss too, even if
+/// only the latency is new. An `overlay` is a topology.
 extension LiveCommand {
     private typealias SettingWithValue = (setting: Setting, value: SettingValue)
 
@@ -14,14 +17,16 @@ extension LiveCommand {
     /// Returns the command as text.
     ///
     /// `scenario` is the one before the command. For a change of settings, `typedSettings` are the
-    /// names that the user gave, which the text keeps if they are enough.
+    /// names that the user gave, which the text keeps if they describe the whole change.
     package func line(over scenario: Scenario, typedSettings: [String] = []) -> String {
         let line = lineWithNumberedNodes(over: scenario, typedSettings: typedSettings)
 
-        // The text calls nodes `n0`, `n1` and so on. If a graph has its own node called `n1`, that
-        // could be misread, and the nodes' names are used instead. A change needs no such step:
-        // settings have no nodes, and `commandText(changingTo:)` has done it for an edit of links.
+        // The text of a change is final: settings name no nodes, and an edit such as `link n0 n5`
+        // comes from `commandText(changingTo:)`, which avoids ambiguous nodes itself.
         if case .change = self { return line }
+
+        // The text calls the first node `n0`, the second `n1`, and so on. If the graph calls its
+        // first node `n1`, that would be misread, so the graph's names are written instead.
         return scenario.disambiguatingNodeNames(line)
     }
 
@@ -41,8 +46,8 @@ extension LiveCommand {
 
     /// Returns the text of a change, such as `latency 50ms`.
     ///
-    /// A change *covers* a whole group of settings: it carries the loss too, even if only the
-    /// latency is new. The text names the first of these choices that is parsed as the same change:
+    /// The text need not name the change's whole group of settings. It names the first of these
+    /// choices that is read back as the same change:
     ///
     /// 1. The settings that the user typed.
     /// 2. `gossip-mode` alone, if it is the first setting that differs from `scenario`. A command
@@ -53,12 +58,12 @@ extension LiveCommand {
     private static func line(
         of change: LiveChange, over scenario: Scenario, naming typedSettings: [String]
     ) -> String {
-        // An overlay is a topology. Its text is a name such as `heap`, or an edit of a link.
+        // The text of a topology is a name such as `heap`, or an edit such as `link n0 n5`.
         if let overlay = change.overlay { return scenario.commandText(changingTo: overlay) }
 
-        let covered = change.settings
-        let typed = covered.filter { typedSettings.contains($0.setting.name) }
-        let differing = covered.filter { $0.value != $0.setting.value(scenario) }
+        let group = change.settings
+        let typed = group.filter { typedSettings.contains($0.setting.name) }
+        let differing = group.filter { $0.value != $0.setting.value(scenario) }
         let gossipModeAlone = differing.prefix(1).filter { $0.setting.name == "gossip-mode" }
 
         for settings in [typed, gossipModeAlone, differing] {
@@ -67,12 +72,21 @@ extension LiveCommand {
             if (try? LiveCommand(line: line, over: scenario)) == .change(change) { return line }
         }
 
-        // Some settings reset others, so name the whole group. Only `batch-clock` is left out if it
-        // is unchanged: sessions that were saved before that setting existed lack it, and their
-        // text must still equal this text.
+        // Some settings reset others, which must then be named too, even if they are unchanged.
+        return text(ofWholeGroup: group, over: scenario)
+    }
+
+    /// Returns the text that names all settings of `group`, except an unchanged `batch-clock`.
+    ///
+    /// A replay writes a stored session again, and compares the two texts. A session that was saved
+    /// before `batch-clock` existed would fail that comparison if the new text named the setting.
+    private static func text(ofWholeGroup group: [SettingWithValue], over scenario: Scenario)
+        -> String
+    {
         let clock = Setting.batchClock
-        let named = covered.filter {
-            $0.setting.name != clock.name || $0.value != clock.value(scenario)
+        let named = group.filter { setting, value in
+            let isUnchangedClock = setting.name == clock.name && value == clock.value(scenario)
+            return !isUnchangedClock
         }
         return text(of: named)
     }
@@ -117,9 +131,10 @@ extension LiveCommand {
         // An edit of the topology, such as `link n0 n24`.
         case .edit(let edited):
             try checkNodeCount(of: edited, after: line, over: scenario)
-            // A command does not keep the seed with which this run draws a random topology.
+            // A random topology is drawn with the seed of the run, which is no part of a command.
             return [.change(.overlay(edited.overlay.withDefaultSeed))]
 
+        // Settings as options: `["--rate", "5"]` for the line `rate 5`.
         case .settings(let arguments):
             let settings = effect.namedSettings
             try checkCanChangeWhileRunning(settings)
@@ -141,12 +156,16 @@ extension LiveCommand {
         return changes
     }
 
-    /// Throws a `ValidationError` if one of the `settings` is fixed for the whole run. The settings
-    /// of the clients' pace (`rest`, `value-interval`) are fixed only for a user who types them;
-    /// the commands of a session may change them.
+    /// Throws a `ValidationError` if one of the `settings` is fixed for the whole run.
     private static func checkCanChangeWhileRunning(_ settings: [Setting]) throws {
-        guard let fixed = settings.first(where: { !$0.canChangeWhileRunning && !$0.changesPace })
-        else { return }
+        // The *pace* (`rest`, `value-interval`) is the schedule by which clients broadcast. It
+        // lacks `canChangeWhileRunning`, so that the dashboard begins a new run for it. But a
+        // script or a session may change it in a running cluster, so it is accepted here.
+        func isChangeable(_ setting: Setting) -> Bool {
+            setting.canChangeWhileRunning || setting.changesPace
+        }
+
+        guard let fixed = settings.first(where: { !isChangeable($0) }) else { return }
         throw ValidationError(
             "'\(fixed.name)' cannot change while the cluster runs: give it as the option "
                 + "'--\(fixed.name)'")

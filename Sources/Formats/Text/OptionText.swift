@@ -5,8 +5,8 @@ package import Engine
 ///
 /// They throw a `ValidationError` that says what is expected; the argument parser adds the name of
 /// the option. They build on `count`, `ratio` and `timeSpan` in `OptionText+Quantities.swift`,
-/// which read many spellings of a number, and return nil for invalid text. Our programs write only
-/// the spellings that all their releases can read.
+/// which read many spellings of a number, and return nil for invalid text. The variety is for
+/// users: when our programs write an option, they keep to spellings that all releases can read.
 package enum OptionText {
     /// The longest duration that options accept, so that sums of microseconds cannot overflow.
     static let longestSpan = TimeSpan.seconds(1_000_000)

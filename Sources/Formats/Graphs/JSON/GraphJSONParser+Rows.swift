@@ -170,7 +170,8 @@ extension GraphJSONParser {
                     + #"[["a", "b"], ["b", "c"]] or {"a": ["b"], "b": ["a"]}"#, at: table)
         }
 
-        // A typical matrix was proven earlier. Any other square needs '--topology-format matrix'.
+        // A *typical* matrix, such as one of only 0s and 1s, was proven by rule 2 of
+        // `detectFormat`. Any other square needs '--topology-format matrix'.
         if fitting == [.matrix] {
             throw makeError(
                 "the rows are no links of two nodes, and no typical matrix: write "

@@ -1,7 +1,7 @@
 /// Recognizes and reads an edge list with arrows between its nodes, such as `a -> b` or `a -- b`.
 ///
-/// Each arrow is a field of its own, and a key of `arrows`. `row[i]` is field i, or empty if the
-/// row is shorter.
+/// Each arrow is a field of its own, and a key of `arrows`; even a lone `-` counts as an arrow.
+/// `row[i]` is field i, or empty if the row is shorter.
 extension EdgeListParser {
     /// True if one of the first three rows has an arrow as its second field: `a -> b`.
     var hasArrows: Bool {

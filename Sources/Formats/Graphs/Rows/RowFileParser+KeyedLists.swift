@@ -1,9 +1,13 @@
 import JSON
 
-/// The rules that tell neighbour lists with a symbol after each node from similar text.
+/// The rules that tell neighbour lists such as `a: b, c` from similar text.
 ///
-/// `a: b, c` lists the neighbours of `a`, which is the *key* of its line. `KeyedLists` reads such
-/// lines. But the notation also fits the setting `port: 80`, the single link `a -> b`, and JSON.
+/// In `a: b, c`, the node `a` is the *key*, and `b` and `c` are its neighbours. The *sign* after
+/// the key may also be `=` or an arrow, or be missing before a bracket: `a [b, c]`. A *chained
+/// arrow* is a further arrow in the line, as in `a -> b -> c` or `a: b -> c`.
+///
+/// `KeyedLists` reads such lines. But the notation also fits the setting `port: 80`, the single
+/// link `a -> b`, and JSON.
 extension RowFileParser {
     /// Returns true if `bytes`, which begin like JSON, are lists in the notation of a programming
     /// language, such as `{0: [1], 1: [0]}` or `[(0, 1), (1, 2)]`. Returns false for JSON, with or
@@ -17,13 +21,14 @@ extension RowFileParser {
         if !isDictionary { return BracketedRows.rows(in: bytes) != nil }
 
         // JSON has its keys in double quotes, whereas Python prints {'a': …} or {0: …}.
-        let firstAfterBrace = bytes.dropFirst().first { $0 > UInt8(ascii: " ") }
-        let hasNonJSONKey = firstAfterBrace?.ascii != "\""
+        let firstNonBlankAfterBrace = bytes.dropFirst().first { $0 > UInt8(ascii: " ") }
+        let hasNonJSONKey = firstNonBlankAfterBrace?.ascii != "\""
 
-        // If the text cannot be read as lists either, the first key alone decides.
+        // If the text cannot be read as lists either, it is JSON if its first key looks like JSON.
         guard let keyed = try? KeyedLists(bytes) else { return hasNonJSONKey }
 
-        // {0: [1], 1: [0]} has a list for every node, which decides whatever the keys look like.
+        // If every node has a list, as in {0: [1], 1: [0]}, the text is lists, even if its keys
+        // are in double quotes.
         let graph = NeighborListGraph(keyed.lists)
         if graph.hasListForEveryNode && graph.linkCount > 0 { return true }
 
@@ -36,35 +41,36 @@ extension RowFileParser {
     /// as a table, such as one link per row. Throws if it is neither. `graph` is the graph that the
     /// lines give as lists.
     ///
-    /// The first rule that applies decides. In the examples, a slash stands for a line break.
+    /// The first rule that applies decides. In the examples, a slash stands for a line break. A
+    /// *repetition* is a node with two lists, or twice in one list.
     static func areNeighborLists(
         _ keyed: KeyedLists, graph: NeighborListGraph
     ) throws(GraphFileError) -> Bool {
         // 1. Lists, if each link is at both ends and a node has several: `a: b c / b: a / c: a`.
-        // A *repetition* is a node with two lists, or twice in one list.
         if graph.isSymmetric && graph.maximumDegree > 1 && !graph.hasRepetitions { return true }
 
-        // 2. A table, if arrows follow the nodes, and the lines may be single links (`a -> b`) or
-        // paths (`a -> b -> c`). Only `a -> b, c` or `a -> [b c]` would be the notation of a list.
-        guard keyed.hasListNotation else { return false }
+        // 2. A table, if the sign is an arrow, and the lines may be single links (`a -> b`) or
+        // paths (`a -> b -> c`). The lines `a -> b, c`, `a -> [b c]` and `a: b` pass this rule.
+        let mayBeLinksWithArrows = !keyed.hasListNotation
+        if mayBeLinksWithArrows { return false }
 
-        // 3. A table, if a line without a colon after its key may be a path: `a = b -> c`.
+        // 3. A table, if a line has a chained arrow, and the sign is no colon: `a = b -> c`.
         if keyed.hasChainedArrows && !keyed.hasColonAfterNodes { return false }
 
         // 4. A table, if a key is `edges` or `links`.
         if hasLinkSection(graph.lists) { return false }
 
-        // Only an arrow states a direction. After a colon or `=`, the direction is inferred.
+        // Of all signs, only an arrow states the direction of the links.
         let hasArrowAfterNodes = keyed.direction != .inferredFromConnectivity
 
         // 5. Lists, if all names are evidently nodes, because each has a list (`a: b / b: a`) or
-        // they are consecutive (`n0: n1, n2`). A line such as `a: b -> c` leaves it to rule 7.
+        // they are consecutive (`n0: n1, n2`). A chained arrow (`a: b -> c`) is left to rule 7.
         let areAllNodes =
             (graph.hasListForEveryNode && graph.linkCount > 0) || graph.hasConsecutiveNames
         if areAllNodes && !keyed.hasChainedArrows {
-            // The exception is a table with arrows, where nodes repeat: `a -> b, c / a -> d`.
-            if hasArrowAfterNodes && graph.hasRepetitions { return false }
-            return true
+            // But lines with arrows and a repetition are a table: `a -> b, c / a -> d`.
+            let isTable = hasArrowAfterNodes && graph.hasRepetitions
+            return !isTable
         }
 
         // 6. Lists, if the names may well be nodes: `ams: fra, lon`.
@@ -80,13 +86,14 @@ extension RowFileParser {
         lists.contains { ["edges", "links"].contains($0.node.lowercased()) }
     }
 
-    /// Returns true if the lists are plain and connected, and link numbers only to numbers and
-    /// words only to words. Settings such as `port: 80` must not become nodes.
+    /// Returns true if the lists link numbers only to numbers and words only to words, have plain
+    /// names as neighbours, and form one connected graph. Settings such as `port: 80` must not
+    /// become nodes.
     private static func isPlausibleGraph(_ keyed: KeyedLists, graph: NeighborListGraph) -> Bool {
         let areNamesAlike = graph.lists.allSatisfy { list in
             list.neighbors.allSatisfy { $0.name.looksLikeNumber == list.node.looksLikeNumber }
         }
-        // `a: {b: 3}` has a nested key, and `a: b -> c` has a chained arrow.
+        // A nested key is a neighbour with a value of its own, like `b` in `a: {b: 3}`.
         let isPlain = !keyed.hasNestedKeys && !keyed.hasChainedArrows && !graph.hasRepetitions
         return areNamesAlike && isPlain && graph.isWeaklyConnected
     }
@@ -95,16 +102,17 @@ extension RowFileParser {
     private static func refusal(of lists: [NeighborList]) -> GraphFileError {
         let advice = "write each node with only its neighbours, as in 'a: b, c'"
         let nodes = Set(lists.map(\.node))
+        // Text that is too long for a name has no list, and is not even looked up.
         let hasList = { (name: String) in
             name.utf8.count <= GraphBuilder.maximumNameLength && nodes.contains(name)
         }
 
         for list in lists {
-            guard let stranger = list.neighbors.first(where: { !hasList($0.name) }) else {
+            guard let unlisted = list.neighbors.first(where: { !hasList($0.name) }) else {
                 continue
             }
             return GraphFileError(
-                "\(list.node.quotedExcerpt) lists \(stranger.name.quotedExcerpt), which has no "
+                "\(list.node.quotedExcerpt) lists \(unlisted.name.quotedExcerpt), which has no "
                     + "list and may be no node: \(advice)",
                 line: list.line)
         }
