@@ -70,8 +70,8 @@ extension Diagnosis {
             let clientRequest = unansweredRequests.first(where: { $0.destination == node })
         else { return [] }
 
-        // 2. If no node has ever answered this type, its handler may be missing. Then the node
-        // counts as blocked only if the request is the last thing that it sent.
+        // 2. If no request of this type has ever got a matching reply, its handler may be missing
+        // or reply wrongly. Then the node counts as blocked only if it has sent nothing since.
         let isTypeEverAnswered = answeredTypes.contains(last.type)
         let hasSentNothingSince = trafficLog.latestMessages[node]?.sendOrder == last.sendOrder
         guard isTypeEverAnswered || hasSentNothingSince else { return [] }

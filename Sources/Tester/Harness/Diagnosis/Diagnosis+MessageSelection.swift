@@ -9,7 +9,11 @@ import Maelstrom
 /// message's *subject*, which is its key or, without a key, its whole body. The key `"log-7-12"`
 /// contains both terms.
 ///
-/// A `StoreAccess` is a node's request to a key-value service, with the reply.
+/// A report begins with `selectMessages`. It then passes the result of `messagesBetweenNodes` to
+/// `furtherMessages`, and adds the few messages that this returns.
+///
+/// A `StoreAccess` is a node's request to a key-value service, with the reply. A read from a
+/// service is *stale* if it returns something other than the newest value.
 extension Diagnosis {
     /// The messages that are printed besides the calls themselves.
     struct MessageSelection {
@@ -27,53 +31,81 @@ extension Diagnosis {
     /// The number of lines, one for each message, that is divided among the calls.
     private static var messageLineBudget: Int { 12 }
 
-    // Each search looks only at this many of its first candidates.
-    private static var maxRequestsPerCall: Int { 2_000 }
+    /// Of the messages that nodes sent during a call, only this many are examined.
+    private static var maxMessagesPerCall: Int { 2_000 }
+    /// Of a node's own requests during a call, only this many are followed to their receivers.
     private static var maxFollowedRequests: Int { 50 }
+    /// A search for terms looks only at this many messages.
     private static var maxMessagesSearchedForTerms: Int { 500 }
 
     /// Selects the requests that nodes sent while they handled `calls`:
     ///
-    /// 1. The first and the last requests during each call, at most five for a call.
+    /// 1. The first and the last requests during each call, two to five for a call.
     /// 2. The first stale read from a service during each call, even if it is in the middle.
-    /// 3. Up to three changes that other nodes made meanwhile to the same keys, at most two for
-    ///    each call.
+    /// 3. A few changes that other nodes made meanwhile to the same keys.
     func selectMessages(during calls: [CompletedCall], mentioning terms: [String])
         -> MessageSelection
     {
+        let maxChangesPerCall = 2
+        let maxShownChanges = 3
         let evenShare = Self.messageLineBudget / max(1, calls.count)
         let linesPerCall = max(2, min(5, evenShare))
-        let headCount = linesPerCall / 2
-        let tailCount = linesPerCall - headCount
 
         var selection = MessageSelection()
         for call in calls {
             let sent = requestsSent(during: call)
-            var relevant = sent
-            if !isOnlyOpenRequest(call.request) {
-                // Some of the requests may serve other calls that the node was handling too.
-                relevant = bestMessages(among: sent, mentioning: terms) ?? sent
-            }
+            let relevant = requests(among: sent, serving: call, mentioning: terms)
 
-            // With few requests, the head and the tail overlap. `add` ignores the repetitions.
-            let headAndTail = Array(relevant.prefix(headCount) + relevant.suffix(tailCount))
-            selection.add(headAndTail)
-
+            // 1. The first and the last requests.
+            let firstAndLast = Self.firstAndLast(of: relevant, count: linesPerCall)
+            selection.add(firstAndLast)
             let shownCount = min(relevant.count, linesPerCall)
             if shownCount < sent.count { selection.isPartial = true }
 
+            // 2. The first stale read.
             let staleRead = relevant.first { storeAccess(for: $0)?.isStale ?? false }
             if let staleRead { selection.add([staleRead]) }
 
+            // 3. The changes by other nodes, of which the first few are added after the loop.
             selection.foreignChanges +=
-                foreignChanges(between: headAndTail, of: call.node).prefix(2)
+                foreignChanges(between: firstAndLast, of: call.node).prefix(maxChangesPerCall)
         }
-        selection.add(selection.foreignChanges.prefix(3).map(\.request))
+        selection.add(selection.foreignChanges.prefix(maxShownChanges).map(\.request))
         return selection
     }
 
-    /// Returns up to three more messages with `terms`: the first two matches and the last match.
-    /// `exchanged` is the result of `messagesBetweenNodes`.
+    /// Returns the requests among `sent` that probably serve `call`. If the node was handling other
+    /// calls too, these are the best matches for `terms`. Otherwise, or if none matches, all count.
+    private func requests(
+        among sent: [Message], serving call: CompletedCall, mentioning terms: [String]
+    ) -> [Message] {
+        if isOnlyOpenRequest(call.request) { return sent }
+        return bestMessages(among: sent, mentioning: terms) ?? sent
+    }
+
+    /// Returns `count` messages from both ends: the first two and the last three for a count of 5.
+    /// If there are fewer messages, some may be repeated, which `MessageSelection.add` ignores.
+    private static func firstAndLast(of messages: [Message], count: Int) -> [Message] {
+        let headCount = count / 2
+        return Array(messages.prefix(headCount) + messages.suffix(count - headCount))
+    }
+
+    /// Returns the messages that the nodes involved sent to each other while `calls` ran. A node is
+    /// involved if it got a call, or is the destination of a selected message. `calls` must be
+    /// sorted by their starts.
+    func messagesBetweenNodes(of calls: [CompletedCall], and selection: MessageSelection)
+        -> [Message]
+    {
+        let destinations = selection.messagesBySendOrder.values.map(\.destination)
+        let nodes = Set(calls.map(\.node) + destinations)
+        let start = calls.first?.start ?? 0
+        let end = calls.map(\.end).max() ?? 0
+        return peerMessages.between(start, and: end, by: \.sendOrder)
+            .filter { nodes.contains($0.sender) && nodes.contains($0.destination) }
+    }
+
+    /// Returns up to three of the `exchanged` messages that have `terms` and are not selected yet:
+    /// the first two matches and the last match.
     func furtherMessages(
         among exchanged: [Message], besides selection: MessageSelection, mentioning terms: [String]
     ) -> ArraySlice<Message> {
@@ -85,8 +117,9 @@ extension Diagnosis {
     /// Returns the requests that a node sent during a call. If n0 asked n1, they include the
     /// requests that n1 sent before it answered n0.
     private func requestsSent(during call: CompletedCall) -> [Message] {
+        // `nonClientMessages` are those that nodes sent to nodes or to services.
         let requests = nonClientMessages.between(call.start, and: call.end, by: \.sendOrder)
-            .prefix(Self.maxRequestsPerCall)
+            .prefix(Self.maxMessagesPerCall)
             .filter { $0.inReplyTo == nil }
         let ownRequests = requests.filter { $0.sender == call.node }
         let answeredByPeers = ownRequests.prefix(Self.maxFollowedRequests).filter { request in
@@ -143,20 +176,6 @@ extension Diagnosis {
             .filter { $0.isAcceptedChange && $0.node != node && keys.contains($0.storeKey) }
     }
 
-    /// Returns the messages that the nodes involved sent to each other while `calls` ran. A node is
-    /// involved if it got a call, or is the destination of a selected message. `calls` must be
-    /// sorted by their starts.
-    func messagesBetweenNodes(of calls: [CompletedCall], and selection: MessageSelection)
-        -> [Message]
-    {
-        let destinations = selection.messagesBySendOrder.values.map(\.destination)
-        let nodes = Set(calls.map(\.node) + destinations)
-        let start = calls.first?.start ?? 0
-        let end = calls.map(\.end).max() ?? 0
-        return peerMessages.between(start, and: end, by: \.sendOrder)
-            .filter { nodes.contains($0.sender) && nodes.contains($0.destination) }
-    }
-
     /// Returns the store access for a message; nil unless a key-value service received it.
     func storeAccess(for message: Message) -> StoreAccess? {
         // Both bounds are exclusive, so this is a binary search for exactly one position.
@@ -167,7 +186,7 @@ extension Diagnosis {
 }
 
 extension TrafficLog.Message {
-    /// The runs of digits in the message's subject: its key or, without a key, its whole body.
+    /// The numbers, as text, in the message's subject: its key or, without a key, its whole body.
     fileprivate var subjectNumbers: Set<String> {
         guard let key = body["key"] else { return digitRuns }
         return "\(key)".digitRuns

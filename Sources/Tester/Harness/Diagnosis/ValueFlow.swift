@@ -10,19 +10,11 @@ import Maelstrom
 /// the field `gossip.items.[]`. Programs name their fields as they like, so the fields that carry
 /// values are inferred:
 ///
-/// 1. The *candidates* are the fields that hold only numbers which clients have added, and that do
-///    not look like constants. A candidate is *strong* if it is a list, or has a key that the
-///    workload uses for values. The other candidates may be counters. They are ignored if their
-///    type of message has a strong candidate, and are *fallbacks* if it has none:
-///
-///        {"type":"gossip","items":[3,4]}   strong: a list
-///        {"type":"push","value":3}         strong: the workload's key for a value
-///        {"type":"gossip","seq":7}         ignored: `gossip` has `items`
-///        {"type":"relay","v":3}            a fallback
-///
-/// 2. A replay of the run *refutes* each strong candidate that ever holds a number which its sender
-///    had not received before. If the rest cannot explain the reads, the replay is repeated with
-///    the fallbacks too.
+/// 1. Each field is rated. Only a field whose numbers have all been added by clients, and that does
+///    not look like a constant, can be `strong` or a `fallback`; see `Rating`.
+/// 2. A replay of the run *refutes* each strong field that ever holds a number which its sender had
+///    not received before. If the remaining fields cannot explain how the nodes got the values in
+///    their reads, the replay is repeated with the fallbacks too.
 /// 3. The fields that pass the replay carry values. A message with such values is a *carrier*.
 ///
 /// Values in other encodings, such as ranges or bitmaps, are not found, and `explainsAllReads` is
@@ -42,21 +34,38 @@ struct ValueFlow {
         var values = ValueSet()
     }
 
+    /// The likelihood that a field carries values, judged by its form and its numbers.
+    private enum Rating {
+        /// A list, or a field under a key that the workload uses for values:
+        /// `{"type":"gossip","items":[3,4]}` or `{"type":"push","value":3}`.
+        case strong
+        /// A single number, which may be a value or a counter, in a type of message without a
+        /// strong field: `{"type":"relay","v":3}`.
+        case fallback
+        /// Any other field, such as `seq` in `{"type":"gossip","items":[3,4],"seq":7}`.
+        case ruledOut
+    }
+
     /// A place in the bodies of one type of message, and the evidence about it.
     private struct Field {
         let messageType: String
         let isInList: Bool
-        /// True if the path has a key that the workload uses for values, such as `messages`.
+        /// True if the field is under a key that the workload uses for values, such as `messages`.
         let hasValueKey: Bool
         /// The values in this field, over all messages.
         var seenValues = ValueSet()
-        var isCandidate = true
-        /// True for a candidate whose type of message has no strong candidate.
-        var isFallback = false
+        /// False if the field has ever held a number that no client has added.
+        var hasOnlyAddedNumbers = true
+        var rating = Rating.ruledOut
         /// True if the field was chosen for the replay, and is not refuted.
         var carriesValues = false
+    }
 
-        var isStrongCandidate: Bool { isCandidate && (isInList || hasValueKey) }
+    /// The outcome of a replay.
+    private struct ReplayResult {
+        /// The values that each node or service has received.
+        let received: [String: ValueSet]
+        let hasRefutedField: Bool
     }
 
     /// The input of a replay.
@@ -68,7 +77,7 @@ struct ValueFlow {
         let contents: [[FieldContent]]
     }
 
-    /// The number of different values that a candidate needs unless it `hasValueKey`.
+    /// A field with fewer different values may be a constant or a flag, unless it `hasValueKey`.
     private static let minDistinctValues = 3
 
     /// The requests with which clients added the values.
@@ -80,7 +89,8 @@ struct ValueFlow {
     /// True if values have spread, and the carriers explain every value that a read shows. Only
     /// then does the absence of a carrier prove anything.
     private(set) var explainsAllReads = false
-    /// The numbers that were sent to each node and might be values, whatever they mean.
+    /// The values whose numbers were sent to each node in any list or fallback, even a refuted one.
+    /// A diagnosis must not claim that these values were never sent to the node.
     private(set) var possibleValuesByReceiver: [String: ValueSet] = [:]
 
     private let finder: NumberFinder
@@ -113,7 +123,7 @@ struct ValueFlow {
         }
 
         let contents = readContents(of: trafficLog)
-        rateCandidates()
+        rateFields()
 
         // The replay cannot refute a counter such as `"seq":7` if its sender has the value 7
         // anyway. So the fallbacks count only if the reads cannot be explained without them.
@@ -127,7 +137,7 @@ struct ValueFlow {
         collectCarriers(in: recording)
     }
 
-    // MARK: 1. Candidates
+    // MARK: 1. Rating the fields
 
     /// Returns the contents of each message's fields, and fills `fields` on the way.
     private mutating func readContents(of log: TrafficLog) -> [[FieldContent]] {
@@ -142,21 +152,21 @@ struct ValueFlow {
         }
     }
 
-    /// Adds the numbers at a place to the `contents` of its message.
+    /// Adds the numbers at a `place`, one occurrence of a field, to the `contents` of its message.
     private mutating func add(_ place: NumberFinder.Place, to contents: inout [FieldContent]) {
         let fieldIndex = findOrAddField(at: place)
 
-        // Several places in one message may belong to the same field.
+        // A field may occur several times in one message, as `v` does in `[{"v":3},{"v":4}]`.
         let contentIndex = contents.lastIndex { $0.fieldIndex == fieldIndex } ?? contents.count
         if contentIndex == contents.count { contents.append(FieldContent(fieldIndex: fieldIndex)) }
 
         for number in place.numbers {
-            // A single number that no client has added rules the field out. A fraction is nil.
+            // `number` is nil if it is not whole, and then it cannot be a value.
             if let number, let value = ValueID(ofClient: number), additions[value] != nil {
                 _ = contents[contentIndex].values.insert(value)
                 _ = fields[fieldIndex].seenValues.insert(value)
             } else {
-                fields[fieldIndex].isCandidate = false
+                fields[fieldIndex].hasOnlyAddedNumbers = false
             }
         }
     }
@@ -166,7 +176,8 @@ struct ValueFlow {
         let name = place.field
         if let index = fieldIndices[name] { return index }
 
-        // A path is the type of the message, followed by keys: `["gossip", "items", "[]"]`.
+        // A path is the type of the message, followed by keys and by `[]` for a list:
+        // `["gossip", "items", "[]"]`.
         let keys = place.path.dropFirst()
         let field = Field(
             messageType: place.path[0], isInList: place.path.contains("[]"),
@@ -177,18 +188,26 @@ struct ValueFlow {
         return index
     }
 
-    /// Rules out the candidates with too few values, and marks the fallbacks.
-    private mutating func rateCandidates() {
-        // A constant or a flag may look like a value that has spread early.
-        for index in fields.indices where !fields[index].hasValueKey {
-            let hasFewValues = fields[index].seenValues.count < Self.minDistinctValues
-            if hasFewValues { fields[index].isCandidate = false }
-        }
+    /// Sets the `rating` of each field.
+    private mutating func rateFields() {
+        for index in fields.indices { fields[index].rating = Self.ownRating(of: fields[index]) }
 
-        let typesWithStrongCandidate = Set(fields.filter(\.isStrongCandidate).map(\.messageType))
-        for index in fields.indices where fields[index].isCandidate {
-            fields[index].isFallback = !typesWithStrongCandidate.contains(fields[index].messageType)
+        // Beside a strong field, a single number is taken for a counter.
+        let typesWithStrongField = Set(fields.filter { $0.rating == .strong }.map(\.messageType))
+        for index in fields.indices where fields[index].rating == .fallback {
+            let isBesideStrongField = typesWithStrongField.contains(fields[index].messageType)
+            if isBesideStrongField { fields[index].rating = .ruledOut }
         }
+    }
+
+    /// Returns the rating of `field` without regard to the other fields of its type of message.
+    private static func ownRating(of field: Field) -> Rating {
+        guard field.hasOnlyAddedNumbers else { return .ruledOut }
+        if field.hasValueKey { return .strong }
+
+        // A constant or a flag may look like a value that has spread early.
+        guard field.seenValues.count >= minDistinctValues else { return .ruledOut }
+        return field.isInList ? .strong : .fallback
     }
 
     // MARK: 2. Replay
@@ -198,30 +217,25 @@ struct ValueFlow {
         from recording: Recording, toExplain shownValues: [String: ValueSet], usesFallbacks: Bool
     ) {
         for index in fields.indices {
-            let field = fields[index]
+            let rating = fields[index].rating
             fields[index].carriesValues =
-                field.isStrongCandidate || (usesFallbacks && field.isFallback)
+                rating == .strong || (usesFallbacks && rating == .fallback)
         }
 
-        // Each replay that fails has refuted a field, so this loop ends.
-        var received: [String: ValueSet]?
-        repeat {
-            received = replay(recording)
-        } while received == nil
+        // Values that came through a refuted field do not count, so replay until none is refuted.
+        var result = replay(recording)
+        while result.hasRefutedField { result = replay(recording) }
 
         // If no value has spread, there is nothing to explain, and `explainsAllReads` stays false.
         guard hasSpread else { return }
         explainsAllReads = shownValues.allSatisfy { node, values in
-            values.isSubset(of: received?[node] ?? ValueSet())
+            values.isSubset(of: result.received[node] ?? ValueSet())
         }
     }
 
-    /// Follows the values through the run, and refutes each field in which a program sends a value
-    /// that it has not received.
-    ///
-    /// Returns the values that each program has received; nil if a field was refuted on the way,
-    /// because the values that came through that field do not count.
-    private mutating func replay(_ recording: Recording) -> [String: ValueSet]? {
+    /// Follows the values through the run, and refutes each field in which a node or service sends
+    /// a value that it has not received.
+    private mutating func replay(_ recording: Recording) -> ReplayResult {
         var received: [String: ValueSet] = [:]
         var hasRefutedField = false
 
@@ -244,7 +258,7 @@ struct ValueFlow {
                 }
             }
         }
-        return hasRefutedField ? nil : received
+        return ReplayResult(received: received, hasRefutedField: hasRefutedField)
     }
 
     // MARK: 3. Carriers
@@ -257,8 +271,8 @@ struct ValueFlow {
                 let field = fields[content.fieldIndex]
                 if field.carriesValues { carried.formUnion(content.values) }
 
-                // These numbers might be values even if the field is refuted.
-                if field.isInList || field.isFallback {
+                // A list or a fallback may hold values even if it is refuted or was not replayed.
+                if field.isInList || field.rating == .fallback {
                     possibleValuesByReceiver[message.destination, default: ValueSet()]
                         .formUnion(content.values)
                 }
