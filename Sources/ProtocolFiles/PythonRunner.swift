@@ -221,7 +221,8 @@ extension NodeContext {
             state.checkpoint = checkpoint
             state.history = []
         }
-        // The next event tells Python only how the node's set of values has changed since this one.
+        // `heldValueBits` is the set of broadcast values that the node holds. The next event tells
+        // Python only how that set has changed since this event.
         state.previousHeldValueBits = heldValueBits
         state.version = transition.versionAfter
     }

@@ -44,6 +44,7 @@ struct StoredRunMatcher {
         if runs[index] == nil {
             runs[index] = storedRun
         } else {
+            // A run that is in the file twice counts once.
             try runs[index]?.merge(storedRun, of: run.scenario)
         }
 
@@ -59,29 +60,40 @@ struct StoredRunMatcher {
     ///
     /// 1. The plan has the run's scenario.
     /// 2. The plan has the scenario once the plan adopts the run's legacy models.
-    /// 3. The plan has the scenario once the scenario's legacy flags are corrected. For example,
-    ///    some releases stored `--legacy-memberlist` even for runs on which it has no effect.
+    /// 3. The plan has the scenario once the scenario's legacy flags are corrected.
     private mutating func findCombination(of run: RunLine) -> Int? {
         // 1. Look the run up with the first seed, because the plan's combinations have that seed.
         let stored = run.scenario.seeded(plan.seeds[0]).asStored
         if let index = combinationIndices[stored] { return index }
 
         // 2. Adopt the run's legacy models.
-        let release = run.origin.release
-        adoptLegacyModels(of: stored, writtenBy: release)
+        adoptLegacyModels(of: stored, writtenBy: run.origin.release)
         if let index = combinationIndices[stored] { return index }
 
-        // 3. Correct the run's legacy flags: clear those without an effect, and set those that the
-        // plan has but the run's release did not know.
-        let (corrected, behavesDifferently) = plan.legacyModels.counterpart(of: stored, by: release)
+        // 3. Correct the run's legacy flags.
+        let corrected = correctLegacyFlags(of: stored, in: run)
+        return combinationIndices[corrected]
+    }
 
-        // Note the mismatch of flags, because a report then cannot tell which runs are missing.
+    /// Returns `stored`, the scenario of `run`, with the legacy flags that the plan would give it,
+    /// and notes in `plan` that the file needed such a correction. There are two cases:
+    ///
+    /// - A flag has no effect on the run, like `--legacy-memberlist` without a failure detector.
+    ///   Some releases stored it anyway. The flag is cleared, and the run behaves the same.
+    /// - An old release began the sweep with a flawed model. The run's release had corrected the
+    ///   flaw, but had no flag for it yet, and so continued the sweep without the model. The flag
+    ///   is set, although the run would behave differently with it.
+    private mutating func correctLegacyFlags(of stored: Scenario, in run: RunLine) -> Scenario {
+        let (corrected, behavesDifferently) = plan.legacyModels.counterpart(
+            of: stored, by: run.origin.release)
+
+        // A report finds missing runs by the number of combinations. It cannot do that if stored
+        // runs have other flags than the combinations, so the plan must know.
         plan.hasRunsInLegacyForm = true
 
-        // If the correction changes how the run behaves, the run's release has continued the sweep
-        // without one of the models. A warning will name that version.
+        // In the second case, a warning names the version that has continued the sweep.
         if behavesDifferently { plan.versionWithoutLegacyModels = run.origin.version }
-        return combinationIndices[corrected]
+        return corrected
     }
 
     /// Switches to a plan with the legacy models of `stored`, unless that plan lacks one of the
@@ -122,7 +134,7 @@ extension Scenario {
 }
 
 extension SweepPlan {
-    /// The index of each combination, by its stored scenario.
+    /// The index of each combination, by its stored scenario; the first index if several are equal.
     fileprivate var combinationIndices: [Scenario: Int] {
         Dictionary(zip(combinations.map(\.asStored), 0...)) { first, _ in first }
     }

@@ -99,6 +99,7 @@ extension Fact {
         let endSeconds = endOfRun.inSeconds.compactText
         let limitSeconds = timeLimit.inSeconds.compactText
 
+        // Without a recovery period, the caution is about the nodes that were down instead.
         let isReadAtTimeLimit = scenario.recovery == .zero
         let consequence =
             isReadAtTimeLimit

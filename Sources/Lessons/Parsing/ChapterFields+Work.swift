@@ -53,8 +53,8 @@ extension ChapterFields {
         }
 
         if editCount > 0 {
-            // Each edit is charged for building the links twice, and for the length of the list of
-            // edits.
+            // An edit builds the links to check that it changes something. The estimate allows for
+            // two such builds, and for one pass over the list of edits.
             let linkWork = Self.workOfBuildingLinks(of: scenario, changedBy: settingWords)
             let workPerEdit = 2 * linkWork + editCount
             try budget.spend(editCount * workPerEdit)
