@@ -1,8 +1,9 @@
 /// Cycle detection in a dependency graph, with a short example of each form of cycle.
 ///
-/// Strongly connected components decide whether a cycle of a form exists, in time linear in the
-/// number of edges. The examples are the shortest that a bounded search finds. The verdict stands
-/// even if that search finds no example.
+/// In a strongly connected *component*, each node can reach every other. So an edge lies on a cycle
+/// exactly if both its ends are in one component. Components show in linear time that a cycle
+/// exists. The examples are the shortest that a search with a limited *budget* finds, and the
+/// verdict stands even if that search finds none.
 ///
 /// The nodes are transactions, and the *data dependencies* between them are:
 ///
@@ -98,8 +99,8 @@ struct CycleSearch {
     private mutating func findAll(selfLoops: [Edge]) {
         let componentsWithG0 = findG0()
 
-        // A register's overwriter is known only because it read the value. So with registers, each
-        // G0 cycle is a G1c cycle too, and both are reported.
+        // With registers, a transaction is known to have overwritten a value only because it read
+        // that value first. So each G0 cycle is a G1c cycle too, and both are reported.
         let g1cComponents = graph.components(kinds(for: .g1c))
         findG1c(g1cComponents, skipping: hasRegisters ? [] : componentsWithG0)
         recordReadsOfOwnLaterWrites(selfLoops)
@@ -138,36 +139,36 @@ struct CycleSearch {
 
     /// Searches for G-single, G-nonadjacent and G2, each in the components that have no example of
     /// the forms before it.
+    ///
+    /// A *candidate* is an anti-dependency (rw) on a closed walk that never takes two of them in a
+    /// row. Such a walk is a G-single or a G-nonadjacent cycle, unless it has a *detour*: a G0 or
+    /// G1c cycle that separates two anti-dependencies. This walk has a detour from B to B, without
+    /// which it is a G2 cycle:
+    ///
+    ///     A -rw→ B -ww→ D -ww→ B -rw→ C -ww→ A
+    ///
+    /// So G-nonadjacent and G2 count as certain only in a graph without G0 and G1c cycles.
     private mutating func findAntiDependencyCycles(_ g1cComponents: Components) {
-        // The candidates for G-single and G-nonadjacent have a way back to their start that never
-        // takes two anti-dependencies in a row.
         let nonadjacent = graph.nonadjacentComponents(ordering.kinds)
         let candidates = edges(.readWrite) { nonadjacent.hasCycleThrough($0) }
+        let areDetoursRuledOut = !g1cComponents.hasCycles
 
+        // 1. G-single.
         let gSingle = findGSingle(from: candidates, g1cComponents)
         var explained = gSingle.componentsWithExample
 
-        // That way back may visit a transaction twice, with a *detour* through a G0 or G1c cycle
-        // between two anti-dependencies (rw). This walk passes for nonadjacent, but without its
-        // detour from B to B it is G2:
-        //
-        //     A -rw→ B -ww→ D -ww→ B -rw→ C -ww→ A
-        let mayHaveDetours = g1cComponents.hasCycles
-
-        // If neither a detour nor G-single explains a candidate, it must lie on G-nonadjacent.
-        let mustBeGNonadjacent = !gSingle.exists && !mayHaveDetours
+        // 2. G-nonadjacent. If there is no G-single cycle, the candidates must have this form.
         let gNonadjacentStarts = candidates.filter { !explained.contains(component(of: $0)) }
         let componentsWithGNonadjacent = find(
-            .gNonadjacent, from: gNonadjacentStarts, isCertain: mustBeGNonadjacent)
+            .gNonadjacent, from: gNonadjacentStarts,
+            isCertain: areDetoursRuledOut && !gSingle.exists)
         explained.formUnion(componentsWithGNonadjacent)
 
-        // Without candidates, each cycle through an anti-dependency has two in a row. As above, the
-        // form is taken as certain only if there can be no detours.
-        let mustBeG2 = candidates.isEmpty && !mayHaveDetours
+        // 3. G2. If there is no candidate, each cycle through an anti-dependency has two in a row.
         let g2Starts = edges(.readWrite) { edge in
             components.containsBothEnds(edge) && !explained.contains(component(of: edge))
         }
-        _ = find(.g2, from: g2Starts, isCertain: mustBeG2)
+        _ = find(.g2, from: g2Starts, isCertain: areDetoursRuledOut && candidates.isEmpty)
     }
 
     /// Searches for cycles with exactly one anti-dependency, and records them.
@@ -183,7 +184,9 @@ struct CycleSearch {
             return GSingleOutcome(exists: hasFinding(of: .gSingle), componentsWithExample: [])
         }
 
-        // The search ran out of budget, so reachability decides which edges lie on such cycles.
+        // The search ran out of budget. Find the edges that do lie on such cycles: those with a
+        // path back that has no other anti-dependency. `g1cComponents` gives the topological order
+        // for that test. Then search again, from those edges only.
         let certainStarts = graph.antiDependenciesOnCycles(
             among: starts, kinds: kinds(for: .gSingle), order: g1cComponents)
         return GSingleOutcome(

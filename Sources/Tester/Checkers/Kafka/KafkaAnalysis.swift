@@ -15,12 +15,12 @@ struct KafkaAnalysis {
     private typealias MessageID = KafkaHistory.MessageID
 
     /// The types of anomalies, causes before consequences, with the rule that each breaks. The
-    /// prefix `int-` means that the anomaly lies within one operation. In Maelstrom, error 13 says
-    /// that the outcome of a request is unknown.
+    /// prefix `int-` means that the anomaly lies within one operation.
     private static let rules: KeyValuePairs = [
         "inconsistent-offsets": "Each offset of a key belongs to one message.",
         "duplicate": "Each message has one offset, which 'send_ok' and polls return.",
         "lost-write": "An acknowledged message stays in the log, at its offset.",
+        // In Maelstrom, error 13 says that the outcome of a request is unknown.
         "G1a":
             "A refused message must not be in the log. If that is not certain, reply with error "
             + "13 instead of a definite error.",
@@ -158,14 +158,14 @@ struct KafkaAnalysis {
     private mutating func reportSharedOffset(
         _ offset: Int, of key: KeyID, by first: MessageID, and second: MessageID
     ) {
-        found.addInOrder(
+        found.addInstance(
             "inconsistent-offsets",
             "two messages got the same offset: key \(history.name(ofKey: key)), offset \(offset)",
             [first, second].map { history.offsetEvidence(of: $0, at: offset) })
     }
 
     private mutating func reportDuplicate(_ message: MessageID) {
-        found.addInOrder(
+        found.addInstance(
             "duplicate", "a message has two offsets: \(history.keyAndMessage(of: message))",
             history.messages[Int(message)].observations.prefix(2).map {
                 history.offsetEvidence(of: message, at: $0.offset)
@@ -189,7 +189,7 @@ struct KafkaAnalysis {
             let outcome = history.operations[send].outcome
             let isPolled = history.messages[Int(message)].firstPollOperation != nil
             if isPolled, outcome == .failed {
-                found.addInOrder(
+                found.addInstance(
                     "G1a", "a refused message was polled: \(history.keyAndMessage(of: message))",
                     [history.sendEvidence(of: message), history.pollEvidence(of: message)])
             }
@@ -197,11 +197,11 @@ struct KafkaAnalysis {
             let isUnseen = outcome == .ok && !isPolled
             guard isUnseen else { continue }
             if let rank = firstRanks[message], let highestPolled, rank <= highestPolledRank {
-                found.addInOrder(
+                found.addInstance(
                     "lost-write", "a message was lost: \(history.keyAndMessage(of: message))",
                     [history.sendEvidence(of: message), history.pollEvidence(of: highestPolled)])
             }
-            found.addInOrder(
+            found.addInstance(
                 "unseen", "a message was never polled: \(history.keyAndMessage(of: message))",
                 [history.sendEvidence(of: message)])
         }
@@ -257,12 +257,12 @@ struct KafkaAnalysis {
         if let previous = cursors[key] {
             let isSameOperation = previous.operation == operation
             if rank < previous.rank || message == previous.message {
-                found.addInOrder(
+                found.addInstance(
                     isSameOperation ? "int-nonmonotonic-send" : "nonmonotonic-send",
                     "a later message got an earlier offset: \(history.keyAndMessage(of: message))",
                     [previous.message, message].map { history.sendEvidence(of: $0) })
             } else if isSameOperation, rank > previous.rank + 1 {
-                found.addInOrder(
+                found.addInstance(
                     "int-send-skip",
                     "other sends were interleaved: key \(history.name(ofKey: key))",
                     [previous.message, message].map { history.sendEvidence(of: $0) })
@@ -298,7 +298,7 @@ struct KafkaAnalysis {
     private mutating func reportBackwardPoll(from previous: Cursor, to current: Cursor) {
         let isSameOperation = previous.operation == current.operation
         let poll = pollEvidence(from: previous, to: current)
-        found.addInOrder(
+        found.addInstance(
             isSameOperation ? "int-nonmonotonic-poll" : "nonmonotonic-poll",
             "a poll went backwards: \(history.keyAndMessage(of: current.message)) "
                 + "after \(history.text(ofMessage: previous.message))",
@@ -311,7 +311,7 @@ struct KafkaAnalysis {
         let isSameOperation = previous.operation == current.operation
         let skipped = logs[Int(key)][previous.rank + 1]
         let poll = pollEvidence(from: previous, to: current)
-        found.addInOrder(
+        found.addInstance(
             isSameOperation ? "int-poll-skip" : "poll-skip",
             "a poll skipped a message: \(history.keyAndMessage(of: skipped))",
             [history.sendEvidence(of: skipped), poll])
@@ -341,11 +341,11 @@ struct KafkaAnalysis {
             // An edge from a send to a poll has the message as its `version`; other edges have -1.
             let sendToPoll = finding.example?.steps.first { $0.version >= 0 }
             if let message = sendToPoll?.version {
-                found.addInOrder(
+                found.addInstance(
                     type, "\(summary): \(history.keyAndMessage(of: message))",
                     [history.pollEvidence(of: message), history.sendEvidence(of: message)])
             } else {
-                found.addInOrder(type, summary, [])
+                found.addInstance(type, summary, [])
             }
         }
     }
@@ -384,7 +384,7 @@ struct KafkaAnalysis {
 extension [Anomaly] {
     /// Adds an instance of an anomaly, with its evidence in history order. Later instances of the
     /// same type are only counted.
-    fileprivate mutating func addInOrder(
+    fileprivate mutating func addInstance(
         _ type: String, _ summary: @autoclosure () -> String,
         _ evidence: @autoclosure () -> [Evidence?]
     ) {

@@ -7,7 +7,8 @@
 /// Before its first write, a key has the version *nil*. The rules are those of Elle, Jepsen's
 /// checker of transactions, with `:sequential-keys?` and `:linearizable-keys?`.
 ///
-/// Transactions, keys and versions are their `Int32` numbers in the log.
+/// Transactions, keys and versions are their `Int32` numbers in the log. The *history* lists the
+/// *invocation* and the *completion* of each transaction, in the order of time.
 struct VersionOrder {
     /// Two versions of a key, and the transactions that read or wrote them.
     struct ObservedEdge {
@@ -23,13 +24,18 @@ struct VersionOrder {
         var leadsToNil: Bool { to == TransactionLog.nilVersion }
     }
 
-    /// A transaction's accesses to one key, reduced to the versions at its start and at its end.
+    /// A transaction's accesses to one key, reduced to two versions.
+    ///
+    /// `last` is the version that the transaction leaves behind. If the transaction begins by
+    /// reading a value, `first` is that value. Otherwise `first` equals `last`: as in Elle, neither
+    /// a read of nil nor an overwritten write counts if a write follows.
     ///
     ///     steps                first  last  isFirstRead
     ///     read 1               1      1     true
     ///     read 1, write 2      1      2     true
     ///     write 2, write 3     3      3     false
     ///     read nil, write 2    2      2     false
+    ///     read nil             nil    nil   true
     private struct Use {
         let key: Int32
         /// The version that must follow those of earlier transactions.
@@ -55,7 +61,7 @@ struct VersionOrder {
     init(_ log: TransactionLog, _ order: KeyOrder) {
         self.log = log
         switch order {
-        // This order assumes nothing about time, so it has no edges here.
+        // This order compares only versions within one transaction, so it has no edges here.
         case .ofTransactions: break
         case .sequential: addSequentialEdges()
         case .linearizable: addLinearizableEdges()
@@ -77,8 +83,7 @@ struct VersionOrder {
             guard !step.isRead else { continue }
 
             uses[index].last = version
-            // A write also replaces `first`, unless the use began by reading a value. As in Elle, a
-            // read of nil does not count: see the last two rows of the table at `Use`.
+            // A write also replaces `first`, unless the use began by reading a non-nil value.
             let beganByReadingValue =
                 uses[index].isFirstRead && uses[index].first != TransactionLog.nilVersion
             if !beganByReadingValue {
@@ -90,6 +95,7 @@ struct VersionOrder {
     }
 
     /// Adds an edge from `earlier` to the first version of `use`, unless the edge is known already.
+    /// `transaction` is the later transaction, to which `use` belongs.
     private mutating func addEdge(from earlier: FinalVersion, to use: Use, in transaction: Int32) {
         // Nil precedes every value anyway, and a version needs no edge to itself.
         guard earlier.version != TransactionLog.nilVersion, earlier.version != use.first else {
@@ -146,8 +152,9 @@ struct VersionOrder {
         /// The index in the history of the latest invocation among the completed uses.
         private var latestBegin = -1
 
-        /// Adds a completed use. Drops the member with the same version, and each member that had
-        /// ended by `latestBegin`.
+        /// Adds a completed use, and drops the members that are not needed any more: those that
+        /// ended before another completed use began, and the one with the same version, which would
+        /// give the same edges.
         mutating func add(_ finalVersion: FinalVersion, begin: Int, end: Int) {
             latestBegin = max(latestBegin, begin)
             members.removeAll { [latestBegin] member in
@@ -168,9 +175,11 @@ struct VersionOrder {
             let begin = log[transaction: transaction].begin.index
             for use in uses(in: transaction) {
                 if event.isCompletion {
+                    // Transactions that begin from now on must follow this use.
                     let finalVersion = FinalVersion(transaction: transaction, version: use.last)
                     frontiers[Int(use.key)].add(finalVersion, begin: begin, end: event.index)
                 } else {
+                    // An invocation: the use follows those that have completed so far.
                     for member in frontiers[Int(use.key)].members {
                         addEdge(from: member.finalVersion, to: use, in: transaction)
                     }

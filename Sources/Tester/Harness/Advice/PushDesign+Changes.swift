@@ -13,11 +13,15 @@ import Engine
 /// `audit` has the messages of a measured run by purpose, and `advisor` its plan and limits. These
 /// present habits of the nodes are inferred from that run:
 ///
-///     batchInterval         the time between batches; zero if each value is sent at once
-///     sendsEmptyBatches     a batch is sent even if it has no values
-///     echoesToSender        a value is sent back to the node that it came from
-///     retries               how values were pushed again; `.needless` if, say, a time-out is short
-///     antiEntropyInterval   the time between whole sets; nil unless they go to all neighbours
+///     batchInterval           the time between batches; zero if each value is sent at once
+///     sendsEmptyBatches       a batch is sent even if it has no values
+///     echoesToSender          a value is sent back to the node that it came from
+///     retries                 how values were pushed again; `.needless` after too short a time-out
+///     arePushesComplete       pushes alone deliver nearly all values
+///     hasAntiEntropy          the nodes send whole sets
+///     hasLastingAntiEntropy   they still send whole sets in the recovery period
+///     antiEntropyInterval     the time between whole sets; nil unless the sets are lasting, and go
+///                             evenly to the nodes that get the pushes
 extension PushDesign {
     /// The changes, the easiest first.
     enum Change: CaseIterable {
@@ -25,7 +29,7 @@ extension PushDesign {
         case waitBeforeRetry
         /// Do not send a value back to the node that it came from.
         case skipSender
-        /// Send the whole sets every `repairInterval`, and forward their new values.
+        /// Keep sending whole sets, but every `repairInterval`, and forward their new values.
         case antiEntropy
         /// Link one node to all others, and use no other links.
         case star
@@ -43,6 +47,7 @@ extension PushDesign {
     /// first.
     var candidates: [Recommendation] {
         // Each possible change doubles the list: all sets so far, and the same with that change.
+        // The changes A, B and C give {}, A, B, AB, C, AC, BC and ABC, so hard changes come late.
         var subsets: [Set<Change>] = [[]]
         for change in Change.allCases where isPossible(change) {
             subsets += subsets.map { $0.union([change]) }
@@ -75,8 +80,8 @@ extension PushDesign {
         let predictedCount =
             pushCount(after: changes, every: interval) + wholeSetCount(after: changes)
 
-        // Other messages, such as heartbeats or digests, may grow or shrink with the links and the
-        // timers. They are assumed to stay as they are, which is safe in two cases.
+        // Other messages, such as heartbeats or digests, are assumed to stay as they are. They may
+        // depend on the links and the timers, so they must be few if either of those changes.
         let otherCount = Double(audit.otherMessageCount)
         let areOthersNegligible = otherCount * 10 < predictedCount
         let keepsLinksAndTimers = changes.isDisjoint(with: [.star, .batches, .antiEntropy])
@@ -126,15 +131,19 @@ extension PushDesign {
         // Retries and the recommended anti-entropy are trusted. Only the nodes' own anti-entropy
         // needs a check, because it may be too slow.
         let keepsOwnAntiEntropy = hasAntiEntropy && !changes.contains(.antiEntropy)
-        guard keepsOwnAntiEntropy else { return true }
+        return keepsOwnAntiEntropy ? isOwnAntiEntropySufficient(after: changes) : true
+    }
 
+    /// Returns true if the whole sets that the nodes send now would repair losses in time.
+    private func isOwnAntiEntropySufficient(after changes: Set<Change>) -> Bool {
         guard let antiEntropyInterval else {
             // The whole sets do not go regularly to the neighbours, but to random peers, say. That
             // suffices if it goes on after the last new value, unless a star takes the peers away.
             return hasLastingAntiEntropy && !changes.contains(.star)
         }
 
-        // Repaired values may not be forwarded, and then need a round for each hop.
+        // A node may keep the values of a whole set until its own next round. The longest path
+        // then takes one round for each hop, and must fit well within the recovery period.
         let repairTime =
             paths(after: changes).maxHops * (antiEntropyInterval + advisor.hopLatency).inSeconds
         let defaultRecoveryPeriod = Scenario().recovery.inSeconds
@@ -159,11 +168,13 @@ extension PushDesign {
         return changes.contains(.acknowledge) && keepsEmptyBatches(after: changes)
     }
 
-    /// Returns true if a star would keep the present, short batch interval.
+    /// Returns true if a star would keep a batch interval that is clearly shorter than a hop, such
+    /// as 50 ms with hops of 100 ms.
     ///
-    /// The prediction assumes that values come at random times. But Maelstrom queues the messages
-    /// to a node and releases them in bunches, so a short interval may need only half as many
-    /// batches. That does not matter to nodes that send a batch at every tick, even an empty one.
+    /// The number of batches on the star's links is predicted as if values came at random times.
+    /// But Maelstrom queues the messages to a node and releases them in bunches. The values of a
+    /// bunch share a batch, so a short interval may need only half as many batches as predicted.
+    /// Nodes that also send empty batches are exempt, because they send one in every interval.
     private func movesRapidBatchesToStar(_ changes: Set<Change>) -> Bool {
         let hasShortInterval = batchInterval > .zero && batchInterval < advisor.hopLatency * 3 / 4
         let keepsIntervalInStar = changes.contains(.star) && !changes.contains(.batches)
@@ -188,6 +199,7 @@ extension PushDesign {
 
     // MARK: Latency
 
+    /// Returns the numbers of hops that decide the median and the maximum latency after `changes`.
     private func paths(after changes: Set<Change>) -> CostAdvisor.PathLengths {
         changes.contains(.star) ? .star : advisor.pathLengths
     }
@@ -198,8 +210,9 @@ extension PushDesign {
             return advisor.longestInterval(along: paths(after: changes))
         }
 
-        // The interval stays. A star's latency is predicted from it, so it must explain how long
-        // values have waited at nodes. Without a star, the measured latency decides.
+        // The interval stays. Without a star, so do the paths, and the measured latency decides.
+        // A star's latency is predicted from the interval. That works only if values have waited at
+        // nodes for the batch timer, and for nothing else.
         let isFastEnough =
             if changes.contains(.star) {
                 advisor.timerExplainsWaits(batchInterval)

@@ -44,7 +44,8 @@ struct AnswerTranscriber: Sendable {
     /// Makes all values in the next reply of `node` count as new.
     mutating func forgetValues(shownBy node: NodeID) { shownValues[node.index] = ValueSet() }
 
-    /// Returns the event for a completed operation, with the new content of the reply in `message`.
+    /// Returns the event to record for a completed operation: `entry`, which reports the
+    /// completion, with the new content of the reply in `message`.
     mutating func completion(
         _ entry: TimedEvent, of operation: ClientOperation, _ message: ClientMessage?
     ) -> RecordedEvent {
@@ -58,17 +59,20 @@ struct AnswerTranscriber: Sendable {
 
         var answer: Recording.Answer?
         if case .values(let values, _, _)? = message {
-            // The reply to a read, whose list of values has already been parsed into a set.
-            answer = .values(newlyShown(values, byNodeAt: operation.node.index))
+            // The reply to a read, if the parser has already turned its list into a compact set.
+            let nodeIndex = operation.node.index
+            let unseenValues = values.subtracting(shownValues[nodeIndex])
+            answer = .values(markAsShown(unseenValues, byNodeAt: nodeIndex))
         } else if let reply = message?.reply {
-            // Any other reply is still plain JSON.
+            // A reply that is still plain JSON, which may be that of a read too.
             answer = self.answer(in: reply, to: operation)
         }
         return RecordedEvent(entry.event, at: entry.instant, answer: answer)
     }
 
     /// Returns the new values in `{"type":"read_ok","messages":[0,1]}` or, if the workload spreads
-    /// no values, the number in `{"type":"read_ok","value":7}`.
+    /// no values, the number in `{"type":"read_ok","value":7}`. The reply to a broadcast shows the
+    /// value that was broadcast.
     private mutating func answer(
         in reply: JSONObject, to operation: ClientOperation
     ) -> Recording.Answer? {
@@ -76,22 +80,20 @@ struct AnswerTranscriber: Sendable {
         if workload.hasKeys { return nil }
         if !workload.spreadsValues { return reply["value"]?.integer.map { .number($0) } }
 
-        let listed = workload.values(shownBy: reply, to: operation.action)
-        let nodeIndex = operation.node.index
-        let newValues = listed.valueIDs(below: valueCount).filter { value in
-            let isNew = shownValues[nodeIndex].insert(value)
-            return isNew
-        }
-        return .values(newValues)
+        let values = workload.values(shownBy: reply, to: operation.action)
+        let valueIDs = values.valueIDs(below: valueCount)
+        return .values(markAsShown(valueIDs, byNodeAt: operation.node.index))
     }
 
-    /// Returns the broadcast values in `values` that the node has not shown before, and marks them
-    /// as shown.
-    private mutating func newlyShown(_ values: ValueSet, byNodeAt nodeIndex: Int) -> [ValueID] {
+    /// Marks the broadcast values among `values` as shown by the node, and returns those that the
+    /// node had not shown before.
+    private mutating func markAsShown(
+        _ values: some Sequence<ValueID>, byNodeAt nodeIndex: Int
+    ) -> [ValueID] {
         var newValues: [ValueID] = []
-        for value in values.subtracting(shownValues[nodeIndex]) where value.index < valueCount {
-            _ = shownValues[nodeIndex].insert(value)
-            newValues.append(value)
+        for value in values where value.index < valueCount {
+            let isNew = shownValues[nodeIndex].insert(value)
+            if isNew { newValues.append(value) }
         }
         return newValues
     }
@@ -109,15 +111,17 @@ struct AnswerTranscriber: Sendable {
         // which the reply to a send or to a poll has shown.
         guard case .messages(let sightings)? = answer else { return answer }
 
-        let newSightings = sightings.filter { sighting in
+        let keptSightings = sightings.filter { sighting in
+            // Keep every send. `isNew` means that the node has just assigned the offset.
             let isFromSend = sighting.isNew
             if isFromSend { return true }
 
+            // Keep a polled message only if it lies beyond all earlier polls of this node and log.
             // Offsets start at 0, so -1 stands for a log that has not been polled.
             let highestOffset = highestPolledOffsets[node.index][sighting.key] ?? -1
             highestPolledOffsets[node.index][sighting.key] = max(highestOffset, sighting.offset)
             return sighting.offset > highestOffset
         }
-        return newSightings.isEmpty ? nil : .messages(newSightings)
+        return keptSightings.isEmpty ? nil : .messages(keptSightings)
     }
 }

@@ -114,17 +114,15 @@ extension TestRecord {
         if let total = json.timeSpan(at: "total-us"), let peak = json.timeSpan(at: "peak-us") {
             lateness = MachineLateness(total: total, peak: peak)
         }
-        guard var lateness else { return }
 
-        lateness.possibleUnderstatement.median = json.timeSpan(at: "hidden-median-us") ?? .zero
-        lateness.possibleUnderstatement.maximum = json.timeSpan(at: "hidden-maximum-us") ?? .zero
+        lateness?.possibleUnderstatement.median = json.timeSpan(at: "hidden-median-us") ?? .zero
+        lateness?.possibleUnderstatement.maximum = json.timeSpan(at: "hidden-maximum-us") ?? .zero
         if case .number(let amount) = json.value(at: "hidden-msgs-per-op") {
-            lateness.possibleUnderstatement.messagesPerOperation = Double(amount.text) ?? 0
+            lateness?.possibleUnderstatement.messagesPerOperation = Double(amount.text) ?? 0
         }
         if case .number(let amount) = json.value(at: "timed-msgs-per-op") {
-            lateness.timerMessagesPerOperation = Double(amount.text)
+            lateness?.timerMessagesPerOperation = Double(amount.text)
         }
-        self.lateness = lateness
     }
 
     /// Reads `{"hops":2,"wait-us":450000}`. A path with a negative or absurdly large number is

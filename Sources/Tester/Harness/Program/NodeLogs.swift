@@ -17,8 +17,8 @@ package enum NodeLogs {
     /// The size in bytes at which a log is truncated.
     static let maxByteCount: Int64 = 64 << 20
 
-    /// Truncates the file at `path` to half of `limit` if it exceeds `limit`, and returns true if
-    /// it did. The node's later output is appended.
+    /// Keeps only the first `limit / 2` bytes of the file at `path` if it exceeds `limit`, and
+    /// returns true if it did. The node's later output is appended.
     static func truncateIfTooLong(_ path: String, limit: Int64 = maxByteCount) -> Bool {
         // This runs for each node many times a second, so it avoids `FileDescriptor.open`, whose
         // `FilePath` is slow to make.

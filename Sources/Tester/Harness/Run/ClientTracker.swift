@@ -10,9 +10,9 @@ import Workloads
 /// *setup* of a node (`init` and `topology`).
 ///
 /// A *slot* is a place that successive clients fill. The workload has a fixed number of slots. When
-/// `c3` times out, the caller may have it *replaced*, so that a new client, say `c9`, makes the
-/// slot's next request. As in Maelstrom, `c3` is *retired* only when that request begins; later
-/// messages to `c3` have no receiver.
+/// a request of `c3` ends, as by a time-out, the caller may have `c3` *replaced*: a new client, say
+/// `c9`, then makes the slot's next request. As in Maelstrom, `c3` is *leaving* until that request
+/// begins, and can still get messages. Afterwards it is *retired*, and can get none.
 ///
 ///     idle ──begin──▶ waiting ──end──▶ idle
 ///                        └─end(isReplaced: true)─▶ leaving ──its slot's next begin──▶ retired
@@ -71,7 +71,7 @@ struct ClientTracker {
         case late
         /// Any other message. `pending` is the client's pending request, if it has one.
         case unexpected(pending: PendingCall?)
-        /// The client is retired. `hasTimedOut` is true if the request had timed out.
+        /// The client is retired. `hasTimedOut` is true for a reply to a request that timed out.
         case retired(hasTimedOut: Bool)
         /// No client has ever had this name.
         case unknown
@@ -81,8 +81,8 @@ struct ClientTracker {
     private var clients: [String: Client] = [:]
     /// The retired clients, each with the IDs of its requests that timed out.
     private var retiredClients: [String: Set<Int>] = [:]
-    /// The idle clients of each slot, in the order in which they will be used. A slot has several
-    /// clients if its requests have overlapped.
+    /// The idle and the leaving clients of each slot, in the order of their turns. A slot has
+    /// several clients if its requests have overlapped.
     private var idleClients: [Int: [String]] = [:]
     /// The number of clients so far, including retired clients.
     private var clientCount = 0
@@ -101,7 +101,8 @@ struct ClientTracker {
         return begin(request, by: name, at: node, for: job)
     }
 
-    /// Begins the operation's next request, after `call` has received its reply.
+    /// Begins the next request of an operation that needs several, after `call` has received its
+    /// reply. The same client makes it.
     mutating func beginFollowUp(_ call: PendingCall, with next: ClientRequest) -> PendingCall {
         begin(next, by: call.clientName, at: call.node, for: call.job)
     }
@@ -125,8 +126,9 @@ struct ClientTracker {
         if hasTimedOut { clients[call.clientName]?.timedOutIDs.insert(call.messageID) }
         clients[call.clientName]?.isLeaving = isReplaced
 
-        // The client that sent `init` is replaced. Putting it at the front ensures that the slot's
-        // very next request retires it.
+        // The client joins its slot's queue even if it is leaving, and is then retired at its turn.
+        // After a setup request it goes to the front: the caller replaces the sender of `init`,
+        // and the slot's very next request must retire that client.
         let isSetupRequest = call.job == nil
         if isSetupRequest {
             idleClients[call.slot, default: []].insert(call.clientName, at: 0)

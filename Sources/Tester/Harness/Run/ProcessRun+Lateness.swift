@@ -17,6 +17,7 @@ import Engine
 /// A run passes only if it keeps the limits with these hidden amounts added.
 extension ProcessRun {
     /// Returns the time that the finished run has lost, and the amounts that this may hide.
+    /// `diagnosis` has the run's messages and latencies, and `traffic` its totals of messages.
     /// `cpuWait` is the longest time that a node is known to have waited for a CPU.
     func lateness(_ diagnosis: Diagnosis, traffic: TrafficCounts, cpuWait: TimeSpan)
         -> MachineLateness
@@ -24,6 +25,7 @@ extension ProcessRun {
         // Clients work for `workTime`. The rest of the run is a period for the nodes to recover.
         let totalTime = diagnosis.trafficLog.timing.end.sinceStart
         let workTime = plan.scenario.workload.timeLimit ?? totalTime
+        // `eventLoopDelays` lists each loss of time, with its stall and its suspension.
         let delaysInWork = eventLoopDelays.prefix(until: .zero + workTime)
 
         var lateness = delaysInWork.lateness(maxLatency: diagnosis.maxLatency, cpuWait: cpuWait)
@@ -36,9 +38,13 @@ extension ProcessRun {
 
         // The latency that suspensions hide.
         if delaysInWork.suspension > .zero {
-            let hidden = hiddenLatency(diagnosis, delays: delaysInWork, duration: workTime)
-            lateness.possibleUnderstatement.median = hidden.median
-            lateness.possibleUnderstatement.maximum = hidden.maximum
+            let hopCounts = diagnosis.hopCounts
+            lateness.possibleUnderstatement.median = hiddenMedianLatency(
+                diagnosis.medianLatency, hopCount: hopCounts.median, delays: delaysInWork,
+                duration: workTime)
+            lateness.possibleUnderstatement.maximum = hiddenMaxLatency(
+                diagnosis.maxLatency, hopCount: hopCounts.slowest, delays: delaysInWork,
+                duration: workTime)
         }
 
         // The messages that stalls hide. Timers also send in the recovery period, so use the
@@ -49,8 +55,8 @@ extension ProcessRun {
         lateness.possibleUnderstatement.messagesPerOperation = diagnosis.hiddenMessagesPerOperation(
             in: traffic, stalledShare: stalledShare)
 
-        // Lost time can also excuse too many messages, but only those that timers prompt. Counting
-        // them means searching all messages for values, so it is done only if it matters.
+        // Lost time may also have added messages, but only ones that timers prompt, such as
+        // retries. Counting those takes a search of all messages, so it is done only if it matters.
         if mayExplainTooManyMessages(lateness, traffic: traffic, duration: workTime) {
             lateness.timerMessagesPerOperation = diagnosis.timedMessagesPerOperation(in: traffic)
         }
@@ -72,43 +78,45 @@ extension ProcessRun {
 
     // MARK: Hidden latency
 
-    /// The amounts by which suspensions may have lowered the latencies.
-    private struct HiddenLatency {
-        let median: TimeSpan
-        let maximum: TimeSpan
+    /// Returns the *wait* of a value: the part of its latency that it spent at nodes. A value that
+    /// took 450 ms for 3 hops of 100 ms has waited 150 ms. A suspension shortens only the wait, and
+    /// not the time on links.
+    private func waitAtNodes(in latency: TimeSpan, hopCount: Int64) -> TimeSpan {
+        let hopLatency = plan.scenario.network.latency.mean
+        return max(.zero, latency - hopLatency * hopCount)
     }
 
-    /// Estimates the latency that the suspensions in `delays` hide. The run must have latencies.
-    private func hiddenLatency(_ diagnosis: Diagnosis, delays: EventLoopDelays, duration: TimeSpan)
-        -> HiddenLatency
-    {
-        // A suspension shortens waits at nodes, but not the time on links. A value that took 450 ms
-        // for 3 hops of 100 ms has waited 150 ms.
-        let hopLatency = plan.scenario.network.latency.mean
-        let hopCounts = diagnosis.hopCounts
-        let medianWait = max(.zero, diagnosis.medianLatency - hopLatency * hopCounts.median)
-        let longestWait = max(.zero, diagnosis.maxLatency - hopLatency * hopCounts.slowest)
-
-        // The median: the nodes' timers have run faster than the run's clock by this share, on
-        // average. With a share of 10 %, a wait of 150 ms hides 15 ms.
+    /// Returns the amount by which the suspensions in `delays` may have lowered the median latency.
+    /// If they add up to 10 % of `duration`, the nodes' timers have run 10 % fast on average, and a
+    /// wait of 150 ms hides 15 ms.
+    private func hiddenMedianLatency(
+        _ latency: TimeSpan, hopCount: Int64, delays: EventLoopDelays, duration: TimeSpan
+    ) -> TimeSpan {
+        let wait = waitAtNodes(in: latency, hopCount: hopCount)
         let suspendedShare = delays.suspension.inSeconds / duration.inSeconds
-        let median = TimeSpan.microseconds(Int64(Double(medianWait.microseconds) * suspendedShare))
+        return .microseconds(Int64(Double(wait.microseconds) * suspendedShare))
+    }
 
-        // The maximum. If a busy machine leaves a limit in doubt, the test may be run once more.
-        let maximum: TimeSpan
-        let isFirstAttempt = !plan.isSecondAttempt
-        if isFirstAttempt {
-            // Assume the worst: the slowest value made only one hop, and waited through the period
-            // with the most suspension.
-            let longestPossibleWait = max(.zero, diagnosis.maxLatency - hopLatency)
-            maximum = delays.peakSuspension(within: longestPossibleWait)
-        } else {
-            // On a machine that keeps stalling, the worst case would never let a fast node pass.
-            // So assume that slow values recur, and that some have met only little suspension.
-            // This can miss a single slow value.
-            maximum = delays.lowerQuartileSuspension(within: longestWait, of: duration)
+    /// Returns the amount by which the suspensions in `delays` may have lowered the maximum
+    /// latency: the time that was suspended while the slowest value waited.
+    ///
+    /// The estimate is strict at first. If a busy machine leaves a limit in doubt, the test may get
+    /// a *second attempt*, in which the estimate is lenient.
+    private func hiddenMaxLatency(
+        _ latency: TimeSpan, hopCount: Int64, delays: EventLoopDelays, duration: TimeSpan
+    ) -> TimeSpan {
+        guard plan.isSecondAttempt else {
+            // Assume the worst: the value made only one hop, and waited through the period with the
+            // most suspension.
+            return delays.peakSuspension(within: waitAtNodes(in: latency, hopCount: 1))
         }
-        return HiddenLatency(median: median, maximum: maximum)
+
+        // On a machine that keeps stalling, the worst case would never let a fast node pass. So
+        // assume that slow values recur, and that one of them waited in a fairly quiet period:
+        // three quarters of all periods of that length have at least as much suspension. This can
+        // miss a single slow value.
+        let wait = waitAtNodes(in: latency, hopCount: hopCount)
+        return delays.lowerQuartileSuspension(within: wait, of: duration)
     }
 }
 

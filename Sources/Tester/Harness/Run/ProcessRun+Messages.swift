@@ -11,6 +11,9 @@ import Workloads
 /// itself provides. The IDs of services follow those of the nodes. *Values* are the numbers that
 /// clients have broadcast (0 up to `valueCount`), which the simulation follows from node to node.
 /// `addresses` has the name for each ID, and `simulation` is nil until all nodes are ready.
+///
+/// A run may have *stress*: bursts of requests, held messages and stalled threads. Stress and
+/// faults end before the *recovery period*, in which the nodes may catch up undisturbed.
 extension ProcessRun {
     /// Returns the position of a service among the services; nil if `id` is that of a node.
     func serviceIndex(of id: NodeID) -> Int? { isNode(id) ? nil : id.index - plan.nodeNames.count }
@@ -26,7 +29,7 @@ extension ProcessRun {
         var values: [ValueID] = []
         collectValues(in: .object(body), into: &values)
 
-        // A stress test now and then holds back the messages on a link for a random time.
+        // Under stress, the messages on a link are now and then held back for a random time.
         if let hold = stressDelays?.nextHold(of: source, at: timeOfRun) {
             simulation?.hold(from: source, to: destination, for: hold)
         }
@@ -88,13 +91,13 @@ extension ProcessRun {
         }
     }
 
-    /// Begins or ends *stress*: bursts of requests, held messages and stalled threads.
+    /// Begins or ends the stress.
     func setStress(_ isOn: Bool) {
-        // A virtual clock skips the time in which all nodes are idle. Note its total when the
-        // recovery period begins: if little more is skipped afterwards, the nodes were still busy.
+        // Stress may leave the nodes with a backlog, which keeps them busy in the recovery period.
+        // To detect that later, note how much idle time the virtual clock has skipped before it.
         let wasOn = stressDelays != nil
-        let endsAtRecovery = wasOn && simulation?.phase == .recovering
-        if endsAtRecovery { idleTimeSkippedUnderStress = machine.skippedTime }
+        let isStartOfRecovery = wasOn && simulation?.phase == .recovering
+        if isStartOfRecovery { idleTimeSkippedUnderStress = machine.skippedTime }
 
         simulation?.hasBursts = isOn
         stressDelays =
@@ -104,7 +107,8 @@ extension ProcessRun {
 
     // MARK: Deliveries
 
-    /// Delivers everything that is due, and times out requests in order.
+    /// Delivers everything that is due. A request times out after the deliveries that were due by
+    /// its deadline, and before the later ones.
     func deliverDueMessages() {
         guard simulation != nil else { return }
         let now = now
@@ -118,28 +122,35 @@ extension ProcessRun {
         deliver(until: now)
     }
 
-    /// Advances the simulation to `now`, until nothing more is due. A delivery can make more inputs
-    /// due, as when a service replies.
+    /// Advances the simulation to `now`, and carries out what has become due.
     ///
     /// The simulation yields *inputs*, which the real nodes must now get (a message, a request or a
     /// fault), and *events*, which only report what has happened in it.
     private func deliver(until now: Instant) {
+        // An input can make more inputs due, as when a service replies. Repeat until there is none.
         while let inputs = simulation?.advance(to: now) {
             let events = simulation?.takeTrace() ?? []
-
-            // Begin the clients' new operations. Those that need no request are returned, to be
-            // ended below, once their start is recorded.
-            let immediateEnds = events.compactMap { beginOperation($0) }
-
-            // Recording a delivery frees its body, so copy the bodies first.
-            let texts = inputs.map { text(of: $0) }
-            record(events)
-
-            for end in immediateEnds { endOperation(end.job, end.step) }
-            for (input, text) in zip(inputs, texts) { perform(input, text) }
-            queueSimulationEvents()
+            process(events, andPerform: inputs)
             if inputs.isEmpty { return }
         }
+    }
+
+    /// Handles the events and the inputs of one advance of the simulation.
+    private func process(_ events: [TimedEvent], andPerform inputs: [LiveSimulation.DueInput]) {
+        // 1. Begin the operations whose start an event reports. `beginOperation` returns something
+        // only for an operation that needs no request, and so can end at once.
+        let immediateEnds = events.compactMap { beginOperation($0) }
+
+        // 2. Record the events. Recording a delivery frees its body, so copy the bodies first.
+        let texts = inputs.map { text(of: $0) }
+        record(events)
+
+        // 3. End the operations without a request, now that their start is recorded.
+        for end in immediateEnds { endOperation(end.job, end.step) }
+
+        // 4. Give the nodes their inputs, and record the events that steps 3 and 4 have caused.
+        for (input, text) in zip(inputs, texts) { perform(input, text) }
+        queueSimulationEvents()
     }
 
     /// Returns the body of a message; empty for any other input.
@@ -154,7 +165,8 @@ extension ProcessRun {
             trafficLog.recordArrival(number: number, at: now)
             arrive(text, from: source, at: destination)
         case .request(let operation):
-            // A message that a node has forwarded under a client's name travels as a request too.
+            // A node may pass a client's request on to another node, with the client as its `src`.
+            // The simulation carries such a *forwarded* message as a request too.
             let wasForwardedMessage = deliverForwarded(operation.number, at: operation.node)
             if wasForwardedMessage { return }
 
