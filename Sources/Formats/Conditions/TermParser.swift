@@ -243,7 +243,8 @@ struct TermParser {
 
 extension Substring {
     /// Returns the start of the text if it names a cluster, as in ` of push-pull`; nil otherwise.
-    /// The longest name wins, so that `push-pull` is not taken for `push`.
+    /// The longest name wins, so that `push-pull` is not taken for `push`. If there is only one
+    /// cluster, a quantity never names it.
     func leadingSceneReference(among scenes: [String]) -> Substring? {
         let keyword = " of "
         guard scenes.count > 1, first == " ", hasPrefix(keyword) else { return nil }

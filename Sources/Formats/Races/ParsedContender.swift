@@ -43,8 +43,8 @@ struct ParsedContender {
         case .arguments:
             // `tree4 --fanout 3` becomes `--topology tree4 --fanout 3`.
             let ownWords = try BareWord.insertingOptions(word.shellWords())
-            // This also collects values such as `tree4`. They do no harm, because only the names of
-            // options are looked up in the set.
+            // The `name` of `--fanout=3` is `--fanout`. Values such as `tree4` get into the set
+            // too, but do no harm, because only the names of options are looked up in it.
             ownOptionNames = Set(ownWords.map { RaceArguments.Option(words: [$0]).name })
             ownSettings = try Self.settings(inQuotes: ownWords)
             scenario = try base.applying(commonWords + ownWords)

@@ -5,8 +5,15 @@ package import Engine
 /// Such a run is *endless*: it has no time limit. By default, it also has *anti-entropy*, the
 /// periodic exchanges between nodes that repair losses. A *value* is what a client asks the cluster
 /// to broadcast. `--do` is the option with which a command line repeats a run's timed commands.
+///
+/// A run that is repeated with `--do` starts differently from a new run on the dashboard:
+///
+///                     default scenario      first broadcast
+///     a new run       interactiveDefault    firstBroadcastOnDashboard
+///     with `--do`     dashboardBase         firstBroadcast
 extension Scenario {
-    /// The dashboard's base scenario: slow enough to follow, and without a time limit.
+    /// The scenario to which the options beside `--do` apply: slow enough to follow, and without a
+    /// time limit.
     package static var dashboardBase: Scenario {
         var scenario = Scenario()
         scenario.workload.rate = 2
@@ -15,11 +22,9 @@ extension Scenario {
         return scenario
     }
 
-    /// The interactive default: like `dashboardBase`, but each value is sent after the previous
-    /// value has reached all nodes.
-    ///
-    /// A command line with `--do` starts from `dashboardBase` instead, so that a command line which
-    /// someone has saved still gives the same run.
+    /// The default of a new run: like `dashboardBase`, but each value is sent after the previous
+    /// value has reached all nodes. The two are separate so that a saved command line with `--do`
+    /// still gives the same run.
     package static var interactiveDefault: Scenario {
         var scenario = dashboardBase
         scenario.workload.pauseAfterSpread = .milliseconds(250)
@@ -65,19 +70,19 @@ extension Scenario {
         // A warm-up delays the first value, and a script has its own list of timed commands.
         guard workload.warmUp == .zero, script == nil else { return false }
 
-        // A protocol file is a protocol that the user has written. `--legacy-copying` runs it as
-        // version 0.8.0 did, which made the broadcast even if nothing had a use for the value.
-        if hasLegacyCopying { return true }
-
-        // A protocol file may ignore values. It then gets the broadcast only if the run has clients
-        // or anti-entropy. All built-in protocols spread values.
+        // A protocol file, which the user has written, may ignore values. It then gets the
+        // broadcast only if the run has clients or anti-entropy. Built-in protocols spread values.
         let spreadsValues = protocolFile?.declarations?.spreadsValues ?? true
-        return spreadsValues || hasClients || broadcastProtocol.antiEntropy != nil
+        if spreadsValues || hasClients || broadcastProtocol.antiEntropy != nil { return true }
+
+        // Nothing has a use for the value. Version 0.8.0 made the broadcast all the same, and
+        // `--legacy-copying` runs a protocol file as that version did.
+        return hasLegacyCopying
     }
 
-    /// The broadcast that starts an endless run; nil if the run begins without one. It goes to the
-    /// `defaultOrigin`: the middle node, or a later node if the middle node crashes before its
-    /// first round of gossip.
+    /// The broadcast that starts an endless run, unless `--do` names another node for it; nil if
+    /// the run begins without one. It goes to the `defaultOrigin`: the middle node, or a later node
+    /// if the middle node crashes before its first round of gossip.
     package var firstBroadcast: LiveCommand? {
         beginsWithBroadcast ? .broadcast(at: defaultOrigin) : nil
     }
@@ -86,12 +91,9 @@ extension Scenario {
     /// `firstBroadcast`, and otherwise 0.
     var firstBroadcastCount: Int { firstBroadcast == nil ? 0 : 1 }
 
-    /// The broadcast that starts a new run on the dashboard. If values follow the links of a grid,
-    /// one at a time, the first value starts in a corner, `n0`, because the middle is the grid's
-    /// best case.
-    ///
-    /// A run that is repeated with `--do` begins with the `firstBroadcast` instead, unless its
-    /// commands name another origin.
+    /// The broadcast that starts a new run on the dashboard. It is the `firstBroadcast`, except if
+    /// values follow the links of a grid without scheduled faults, one at a time. The first value
+    /// then starts in a corner, `n0`, because the middle is the grid's best case.
     package var firstBroadcastOnDashboard: LiveCommand? {
         guard let firstBroadcast else { return nil }
 
@@ -102,8 +104,8 @@ extension Scenario {
         return isPlainGrid && sendsOneValueAtATime ? .broadcast(at: NodeID(0)) : firstBroadcast
     }
 
-    /// The `firstBroadcast` of releases up to 0.7.0: at the middle node, even if that is about to
-    /// crash.
+    /// The `firstBroadcast` of releases up to 0.7.0, for repeating their runs: at the middle node,
+    /// even if that node is about to crash.
     var broadcastAtMiddleNode: LiveCommand? {
         beginsWithBroadcast ? .broadcast(at: NodeID(nodeCount / 2)) : nil
     }

@@ -13,19 +13,6 @@ extension Scenario {
         var scenario: Scenario
     }
 
-    /// The options for a scenario that is a preset with a failure detector, such as
-    /// `memberlist-lan`, but without a time limit, as the dashboard runs it; otherwise nil.
-    ///
-    /// No option lifts a time limit, so these options describe the scenario with the usual limit.
-    var endlessPresetArguments: [String]? {
-        guard detectsFailures, workload.timeLimit == nil else { return nil }
-
-        var limited = self
-        limited.workload.timeLimit = Workload().timeLimit
-        guard let options = limited.shortestArguments() else { return nil }
-        return options.first == "--preset" ? options : nil
-    }
-
     /// Returns the shortest options that describe the scenario, relative to `dashboardBase` or to a
     /// preset. Nil if there are none, as with a latency map, which needs a file.
     ///
@@ -51,11 +38,26 @@ extension Scenario {
         return correct.min { $0.joined(separator: " ").count < $1.joined(separator: " ").count }
     }
 
+    /// The options for an *endless* run, one without a time limit, that is best described by a
+    /// preset and has a failure detector, such as `memberlist-lan`; nil for any other scenario.
+    ///
+    /// No option lifts a preset's time limit. So these options describe the scenario with the usual
+    /// limit, and the caller adds the word `endless` to the option `--do`.
+    var endlessPresetArguments: [String]? {
+        guard detectsFailures, workload.timeLimit == nil else { return nil }
+
+        var limited = self
+        limited.workload.timeLimit = Workload().timeLimit
+        guard let options = limited.shortestArguments() else { return nil }
+        return options.first == "--preset" ? options : nil
+    }
+
     /// The value of `--topology`; nil if it would be too long.
     ///
     /// A graph from a file is written inline, as in `graph:path:3:0-1/1-2`, so that the line works
     /// without the file. Only a long graph, or one whose links have latencies, refers to its file.
     private var topologyArgument: String? {
+        // `overlay` is the topology. Its `text` is a name such as `grid`, or an inline graph.
         let withoutFile = overlay.text
         let needsFile = withoutFile.isLongGraph || network.linkLatencies != nil
         // `overlay.argument` is the path of the file, if the file can be read again.
@@ -80,24 +82,30 @@ extension Scenario {
     /// Returns the starts to try: a single one if a preset or a challenge is given, and otherwise
     /// the dashboard's defaults and each preset.
     private static func lineStarts(preset: String?, challenge: BroadcastChallenge?) -> [LineStart] {
-        let presets = NamedScenario.all.map {
+        let presetStarts = NamedScenario.all.map {
             LineStart(options: ["--preset", $0.name], scenario: $0.scenario)
         }
-        var chosen: [LineStart] = []
-        if let preset { chosen = presets.filter { $0.options == ["--preset", preset] } }
+        var givenStart: LineStart?
+        if let preset { givenStart = presetStarts.first { $0.options == ["--preset", preset] } }
 
         if let challenge {
-            var start = chosen.first ?? LineStart(options: [], scenario: Scenario())
+            // Without a preset, a challenge applies to the plain defaults, not to the dashboard's.
+            var start = givenStart ?? LineStart(options: [], scenario: Scenario())
             start.options += ["--challenge", challenge.name]
             challenge.apply(to: &start.scenario)
             return [start]
         }
-        if preset != nil { return chosen }
-        return [LineStart(options: [], scenario: .dashboardBase)] + presets
+        if let givenStart { return [givenStart] }
+
+        let isPresetUnknown = preset != nil
+        if isPresetUnknown { return [] }
+        return [LineStart(options: [], scenario: .dashboardBase)] + presetStarts
     }
 
     /// Returns the options that turn `base` into this scenario, without those that earlier options
     /// imply. For example, `--dissemination plumtree` implies `--graft-after 1s`.
+    ///
+    /// `topology` is the value to write for `--topology`.
     private func arguments(over base: Scenario, topology: String) -> [String] {
         var arguments: [String] = []
         // The values that the remaining settings get if no option names them.
@@ -108,32 +116,33 @@ extension Scenario {
             let name = setting.name
             if isSettingNeedless(name, withTopology: topology) { continue }
 
-            // A protocol that may miss nodes gets a longer recovery period by default.
+            // `--recovery` is the time before the final reads. If the protocol may miss nodes, a
+            // line without that option gets the `defaultRecovery`, and not the time of `base`.
             if name == "recovery", broadcastProtocol.traits.sending.mayMissNodesWithoutFaults {
                 implied.recovery = defaultRecovery
             }
 
+            // Only a value that differs from the implied value needs an option.
             let value = setting.value(self)
             guard value != setting.value(implied) else { continue }
 
-            // `--topology`, `--link-latency` and `--latency-map` may need a file's contents in
-            // place of its name. `fileArgument` is nil for all other settings.
-            let topologyOrFile = name == Setting.topology.name ? topology : fileArgument(of: name)
-            if let topologyOrFile {
-                arguments += ["--\(name)", topologyOrFile]
-                continue
+            if name == Setting.topology.name {
+                arguments += ["--\(name)", topology]
+            } else if let file = fileArgument(of: name) {
+                // `--link-latency` and `--latency-map` may need a file's contents, not its name.
+                arguments += ["--\(name)", file]
+            } else {
+                arguments += value.arguments(of: name)
+                implied.adoptImplications(of: setting, value)
             }
-
-            arguments += value.arguments(of: name)
-            implied.adoptImplications(of: setting, value)
         }
         return arguments
     }
 
-    /// Updates the defaults in this scenario, once a line has given `value` to `setting`.
+    /// Applies the option that gives `value` to `setting`, which may change other settings too.
     ///
-    /// A protocol file is not loaded for that, and counts as a protocol without anti-entropy. The
-    /// repeatable options, `--fault` and `--set`, change nothing here.
+    /// A protocol file is not loaded: it only turns off anti-entropy, the regular exchanges that
+    /// repair losses. The repeatable options, `--fault` and `--set`, are not applied.
     private mutating func adoptImplications(of setting: Setting, _ value: SettingValue) {
         if setting.name == Setting.protocolFile.name {
             broadcastProtocol.antiEntropy = nil

@@ -3,14 +3,15 @@ package import JSON
 
 /// Writes a *session*, a run with the user's commands, as JSON. `Session+Reading.swift` reads it.
 ///
-/// The JSON is the report of `gossip-lab run --format json`, with
-/// these further members:
+/// The JSON is the report of `gossip-lab run --format json`, with these further members:
 ///
 ///     "commands": [{"us": 0, "events": 0, "do": "broadcast n4"}, …],
 ///     "end": {"us": 9000000, "events": 5120}
 ///
 /// `us` and `events` form a *moment*: the microseconds on the clock, and the number of events so
-/// far. These members are optional:
+/// far.
+///
+/// A session may also have these members beside `commands`:
 ///
 /// - `do`: the commands as they were typed, such as `kill 30%@1 end@9`. `commands` then has the
 ///   nodes that this run chose.

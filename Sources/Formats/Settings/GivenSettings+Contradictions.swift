@@ -35,7 +35,8 @@ extension GivenSettings {
     private func checkNodeCount(of scenario: Scenario, skipsInactive: Bool) throws {
         guard let required = scenario.overlay.requiredNodeCount else { return }
 
-        // Applying the topology has overwritten the given count, so it is applied once more.
+        // Applying the topology has overwritten the given count, so it is applied once more. With
+        // `skipsInactive`, that count is ignored instead, as a setting for which there is no use.
         var wanted = scenario
         if !skipsInactive { settingsByName["node-count"]?.apply(&wanted) }
 

@@ -61,11 +61,7 @@ extension GivenSettings {
     private func gossipIntervalWarning(about given: GivenSetting, in scenario: Scenario) -> String?
     {
         guard given.option == "--gossip-interval" else { return nil }
-
-        // The option is shown as `--push-pull-interval` under memberlist, and only there.
-        let shownOption = scenario.usualSpelling(of: [given.option])
-        let isMemberlist = shownOption != [given.option]
-        guard isMemberlist, !contains("batch-interval") else { return nil }
+        guard scenario.usesMemberlist, !contains("batch-interval") else { return nil }
         return "'--gossip-interval' sets memberlist's push/pull interval here, like "
             + "'--push-pull-interval'; the gossip interval of Consul and of 'advise' is "
             + "'--batch-interval'"

@@ -82,6 +82,7 @@ extension Setting {
     ///     nodes               node-count, its usual name
     ///     push-pull-interval  gossip-interval, our name for that option of memberlist
     package static func canonicalNames(for word: String, in scenario: Scenario? = nil) -> [String] {
+        // `Setting(word:)` finds the option `--word`, or the option of which `word` is a synonym.
         guard let name = Setting(word: word)?.name else { return [] }
 
         if name == fanout.name {
@@ -114,5 +115,4 @@ extension Scenario {
 
         return "--" + Setting.usualName(of: String(argument.dropFirst(2)))
     }
-
 }

@@ -8,13 +8,15 @@ import JSON
 ///     {"a": {"b": 1.5}, "b": {"a": 1.5}}                              lists with weights
 ///     [{"id": "a", "peers": ["b"]}, {"id": "b", "peers": ["a"]}]      records
 ///
-/// A subscript with an array of keys, as in `entry[idKeys]`, gives the first member that is
-/// present. `neighborKeys` are `neighbors`, `peers`, `adj` and the like. `isNode(name)` is true
-/// once a node of that name has been added.
+/// An `Element` is a JSON value. Its `children` are the values in an array or an object, and its
+/// `keys` are nil unless it is an object. A subscript with an array of keys, as in `entry[idKeys]`,
+/// gives the first member that is present. `neighborKeys` are `neighbors`, `peers`, `adj` and the
+/// like. `isNode(name)` is true once a node of that name has been added.
 extension GraphJSONParser {
     /// One item in a list of neighbours.
     private struct Neighbor {
-        let node: Element
+        /// The value at which errors are reported. In an array, it also gives the node's name.
+        let element: Element
         /// The weight or the attributes of the link to the node.
         var linkAttributes: Element?
     }
@@ -54,8 +56,11 @@ extension GraphJSONParser {
         let couldAllBeLinks = entries.allSatisfy(isLink)
         if !couldAllBeLinks { return mentionedKeyCount > 0 }
 
-        // Each entry could be a link whose id equals a node's name: {"0": [0, 1], "1": [1, 2]}.
-        // So every key must occur in a list, and no key in its own list.
+        // Each entry could be a link whose id happens to equal a node's name. So the keys count as
+        // nodes only if each is mentioned, and none would be its own neighbour:
+        //
+        //     {"0": [1, 2], "1": [0, 2], "2": [0, 1]}    nodes
+        //     {"0": [0, 1], "1": [1, 2]}                 links, because 0 is in its own list
         guard mentionedKeyCount == keys.count else { return false }
         let someKeyListsItself = zip(keys, lists).contains { key, list in
             list.contains(where: key.hasSameScalars(as:))
@@ -90,7 +95,7 @@ extension GraphJSONParser {
         guard let keys else { return true }
 
         // If a node is itself called 'peers', that key in an entry is a neighbour, not a list:
-        // {"a": {"peers": {}}, "peers": {"a": {}}}.
+        // {"a": {"peers": {}}, "peers": {"a": {}}}. Only a short name can be such a word.
         let shortKeys = Set(keys.filter { $0.utf8.count < keywordLengthLimit })
         guard shortKeys.isDisjoint(with: neighborKeys) else { return false }
 
@@ -147,13 +152,16 @@ extension GraphJSONParser {
             for (index, item) in list.children.enumerated() {
                 if isMatrix && item.meansNoLink { continue }
 
-                // In an object, the key is the name, and the item describes the link.
+                // In {"b": 1.5}, the key is the name, and the item 1.5 describes only the link. In
+                // an array, the item has the name too.
                 let neighbor =
-                    list.isObject ? Neighbor(node: item, linkAttributes: item) : neighbor(in: item)
-                let name = keys?[index] ?? neighbor.node.nodeName
-                let target = try findOrAddNode(name, at: neighbor.node)
+                    list.isObject
+                    ? Neighbor(element: item, linkAttributes: item) : neighbor(in: item)
+                let name = keys?[index] ?? neighbor.element.nodeName
+                let target = try findOrAddNode(name, at: neighbor.element)
+
                 let isUnlisted = target >= listedCount
-                if isUnlisted && firstUnlisted == nil { firstUnlisted = neighbor.node }
+                if isUnlisted && firstUnlisted == nil { firstUnlisted = neighbor.element }
 
                 try builder.addLink(source, target, isDirected: areListedLinksDirected)
                 if let attributes = neighbor.linkAttributes { setLinkAttributes(from: attributes) }
@@ -168,16 +176,16 @@ extension GraphJSONParser {
     /// Returns the neighbour in an item of an array: `"b"`, `["b", 1.5]`, `["b", {"rtt": 2}]` or
     /// `{"id": "b", "rtt": 2}`.
     private func neighbor(in item: Element) -> Neighbor {
-        if let id = item[Self.idKeys] { return Neighbor(node: id, linkAttributes: item) }
+        if let id = item[Self.idKeys] { return Neighbor(element: id, linkAttributes: item) }
 
         // [0, 1] is the node 0 with the weight 1, unless some node has that pair as its name.
         if item.isArray && !isNode(item.nodeName) {
             let parts = item.children
             let isNameWithAttributes =
                 parts.count == 2 && (parts[1].number != nil || parts[1].isObject)
-            if isNameWithAttributes { return Neighbor(node: parts[0], linkAttributes: parts[1]) }
+            if isNameWithAttributes { return Neighbor(element: parts[0], linkAttributes: parts[1]) }
         }
-        return Neighbor(node: item)
+        return Neighbor(element: item)
     }
 
     // MARK: Refusing other data
@@ -190,21 +198,24 @@ extension GraphJSONParser {
         let objects = entries.filter(\.element.isObject)
         let someListNamesNode = entries.contains { namesSomeNode($0.element) }
 
-        try checkKeysAreNeighbors(in: objects, someListNamesNode: someListNamesNode)
+        // The inner keys, such as `host`, must be neighbours.
+        try checkInnerKeysAreNeighbors(in: objects, someListNamesNode: someListNamesNode)
         try checkNoSettingIsShared(by: objects)
-        if !someListNamesNode { try checkKeysAreNodes(in: entries) }
+
+        // The outer keys, such as `db`, must be nodes. That is in doubt if no list names any.
+        if !someListNamesNode { try checkOuterKeysAreNodes(in: entries) }
     }
 
     /// Returns true if `list`, an object or an array, has a neighbour that is a known node.
     private func namesSomeNode(_ list: Element) -> Bool {
         if let keys = list.keys { return keys.contains(where: isNode) }
-        return list.children.contains { isNode(neighbor(in: $0).node.nodeName) }
+        return list.children.contains { isNode(neighbor(in: $0).element.nodeName) }
     }
 
     /// Refuses a key that is not a node, such as `host` in `{"a": {"host": "x"}}`. The exception is
     /// a key with a weight or attributes, such as `c` in `{"a": {"b": 1, "c": 2}, "b": {}}`. It is
     /// a new neighbour, provided that some list names a known node, here `b`.
-    private func checkKeysAreNeighbors(
+    private func checkInnerKeysAreNeighbors(
         in objects: [Element.Member], someListNamesNode: Bool
     ) throws(GraphFileError) {
         for object in objects {
@@ -237,7 +248,7 @@ extension GraphJSONParser {
     ///
     ///     {"source": ["a"], "target": ["b"]}     the key is a word for a part of a graph
     ///     {"cables": [["a", "b"]]}               the list has more than strings and numbers
-    private func checkKeysAreNodes(in entries: [Element.Member]) throws(GraphFileError) {
+    private func checkOuterKeysAreNodes(in entries: [Element.Member]) throws(GraphFileError) {
         for entry in entries {
             let keyword = entry.key.prefix(Self.keywordLengthLimit).lowercased()
             let isGraphTerm = ["nodes", "vertices", "source", "from", "src"].contains(keyword)

@@ -54,7 +54,7 @@ struct StackedTables {
             guard !body.isEmpty else { return nil }
 
             warnings = titles.map(GraphFileError.ignoredTitle)
-            readRowsWithoutHeader(body, columns: columns, linkedNames: linkedNames)
+            guessKindOfRows(body, columns: columns, linkedNames: linkedNames)
         }
         warnAboutUnlistedNodes(among: linkedNames)
     }
@@ -90,14 +90,16 @@ struct StackedTables {
         let top = rows.prefix(RowFileParser.maximumTitleRowCount + 1)
         let nodeHeaderAtTop = top.firstIndex(where: isNodeHeader)
 
-        // Look for a header such as `source,target`. Below a table of nodes, it `isExpected`, and
-        // so counts however far down it is.
-        var start = EdgeListColumns.headerIndex(in: rows, isExpected: nodeHeaderAtTop != nil)
+        // Look for a header such as `source,target`. After a table of nodes, such a header is
+        // expected, and so every row is tested, however far down it is.
+        let beginsWithNodes = nodeHeaderAtTop != nil
+        var start = EdgeListColumns.headerIndex(in: rows, isExpected: beginsWithNodes)
         if start == nil, let nodeHeaderAtTop { start = endOfNodes(in: rows[nodeHeaderAtTop...]) }
         guard let start else { return nil }
 
+        // Among links, a header of nodes needs both a first cell such as `id` and further headings.
         let nodeHeaderBelow = rows[(start + 1)...].firstIndex {
-            EdgeListColumns.isNodeHeading($0[0]) && describesNodes($0)
+            EdgeListColumns.isNodeHeading($0[0]) && hasPositionOrLabelHeadings($0)
         }
         return start..<(nodeHeaderBelow ?? rows.count)
     }
@@ -110,8 +112,8 @@ struct StackedTables {
     ///     b,0,9
     ///     a,b       the first link, because `a` has begun a row before
     private static func endOfNodes(in table: ArraySlice<TableRow>) -> Int? {
-        // The header must be like `id,x,y`. With a coordinate first, the rows begin with no names.
-        guard let header = table.first, describesNodes(header),
+        // The header must be like `id,x,y`. Below `x,y,id`, the first column would have no names.
+        guard let header = table.first, hasPositionOrLabelHeadings(header),
             !NodeAttributes.isCoordinate(header[0])
         else { return nil }
 
@@ -170,17 +172,22 @@ struct StackedTables {
         return true
     }
 
-    /// Takes the rows for nodes (`a,0,100`) or for links (`a,b`), whichever they fit, and otherwise
-    /// for titles (`Date,2024`).
-    private mutating func readRowsWithoutHeader(
+    /// Reads `rows` that have no header of their own, by the first rule that applies. The examples
+    /// stand above the links `a,b` and `b,c`, whose header is `source,target`.
+    ///
+    /// 1. They can be nodes, and cannot be links (`a,0,0`): they are nodes.
+    /// 2. They can be both, and list all linked names (`a,x`, `b,y`, `c,z`): they are nodes.
+    /// 3. They can be links (`c,d`): they are added to the links, with a warning.
+    /// 4. Otherwise (`Date,2024`), they are ignored, with a warning.
+    private mutating func guessKindOfRows(
         _ rows: [TableRow], columns: EdgeListColumns, linkedNames: Set<String>
     ) {
         // As nodes, each row must begin with a name of its own, and some link must use one.
         let firstNames = Set(rows.map { $0[0] }.filter(Self.canBeName))
         let canBeNodes = firstNames.count == rows.count && !firstNames.isDisjoint(with: linkedNames)
 
-        // As links, the rows must be no wider than the header, have both ends, and share a node
-        // with the links below the header, if there are any.
+        // As links, the rows must be no wider than the links' header, have both ends, and share a
+        // node with the known links, if there are any.
         let pairs = rows.map { [$0[columns.source], $0[columns.target]] }
         let ends = pairs.joined()
         let canBeLinks =
@@ -188,15 +195,14 @@ struct StackedTables {
             && !ends.contains("")
             && (linkedNames.isEmpty || ends.contains { Self.isName($0, in: linkedNames) })
 
-        // If both fit, the rows are nodes if each linked name begins one of them. The exception is
-        // rows such as 'a,b', 'b,c' and 'c,a', which lead from each of these names to another.
+        // The ring `a,b`, `b,c`, `c,a` also begins a row with each name, but is no list of nodes.
         let listsAllNodes =
             firstNames.isSuperset(of: linkedNames) && !Self.areLinks(pairs, among: firstNames)
 
-        if canBeNodes && (listsAllNodes || !canBeLinks) {
+        if canBeNodes && (!canBeLinks || listsAllNodes) {
             nodeRows = rows
         } else if canBeLinks {
-            // The header stays first.
+            // The links' header stays first.
             linkRows.insert(contentsOf: rows, at: 1)
             warnings.append(
                 GraphFileError(
@@ -229,8 +235,9 @@ struct StackedTables {
 
     /// Returns true for a row such as `id,x,y` or `node,region`.
     private static func isNodeHeader(_ row: TableRow) -> Bool {
+        // A node heading is one word for a node, such as `id`, `node` or `host`.
         let hasNodeHeading = row.fields.prefix(2).contains(where: EdgeListColumns.isNodeHeading)
-        guard hasNodeHeading || describesNodes(row) else { return false }
+        guard hasNodeHeading || hasPositionOrLabelHeadings(row) else { return false }
 
         // A row with a number is no header, and `id,source,target` is the header of links.
         return !row.fields.contains(where: \.looksLikeNumber) && row.linkColumns == nil
@@ -238,7 +245,7 @@ struct StackedTables {
 
     /// Returns true if `row` has the headings of a position or of a label, beside another heading:
     /// `code,lat,lon` or `code,label`.
-    private static func describesNodes(_ row: TableRow) -> Bool {
+    private static func hasPositionOrLabelHeadings(_ row: TableRow) -> Bool {
         let hasPosition =
             row.fields.count > 2 && row.fields.count(where: NodeAttributes.isCoordinate) > 1
         return hasPosition
