@@ -103,6 +103,7 @@ struct AbsenceCauses {
     /// Returns the reason why the neighbours with these `learnings`, at least one, sent nothing.
     private func causeAtNeighbors(with learnings: [ValueJourney.Learning]) -> String? {
         let silentCount = learnings.count { learning in
+            // Even a silent node passes on a value from its own client, which is the hop 0.
             let isFromAnotherNode = learning.hop > 0
             return isFromAnotherNode && silentNodes.contains(learning.node)
         }

@@ -31,8 +31,8 @@ extension Explanation {
         var facts = readFailures
         facts.append(missingFact(for: absences))
         facts += adviceFacts
-        // A value is hidden if it was not found in all the messages of real nodes that carried it.
-        // Its times and its path are then unknown.
+        // A value is hidden if some message of a real node may have carried it unnoticed. Its times
+        // and its path are then unknown.
         if !isValueHidden { facts += reasonFacts(for: absences) }
         return facts
     }

@@ -14,10 +14,19 @@ import Text
 ///
 /// A protocol may have a *goal of its own* in place of spreading a value, such as agreeing on an
 /// average. `protocolReport.progress` then describes the goal, and is nil otherwise.
+///
+/// `epidemic.ending` says why a run until convergence has ended, and is nil for other runs:
+///
+///     converged     all live nodes have the value, or the protocol has met its own goal
+///     diedOut       no node passes the value on, and some lack it; or all nodes are down
+///     unreachable   lasting faults keep some live nodes apart
+///     shifted       the nodes agree on a wrong result
+///     limit         the time limit has been reached
 extension RunReport {
     /// The rounds, the reach of the values, and the protocol's own results, where they apply.
     var epidemicFacts: [Fact] {
         var facts: [Fact] = []
+        // There is an interval, the length of a round, if values spread in rounds alone.
         if let interval = scenario.broadcastProtocol.intervalIfOnlyRounds {
             facts.append(Fact("rounds", roundsText(interval: interval) + downClause))
         } else if let endingText {
@@ -77,9 +86,11 @@ extension RunReport {
 
         // After "all 22 live nodes have the value", the noun is not repeated: "; 3 are down".
         let followsLiveCount = epidemic.ending == .converged && !hasOwnGoal
-        let singular = followsLiveCount ? "is" : "node is"
-        let plural = followsLiveCount ? "are" : "nodes are"
-        return "; \(downCount.groupedWithNoun(singular, plural: plural)) down"
+        let nodesAre =
+            followsLiveCount
+            ? downCount.groupedWithNoun("is", plural: "are")
+            : downCount.groupedWithNoun("node is", plural: "nodes are")
+        return "; \(nodesAre) down"
     }
 
     // MARK: The end of the run
@@ -96,7 +107,8 @@ extension RunReport {
             let time = maxLatency.map { " after \($0.inMilliseconds.fixed(0)) ms" } ?? ""
             return "converged\(time): \(spreadCondition)"
         case .diedOut, .shifted:
-            // `shifted` means that the nodes agree on a wrong result.
+            // Only the protocol push-sum ends as `shifted`. It has rounds, and so gets its words
+            // from `unconvergedText` instead.
             return "the value died out"
         case .unreachable:
             return "not converged: \(obstacle)"
@@ -121,8 +133,10 @@ extension RunReport {
     /// Returns the rounds of a run that has not converged, and the reason: `the value died out
     /// after 9`, or `not converged at the limit of 10 rounds (10 s): raise '--time-limit'`.
     private func unconvergedText(interval: TimeSpan) -> String {
-        // The round that begins at the time limit has no effect: of a limit of 10 rounds, 9 count.
-        let roundCount = max(0, duration.microseconds - 1) / interval.microseconds
+        // Count the rounds that began before the end of the run. With rounds of 1 s and a limit of
+        // 10 s, these are 9: the tenth would begin at the limit itself.
+        let lastMicrosecond = max(0, duration.microseconds - 1)
+        let roundCount = lastMicrosecond / interval.microseconds
         let notConverged = "not converged after \(roundCount)"
         if isPartial { return notConverged }
 
@@ -132,11 +146,12 @@ extension RunReport {
         case .unreachable:
             return "\(notConverged): \(obstacle)"
         case .shifted:
-            // The nodes agree, but on a wrong result.
             let subject = protocolReport.progress?.goal.subject ?? "the nodes"
             return "\(subject) settled on a wrong value after \(roundCount)"
         case .limit, .converged, nil:
+            // `.converged` is here only if the run has no measured `epidemic.rounds`.
             let advice = mayChangeWithMoreRounds ? limitAdvice : ""
+            // Unlike the count, the limit includes the round that was cut off: 10 in the example.
             let roundLimit = roundCount + 1
             return
                 "not converged at the limit of \(roundLimit) rounds (\(duration.spaced))\(advice)"
@@ -184,8 +199,8 @@ extension RunReport {
     /// True if some node lacks a value in the end.
     private var hasIncompleteValues: Bool { !propagation.incomplete.isEmpty }
 
-    /// The verdict on the only value of a run until convergence; nil if no live node lacks it, and
-    /// for any other run.
+    /// The verdict on the only value of a run until convergence, such as `the value is missing at 3
+    /// of the 20 live nodes`; nil if no live node lacks it, and for any other run.
     var missingValueVerdict: String? {
         guard scenario.convergesOnLiveNodes, hasIncompleteValues else { return nil }
         return unreachedText.map { "the value is missing at \($0)" }
@@ -198,7 +213,7 @@ extension RunReport {
         }
         guard progress.isMet else { return Fact("INVALID", progress.verdict) }
 
-        // A goal that is met does not explain why a run is invalid.
+        // The goal is met. If the run is invalid all the same, the goal is not the reason.
         return isValid ? Fact("valid", progress.verdict) : nil
     }
 }

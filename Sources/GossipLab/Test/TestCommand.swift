@@ -16,6 +16,7 @@ import Workloads
 /// (`finishMustPassTest`). `--test-count` repeats the test, and `--watch` repeats it after each
 /// edit (`runWatchMode`). A *challenge* is a Gossip Glomers exercise, such as 3d. It may limit the
 /// messages and latencies of a run without faults, and may require a run with network partitions.
+/// A *gap* is a reason why a run cannot be judged in its challenge, such as a wrong node count.
 struct TestCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "test",
@@ -90,7 +91,7 @@ struct TestCommand: ParsableCommand {
     @Flag(help: "Show every message between nodes when it arrives.")
     var logNetRecv = false
 
-    /// True if several runs execute concurrently.
+    /// True if a test is a series, whose runs have different seeds and execute concurrently.
     private var isSeries: Bool { runs != nil || untilFailure }
 
     func validate() throws {
@@ -119,17 +120,18 @@ struct TestCommand: ParsableCommand {
         return nil
     }
 
-    /// The exit status of a test, and its failed runs.
+    /// The result of a test. Each `TestPool.Outcome` is the result of one run.
     struct TestResult {
         let exitStatus: Int32
+        /// The runs that have failed. Watch mode tries their seeds first after the next edit.
         var failures: [TestPool.Outcome] = []
-        /// The runs that decide the challenge, apart from an added run with partitions.
+        /// The runs, failed or not, that decide the challenge, apart from an added run with
+        /// partitions.
         var outcomes: [TestPool.Outcome] = []
         /// The JSON report, if it waits for the runs that `--must-pass` adds.
         var pendingReport: JSONValue?
 
-        /// The reasons why the challenge cannot be judged, such as another node count than it
-        /// prescribes, from the first run that has any. Missing partitions do not count, because
+        /// The gaps of the first run that has any. Missing partitions do not count, because
         /// `--must-pass` adds a run with them.
         var challengeGaps: [ChallengeVerdict.Gap] {
             for outcome in outcomes {
@@ -164,18 +166,21 @@ struct TestCommand: ParsableCommand {
         let plan = try plan
         for note in plan.scenario.topologyWarnings { StandardError.writeLine("Note: \(note).") }
 
+        // `plan.build` is nil if there is nothing to build.
         let isBuilt = try build { shouldContinue throws(Build.Failure) in
             try plan.build?.run(for: plan.program, while: shouldContinue)
         }
         guard isBuilt else { throw ExitCode(Self.noVerdictStatus) }
 
-        var isChallengeJudged = true
+        // A test whose status is not 0 ends the command at once. A gap does not stop the later
+        // tests, and matters only under `--must-pass`, where it makes the verdict unknown.
+        var hasGaps = false
         for _ in 0..<testCount {
             let result = try runWholeTest()
             if result.exitStatus != 0 { throw ExitCode(result.exitStatus) }
-            if !result.challengeGaps.isEmpty { isChallengeJudged = false }
+            if !result.challengeGaps.isEmpty { hasGaps = true }
         }
-        if mustPass && !isChallengeJudged { throw ExitCode(Self.unknownStatus) }
+        if mustPass && hasGaps { throw ExitCode(Self.unknownStatus) }
     }
 
     /// Builds the program with `work`, which receives a cancellation check. If the build fails,
@@ -203,8 +208,8 @@ struct TestCommand: ParsableCommand {
         return mustPass ? try finishMustPassTest(result) : result
     }
 
-    /// Writes a report and returns nil. A JSON report under `--must-pass` is returned instead,
-    /// because the final verdict must be added first.
+    /// Writes a report in the chosen `format`, and returns nil. A JSON report under `--must-pass`
+    /// is returned instead, because the final verdict must be added first.
     func writeOrWithhold(
         _ text: @autoclosure () -> String, _ json: @autoclosure () -> JSONValue
     ) throws -> JSONValue? {

@@ -14,11 +14,17 @@ import Maelstrom
 ///   *engine*.
 ///
 /// The file is read during the run, so it may be a pipe and have any length.
+///
+/// Each line is a JSON object. Another version of the program may have written other members, so
+/// `comparableLine` first gives the new line the members of the stored line: if the file has
+/// `{"a":1}` and the new run gives `{"a":2,"b":3}`, the file is compared with `{"a":2}`. The
+/// members after `except:` keep their stored values, and so cannot differ.
 struct TraceFile: ~Copyable {
     /// The content of the first line.
     private struct Head {
         let scenario: Scenario
         let origin: Provenance
+        /// The version of Python that ran the protocol file; nil if the trace names none.
         let python: String?
     }
 
@@ -27,32 +33,33 @@ struct TraceFile: ~Copyable {
     let scenario: Scenario
     /// The version and the engine that wrote the trace; `.current` if they are this program's.
     let origin: Provenance
-    /// The advice for a file that differs from the new run, unless `mismatchCause` has its own. It
-    /// names the command that writes the file again. If the file's engine gave other events, it
-    /// names the version that repeats them instead.
+    /// The advice for a file that differs from the new run, if `mismatchCause` is not used:
+    ///
+    ///     write the trace again with '…'      normally
+    ///     version … repeats it exactly        if the file's engine gives other events than ours
     private let generalAdvice: String
     private var lines: NumberedLines
-    /// The version of Python that ran the protocol file; nil if the trace names none.
     private let python: String?
     /// The likely cause of a difference from the new run, with advice; nil if none is known.
     private var mismatchCause: MismatchCause?
 
     /// True if `verify` can be used, by the first rule that applies:
     ///
-    /// 1. The engine that wrote the trace gave other runs, or a protocol file is needed: false.
+    /// 1. The file's engine gives other events than ours, or a protocol file is needed: false.
     /// 2. No release since the trace was written has corrected the protocol: true.
     /// 3. The file cannot be read twice, like a pipe: false.
     /// 4. Otherwise, true if a new run matches the file. Most runs are unchanged by a correction.
     ///
     /// The last case is slow, because it runs the whole scenario.
     var canBeRepeated: Bool {
-        let engineGaveOtherRuns = origin.engineMismatchCause != nil
+        let engineGivesOtherEvents = origin.engineMismatchCause != nil
         let needsProtocolFile = scenario.protocolFile != nil
-        if engineGaveOtherRuns || needsProtocolFile { return false }
+        if engineGivesOtherEvents || needsProtocolFile { return false }
 
         let wasCorrected = origin.release.correctionNotice(for: PlannedRun(scenario)) != nil
         guard wasCorrected else { return true }
 
+        // The path `-` is standard input. `mayBlock` is true for a pipe or a device.
         let path = lines.path
         let canBeReadTwice = path != "-" && !TextFile.mayBlock(path: path)
         guard canBeReadTwice else { return false }
@@ -82,9 +89,7 @@ struct TraceFile: ~Copyable {
         let rewriteAdvice = "write the trace again with '\(command)'"
 
         // The head is verified like any other line: it must be what `trace` writes for the scenario
-        // that was parsed from it. Another version may have written other members, so the new head
-        // is first reshaped to have those of the file.
-        // The `ignoredKeys`, such as `version`, may differ.
+        // that was parsed from it. The `ignoredKeys`, such as `version`, may differ.
         let newHead = Array(NDJSONTrace(head.scenario, python: head.python).header.utf8)
         let expected = origin.comparableLine(from: newHead, like: first, except: origin.ignoredKeys)
         try lines.check(first, is: expected, advice: rewriteAdvice)
@@ -154,6 +159,7 @@ struct TraceFile: ~Copyable {
         let runnable = try scenario.withProtocolCode(from: protocolFiles)
         if let cause = pythonMismatchCause(running: runnable) { mismatchCause = cause }
 
+        // Compare the events, which the run gives a few at a time.
         var run = TracedRun(runnable)
         let encoder = NDJSONTrace(scenario)
         var line: [UInt8] = []
@@ -167,6 +173,7 @@ struct TraceFile: ~Copyable {
             guard shouldContinue(run.progress) else { return nil }
         }
 
+        // Compare the end, which is the last line.
         try checkNext(is: Array(encoder.footer(of: run).utf8), except: origin.ignoredKeys)
 
         // Any further line is a mistake, so none of its bytes are needed.
@@ -179,8 +186,8 @@ struct TraceFile: ~Copyable {
         return (run.eventCount, run.digest)
     }
 
-    /// Returns a more exact cause of a difference, from the Python in the file and the Python that
-    /// now runs the protocol file of `runnable`; nil if these versions suggest none.
+    /// Compares the version of Python in the trace with the version that now runs the protocol file
+    /// of `runnable`. Returns the cause to report if a line differs; nil if they suggest none.
     private func pythonMismatchCause(running runnable: Scenario) -> MismatchCause? {
         guard let python, let currentPython = runnable.protocolFile?.declarations?.pythonVersion
         else { return nil }
@@ -201,7 +208,8 @@ struct TraceFile: ~Copyable {
             advice: "replay it on the machine that made it; round() such numbers in the protocol")
     }
 
-    /// Checks the next line. If another version wrote it, the members in `exceptions` are ignored.
+    /// Throws unless the file's next line matches `newLine`, which is from the new run. If another
+    /// version wrote the file, the members in `exceptions` may differ.
     private mutating func checkNext(
         is newLine: [UInt8], except exceptions: Set<String> = []
     ) throws(InputFailure) {
@@ -244,7 +252,7 @@ struct TraceFile: ~Copyable {
             do {
                 let json = try JSONValue(parsing: line.bytes[...])
                 if json.value(at: "event") == "end" { return }
-                // An event of an unknown kind is skipped.
+                // `readEvent` returns nil for an event of an unknown kind, which is skipped.
                 if let entry = try reader.readEvent(json) { take(entry) }
             } catch {
                 throw lines.failure("\(error)", advice: Self.malformedFileAdvice)
