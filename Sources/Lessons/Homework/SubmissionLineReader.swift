@@ -117,6 +117,7 @@ struct SubmissionLineReader {
         }
 
         // 2. The line has a command that ends before its option: `gossip-tui lesson lesson.md`.
+        // Without the program's name, `lesson lesson.md` counts only if `next` has the option.
         let beginsCommand =
             line.text.containsBytes("gossip-tui")
             || (line.text.containsBytes("lesson ") && nextHasOption)

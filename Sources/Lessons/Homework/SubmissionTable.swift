@@ -195,6 +195,8 @@ extension String {
 
     /// True if the text has a date or a time of day in digits, such as `12/20/26` or `10:00`.
     var isDateOrTime: Bool {
-        contains(where: \.isNumber) && prefix(60).contains(#/\d:\d\d|\d[./-]\d\d?[./-]\d/#)
+        let searchedLength = 60
+        return contains(where: \.isNumber)
+            && prefix(searchedLength).contains(#/\d:\d\d|\d[./-]\d\d?[./-]\d/#)
     }
 }

@@ -27,11 +27,12 @@ struct InlineText {
 
     /// A `[` that may begin a link or an image.
     private struct Bracket {
+        /// The places of the `[` in `source` and in `output`.
         let sourceIndex: Int
         let outputIndex: Int
         let isImage: Bool
-        /// The number of delimiter runs before it.
-        let runCount: Int
+        /// The index in `runs` that the first delimiter run after the `[` gets.
+        let firstRunIndex: Int
     }
 
     /// A remark whose line is not yet known.
@@ -41,7 +42,7 @@ struct InlineText {
     }
 
     /// The text with its markup, and the position in it. `source[i]` is a space beyond the ends of
-    /// the text, and `source[i...]` reaches from `i` only up to the position.
+    /// the text. Its `read` methods move past their token if it comes next, and otherwise stay.
     private var source: InlineScanner
     /// The labels that the file defines, such as `swim` for `[swim]: https://a.org`.
     private let definedLabels: Set<String>
@@ -84,9 +85,12 @@ struct InlineText {
     /// Returns the source without its markup.
     private mutating func readWholeSource() -> String {
         while let scalar = source.currentScalar { read(scalar) }
-        removeEmphasis(from: 0)
+        removeEmphasis(fromRun: 0)
         return String(scalars: output.compactMap(\.self))
     }
+
+    /// Returns the source from `start` up to the current position.
+    private func scalarsRead(since start: Int) -> ArraySlice<Unicode.Scalar> { source[start...] }
 
     private mutating func note(_ message: String, at index: Int) {
         notes.append(Note(sourceIndex: index, message: message))
@@ -132,7 +136,7 @@ struct InlineText {
             // Backticks that open no code span are copied as a whole run. Otherwise, the rest of
             // the run could open a shorter span.
             source.position = scalar == "`" ? source.end(ofRunAt: start) : start + 1
-            for copied in source[start...] { output.append(copied) }
+            for copied in scalarsRead(since: start) { output.append(copied) }
         }
     }
 
@@ -161,6 +165,7 @@ struct InlineText {
         guard source[end] == ";", nameLength >= 2 else { return nil }
 
         let name = String(scalars: source.scalars[start + 1..<end])
+        // A known entity becomes one scalar, and an unknown one stays as it is.
         let text = "&\(name);".decodingCharacterReferences
         guard text.unicodeScalars.count == 1 else {
             note("the entity '&\(name.prefix(30));' is not known: write the character", at: start)
@@ -182,9 +187,10 @@ struct InlineText {
             var end = source.end(from: start) { !$0.isSpace && !Self.urlTerminators.contains($0) }
             while Self.trailingPunctuation.contains(source[end - 1]) { end -= 1 }
             source.position = end
-            return String(scalars: source[start...])
+            return String(scalars: scalarsRead(since: start))
         }
 
+        // `:smile:` counts as an emoji only if it is a word of its own.
         let nameEnd = source.end(from: start + 1) { $0.properties.isLowercase || $0 == "_" }
         let isNameBetweenColons = nameEnd > start + 1 && source[nameEnd] == ":"
         if isNameBetweenColons, source[start - 1].isSpace, !source[nameEnd + 1].isAlphanumeric {
@@ -247,7 +253,7 @@ struct InlineText {
         // Other tags stay as they are, except `<sub>` and `<sup>`. Only an opening tag gets a
         // remark.
         if tag.isClosing { return nil }
-        if let script = readScript(after: tag) { return script }
+        if let script = readSubOrSuperscript(after: tag) { return script }
 
         note(
             "'<\(tag.name.prefix(30))>' is shown as it is written, but GitHub reads it as HTML: "
@@ -267,7 +273,7 @@ struct InlineText {
     }
 
     /// Reads `2</sup>` after `<sup>`, and returns `²`; likewise after `<sub>`.
-    private mutating func readScript(after tag: HTMLTag) -> String? {
+    private mutating func readSubOrSuperscript(after tag: HTMLTag) -> String? {
         guard tag.name == "sub" || tag.name == "sup" else { return nil }
 
         let start = source.position
@@ -286,12 +292,12 @@ struct InlineText {
         let start = source.position
         source.position = source.end(ofRunAt: start)
         runs.append(DelimiterRun(start..<source.position, of: source, outputIndex: output.count))
-        return String(scalars: source[start...])
+        return String(scalars: scalarsRead(since: start))
     }
 
-    /// Removes the marks of emphasis among the runs from `first` on. Marks stay if the text would
-    /// mean something else without them.
-    private mutating func removeEmphasis(from first: Int) {
+    /// Pairs the `runs` from the index `first` on, and erases the marks of each pair. The marks of
+    /// `~~wrong~~` and of `2*n*m` stay, because the text would mean something else without them.
+    private mutating func removeEmphasis(fromRun first: Int) {
         for pair in DelimiterRun.pairs(in: runs[first...]) {
             let opener = pair.opener
             if opener.mark == "~" {
@@ -329,7 +335,7 @@ struct InlineText {
         brackets.append(
             Bracket(
                 sourceIndex: start, outputIndex: output.count, isImage: isImage,
-                runCount: runs.count))
+                firstRunIndex: runs.count))
         return nil
     }
 
@@ -343,7 +349,8 @@ struct InlineText {
         if enclosesLink && !bracket.isImage { return nil }
         guard readLinkTarget(of: bracket) else { return nil }
 
-        removeEmphasis(from: bracket.runCount)
+        // Emphasis cannot cross the brackets, so the runs between them are paired now.
+        removeEmphasis(fromRun: bracket.firstRunIndex)
         if bracket.isImage {
             // An image keeps both brackets, and loses its `!`.
             let indexOfExclamationMark = bracket.outputIndex - 1
@@ -371,7 +378,8 @@ struct InlineText {
         source.position = afterBracket
         if let label = source.readLabel(), !label.isEmpty { return definedLabels.contains(label) }
 
-        // `[label][]` or `[label]`
+        // `[label][]` or `[label]`. The link ends here, after its `[]` if it has one. Its text is
+        // the label, so go back to read that text.
         let linkEnd = source.position
         source.position = bracket.sourceIndex
         guard let label = source.readLabel() else { return false }
