@@ -15,10 +15,12 @@ import Formats
 ///        1.000 s  clients stop
 ///     at the end  n1 n2 lack 3
 ///
-/// `TimelineNarrator` words each event. This type merges similar lines, and abridges the result.
+/// `TimelineNarrator` words each `Step` as a *line*, a `TimelineEntry`. This type merges similar
+/// lines, and abridges the result.
 package struct RunTimeline: Sendable {
     /// An event of the run.
     package struct Step: Sendable {
+        /// The `event` with its time, `instant`.
         package let entry: TimedEvent
         /// The message of the client or the node; nil in simulated runs, and for most events.
         let body: Body?
@@ -57,8 +59,8 @@ package struct RunTimeline: Sendable {
     private let narrator: TimelineNarrator
     /// Further lines from the caller, about programs that exited and requests that were forwarded.
     private let extraEntries: [TimelineEntry]
-    /// The interval from the request that led to the decisive mistake until that mistake; nil if
-    /// unknown.
+    /// The time that an abridged timeline concentrates on. It ends with a node's mistake, and
+    /// begins with the last request to that node before it. Nil if either is unknown.
     private let focus: ClosedRange<Instant>?
 
     /// Creates the timeline of a run. `mistake` is the error of a node that explains the result.
@@ -98,6 +100,7 @@ package struct RunTimeline: Sendable {
 
     /// The number of requests before the final reads.
     package var requestCount: Int {
+        // The clients stop when the run enters the phase `.recovering`.
         let stepsBeforeRecovery = steps.prefix { $0.entry.event != .entered(.recovering) }
         return stepsBeforeRecovery.count { step in
             if case .invoked = step.entry.event { true } else { false }
@@ -189,19 +192,25 @@ package struct RunTimeline: Sendable {
         if fitsUnabridged { return lines }
 
         var shown = eventLines
-        let clientsStop = shown.firstIndex { $0.phrase == TimelineNarrator.clientsStopPhrase }
+        let indexOfClientsStop = shown.firstIndex {
+            $0.phrase == TimelineNarrator.clientsStopPhrase
+        }
         let isAboutRequests = narrator.value == nil
-        if isAboutRequests, let clientsStop { shown = Array(shown[...clientsStop]) }
+        if isAboutRequests, let indexOfClientsStop { shown = Array(shown[...indexOfClientsStop]) }
         if shown.count <= Self.maxLines { return shown + closingLines }
 
         if let focus { return Self.excerpt(of: shown, during: focus) }
         return Self.omittingMiddle(of: shown) + closingLines
     }
 
-    /// Returns the first line during `focus`, the request (`start`), and up to `maxLines` of the
-    /// last lines, which lead up to the mistake (`end`):
+    /// Returns the line of the request with which `focus` begins, and the *tail*: up to `maxLines`
+    /// later lines, which end at the mistake. One line counts each stretch that is omitted:
     ///
-    ///     (omitted)  start  (omitted)  tailStart … end  (omitted)
+    ///     …  4 more      before the request
+    ///     the request
+    ///     …  30 more     between the request and the tail
+    ///     the tail
+    ///     …  12 more     after the mistake
     private static func excerpt(of lines: [TimelineEntry], during focus: ClosedRange<Instant>)
         -> [TimelineEntry]
     {
@@ -213,16 +222,18 @@ package struct RunTimeline: Sendable {
             guard let instant = line.instant else { return false }
             return instant <= focus.upperBound
         }
-        let end = lastInFocus ?? 0
+        let lastIndex = lastInFocus ?? 0
         // The focus may have no line of its own, as when its request is merged into an earlier one.
-        let start = min(firstInFocus ?? 0, end)
-        let tailStart = max(start + 1, end + 1 - maxLines)
+        let requestIndex = min(firstInFocus ?? 0, lastIndex)
 
-        var excerpt = omission(ofLineCount: start)
-        excerpt.append(lines[start])
-        excerpt += omission(ofLineCount: tailStart - start - 1)
-        excerpt += lines[tailStart..<(end + 1)]
-        excerpt += omission(ofLineCount: lines.count - end - 1)
+        let afterRequest = lines[(requestIndex + 1)..<(lastIndex + 1)]
+        let tail = afterRequest.suffix(maxLines)
+
+        var excerpt = omission(ofLineCount: requestIndex)
+        excerpt.append(lines[requestIndex])
+        excerpt += omission(ofLineCount: afterRequest.count - tail.count)
+        excerpt += tail
+        excerpt += omission(ofLineCount: lines.count - (lastIndex + 1))
         return excerpt
     }
 
