@@ -129,6 +129,7 @@ struct CounterModel {
     /// state from `maxHandlingTime` before its request until its reply.
     private static func isExplained(_ read: CounterFailure.Read, by states: [State]) -> Bool {
         let replyPosition = read.call.end
+        // `between` finds the states whose position is in a range, here all before the reply.
         let beforeReply = states.between(.min, and: replyPosition, by: \.position)
         for state in beforeReply.reversed() {
             if state.total == read.value { return true }

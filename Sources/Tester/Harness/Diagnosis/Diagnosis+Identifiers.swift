@@ -46,6 +46,7 @@ extension Diagnosis {
             sequences.allSatisfy({ $0.isSubset(of: longest) })
         else { return nil }
 
+        // A node's set has a repeated identifier only once, so the sets then add up to too few.
         let hasRepetitionAtOneNode = sequences.map(\.count).reduce(0, +) != identifiers.count
         let doNodesSendOnlyToClients = nonClientMessages.isEmpty
         guard doNodesSendOnlyToClients, !hasRepetitionAtOneNode else { return nil }
