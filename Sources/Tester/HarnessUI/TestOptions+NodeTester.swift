@@ -19,7 +19,8 @@ extension TestOptions: NodeTester {
 
     package func start(storingIn store: String, inRealTime: Bool) throws -> any RealRun {
         var plan = try plan()
-        // A protocol file is a protocol written in Python. Its time-outs rule out virtual time.
+        // A protocol file, the user's protocol in Python, runs inside our own node program. That
+        // program's time-outs rule out virtual time.
         plan.usesVirtualTime = !inRealTime && !plan.runsProtocolFile
         plan.isPaced = plan.usesVirtualTime
         return WatchedTest(plan, storingIn: store)

@@ -25,7 +25,8 @@ extension Linearization {
         let start = search.latestStart()
 
         // 2. Collect the rest: `window[i]` stands for `operations[candidates[i]]`. Reads come
-        // first, so that step 3 rather keeps the writes, which are more informative.
+        // first: step 3 opens operations from the front, and so tends to keep the writes, which are
+        // more informative.
         let candidates = search.candidates(from: start)
             .sorted { operations[$0].isRead && !operations[$1].isRead }
         let window = search.window(of: candidates, from: start)

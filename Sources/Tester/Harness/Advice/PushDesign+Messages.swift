@@ -7,9 +7,9 @@ import Engine
 /// *whole set* of values periodically (*anti-entropy*). In a *star*, one hub is every other node's
 /// only neighbour. A value is *echoed* if it is sent back to the node that it came from.
 ///
-/// `links` and `audit` describe the measured run. `audit.messagesPerExchange` is 2 for messages
-/// that are all acknowledged, and 1 if none is. `advisor.tickCount` is the number of times that a
-/// timer fires in the run.
+/// `links`, `audit` and habits such as `sendsEmptyBatches` describe the measured run.
+/// `audit.messagesPerExchange` is 2 for messages that are all acknowledged, and 1 if none is. A
+/// *tick* is one firing of a timer, and `advisor.tickCount` counts one timer's ticks in the run.
 extension PushDesign {
     /// Returns true if batches without values would still be sent. The recommended batches are
     /// never empty.
@@ -35,33 +35,38 @@ extension PushDesign {
         let loadToHub = echoes ? valueCount : ownCount
         let loadFromHub = echoes ? valueCount : valueCount - ownCount
 
+        // Each node but the hub has one link to the hub, and one from it.
         let spokeCount = advisor.starLinkCount / 2
         return Array(repeatElement([loadToHub, loadFromHub], count: spokeCount).joined())
     }
 
     /// Returns the number of pushes, with their retries and acknowledgements. `interval` is the
     /// time between batches, or zero if each value has a message of its own.
+    ///
+    ///     batches with values × messages per push + empty batches × messages per empty batch
     func pushCount(after changes: Set<Change>, every interval: TimeSpan) -> Double {
-        var loads = loads(after: changes)
-
-        // Some nodes repeat a value in each batch until it is acknowledged. The two changes that
-        // prescribe a time-out for retries end that habit.
-        let keepsRetries = changes.isDisjoint(with: [.waitBeforeRetry, .batches])
-        if keepsRetries, case .inEachBatch(let copiesPerValue) = retries {
-            loads = loads.map { Int(Double($0) * copiesPerValue) }
+        // A link carries one copy of each value. But some nodes repeat a value in each batch until
+        // it is acknowledged, unless a change makes them wait for a time-out before a retry.
+        var copiesByLink = loads(after: changes)
+        let willWaitBeforeRetry = changes.contains(.waitBeforeRetry) || changes.contains(.batches)
+        if !willWaitBeforeRetry, case .inEachBatch(let copiesPerValue) = retries {
+            copiesByLink = copiesByLink.map { Int(Double($0) * copiesPerValue) }
         }
 
-        // If each node sends its values straight to all others, a link carries only the values of
-        // its sender's own clients.
+        // Estimate how many batches these copies fill. If each node sends straight to all others, a
+        // link carries only its sender's own values, which share a batch less often than random
+        // ones, because clients take turns.
         let areOwnValues = sendsDirectly && !changes.contains(.star)
-        let filledCount = batchCount(of: loads, areOwnValues: areOwnValues, every: interval)
+        let filledCount = batchCount(of: copiesByLink, areOwnValues: areOwnValues, every: interval)
 
         // On each link, every tick without values sends an empty batch.
         var emptyCount = 0.0
         if keepsEmptyBatches(after: changes) {
-            emptyCount = Double(loads.count) * advisor.tickCount(every: interval) - filledCount
+            emptyCount =
+                Double(copiesByLink.count) * advisor.tickCount(every: interval) - filledCount
         }
 
+        // The nodes will acknowledge pushes if they do already, or if nothing else repairs losses.
         let messagesPerPush = willAcknowledge ? 2 : audit.messagesPerExchange(of: .pushing)
         let messagesPerEmptyBatch = audit.messagesPerExchange(of: .sendingEmptyBatches)
         return filledCount * messagesPerPush + emptyCount * messagesPerEmptyBatch

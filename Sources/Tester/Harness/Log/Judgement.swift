@@ -54,15 +54,22 @@ package struct Judgement: Hashable, Sendable {
         challengeResults.first { $0.name == challengeName }
     }
 
-    /// The missed limits that keep the run from passing; empty if the run misses no limit in one of
-    /// the `decisiveResults`.
+    /// The missed limits that keep the run from passing. It is empty unless each of the
+    /// `decisiveResults` has a missed limit: without an own challenge, a run that is too slow for
+    /// 3d may still pass 3e.
     package var exceededLimits: [ChallengeLimits.Excess] {
         let excessesByChallenge = decisiveResults.map(\.overallVerdict.excesses)
         let mayPassSomeChallenge = excessesByChallenge.contains(where: \.isEmpty)
         return mayPassSomeChallenge ? [] : excessesByChallenge.flatMap(\.self)
     }
 
-    /// The gaps that keep the run from being judged; empty if it has passed or failed.
+    /// The gaps that keep the run from being judged, by the first rule that applies:
+    ///
+    /// 1. The run has passed one of the `decisiveResults`: none.
+    /// 2. It has an own challenge: the gaps in that challenge. A failed challenge has no gaps.
+    /// 3. Each challenge with gaps has one that is due to a busy machine: those gaps of the first
+    ///    challenge. Other gaps do not count, because the run is free to have other settings.
+    /// 4. Some challenge has only other gaps, so an idle machine would not help there: none.
     package var reasonsNotJudged: [ChallengeVerdict.Gap] {
         let verdicts = decisiveResults.map(\.overallVerdict)
         if verdicts.contains(.passed) { return [] }
@@ -71,10 +78,9 @@ package struct Judgement: Hashable, Sendable {
         let hasOwnChallenge = challengeName != nil
         if hasOwnChallenge { return gapsByChallenge.first ?? [] }
 
-        // A run without a challenge is free to have other settings, so only a busy machine counts.
-        // It counts only if it affects every challenge that has gaps.
         let busyGapsByChallenge = gapsByChallenge.map { gaps in gaps.filter(\.isBusyMachine) }
-        if busyGapsByChallenge.contains(where: \.isEmpty) { return [] }
+        let wasTooBusyForEach = busyGapsByChallenge.allSatisfy { !$0.isEmpty }
+        guard wasTooBusyForEach else { return [] }
         return busyGapsByChallenge.first ?? []
     }
 

@@ -12,7 +12,8 @@ import Workloads
 /// it after the user has changed the program.
 ///
 /// Real programs are not deterministic, so a minimal run stands for several runs with the same
-/// options and seed, of which perhaps only some failed: an *intermittent* failure.
+/// options and seed. Of these `runCount` runs, `failureCount` have failed. If only some have, the
+/// failure is *intermittent*.
 extension MinimalRun {
     /// The `--test-count` with which the printed command repeats an intermittent failure until it
     /// occurs.
@@ -32,7 +33,8 @@ extension MinimalRun {
         var plan = record.plan
         plan.scenario.recovery = recovery
 
-        // A run with a disturbed schedule may have hit a race that virtual time would hide.
+        // *Virtual time* skips the periods in which all nodes are idle. It could hide a race that
+        // the run has hit under `--stress`, which disturbs the schedule.
         let usesVirtualTime = !record.isStressedInRealTime
         let arguments = (usesVirtualTime ? [] : ["--real-time"]) + plan.commandLine
 
@@ -49,8 +51,8 @@ extension MinimalRun {
             timelineEntries: timeline.abridgedEntries, verdictReason: "\(judgement.reason).",
             command: command)
 
-        // An abridged timeline explains less than the verdict and the evidence do, except for sets
-        // and counters.
+        // A long timeline has to be abridged. Only the report on a set or a counter still prints it
+        // then; other reports rely on the verdict and the evidence.
         let isSetOrCounter = plan.workload.canRepeatFinalReads
         showsTimeline = timeline.fitsUnabridged || isSetOrCounter
 
@@ -103,8 +105,9 @@ extension MinimalRun {
         }
     }
 
-    /// Repeats this run, which was shrunk from `fullPlan`, with the current program. Returns the
-    /// new run if it fails; nil otherwise.
+    /// Repeats this run, which was shrunk from `fullPlan`, with the current program: once, or
+    /// several times if the failure is intermittent. The runs are stored in the folder `store`.
+    /// Returns the first new run that fails; nil if none does.
     ///
     /// `isProof` is true if the failure proves the program wrong. Otherwise the small size of the
     /// run may have caused it, and the program may still pass `fullPlan`.
@@ -118,6 +121,7 @@ extension MinimalRun {
         let pool = TestPool(storingIn: store, mustPass: failsOnlyUnderMustPass)
         // Runs that were stopped have no outcome.
         let outcomes = pool.run(plans, while: shouldContinue).outcomes.compactMap(\.self)
+        // An obstacle is a reason why nothing can be run.
         if let obstacle = pool.obstacle { throw InputFailure("\(obstacle).") }
 
         let failed = outcomes.filter { $0.failure != nil }
@@ -129,9 +133,10 @@ extension MinimalRun {
         newRun.wasCutShort = wasCutShort
         newRun.hypotheses = hypotheses
 
-        // A failure that occurred in each of several runs has now been repeated only once. It keeps
-        // the counts of those earlier runs.
-        if isReproducible {
+        // A failure that is not intermittent was repeated only once. If it had occurred in each of
+        // several runs, keep saying "fails in 10 of 10 runs", and not "has failed once".
+        let hasFailedInEachOfSeveralRuns = isReproducible
+        if hasFailedInEachOfSeveralRuns {
             newRun.runCount = runCount
             newRun.failureCount = failureCount
         }

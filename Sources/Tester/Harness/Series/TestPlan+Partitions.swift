@@ -4,8 +4,9 @@ import Workloads
 /// Variants of a test for *challenges* (the Gossip Glomers exercises) that require network
 /// partitions. A scenario's `faults` are scheduled, and its `nemesis` injects random faults.
 ///
-/// The seed decides when random partitions begin and end, and a run with too little separation
-/// proves nothing. There are two searches for a suitable seed:
+/// A *separation* is a period in which a partition leaves no path between some two nodes. The seed
+/// decides when random partitions begin and end, and a run with too little separation proves
+/// nothing. There are two searches for a suitable seed:
 ///
 /// - `seedThatCanBeJudged` needs one separation of `ChallengeRules.minSeparation`, at any time.
 ///   Without it, a run is not judged in the challenge.

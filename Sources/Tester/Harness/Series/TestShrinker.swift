@@ -16,7 +16,7 @@ import Workloads
 /// Only runs that a correct node passes are tried, so that a minimal run can confirm a fix.
 ///
 /// A scenario's *recovery period* is the pause after the clients' requests, in which the nodes can
-/// catch up before the last reads.
+/// catch up before the last reads. A *mistake* is something wrong that the tester saw a node do.
 package struct TestShrinker: Sendable {
     /// A scenario with its seed, and a run of it that failed in the same way.
     private struct Reproduction {
@@ -30,7 +30,7 @@ package struct TestShrinker: Sendable {
     private static let seedsPerRound: UInt64 = 100
     /// The number of runs that confirm a single failure, since real programs are not deterministic.
     private static let confirmationRunCount = 3
-    /// The maximum number of failures that are confirmed for one list of candidates.
+    /// The maximum number of candidates in one list that get such confirming runs.
     private static let maxConfirmations = 2
     /// The maximum number of seeds for the *final runs*, which measure how often the smallest
     /// scenario fails.
@@ -72,9 +72,11 @@ package struct TestShrinker: Sendable {
     /// program is unknown. New runs are stored in the folder `store`.
     package init?(_ record: TestRecord, storingIn store: String, isLowPriority: Bool = false) {
         // A run that Maelstrom calls valid is shrunk if it has a *defect*: a proven mistake. New
-        // runs are then judged as with `--must-pass`, and fail as in `not passed (deadlock)`.
-        // Exceeded limits of a challenge are not shrunk: they do not apply to smaller runs.
-        let isValidWithDefect = record.exitStatus == 0 && record.defect != nil
+        // runs are then judged as with `--must-pass`, and the kind of failure is the tester's own
+        // `objection`, such as `not passed (deadlock)`. A valid run that is only too slow or too
+        // costly is not shrunk, because those limits do not apply to smaller runs.
+        let isValid = record.exitStatus == 0
+        let isValidWithDefect = isValid && record.defect != nil
         let failureKind = isValidWithDefect ? record.objection?.failure : record.failureKinds.first
         guard let failureKind, !record.plan.command.isEmpty else { return nil }
 
@@ -87,10 +89,11 @@ package struct TestShrinker: Sendable {
         plan.usesVirtualTime = !record.isStressedInRealTime
         plan.isLowPriority = isLowPriority
 
-        // A run may stop at its first wrong result (anomaly), unless later operations can disprove
-        // the anomaly that is sought. If none is sought, as after a crash, it may stop early too.
-        let soughtAnomaly = record.verdict.findings.worstForbiddenAnomaly
-        plan.failsFast = soughtAnomaly?.isCertain ?? true
+        // New runs stop at their first wrong result (anomaly). But they must run to their end if
+        // the recorded anomaly is one that later operations can disprove, such as a wrong sum.
+        let recordedAnomaly = record.verdict.findings.worstForbiddenAnomaly
+        let mayBeDisproved = recordedAnomaly.map { !$0.isCertain } ?? false
+        plan.failsFast = !mayBeDisproved
 
         self.plan = plan
         self.failureKind = failureKind
@@ -117,11 +120,12 @@ package struct TestShrinker: Sendable {
         // 2. Measure how often it fails.
         var outcomes = finalRunsOfBestSeed(for: smallest, isInTime: isInTime, while: shouldContinue)
 
-        // 3. If it no longer fails, try the recorded scenario, provided that correct nodes pass it.
+        // 3. If it no longer fails, fall back on the recorded scenario.
         if !outcomes.contains(where: failsAlike) && shouldContinue() {
             if let reason = plan.reasonWhyCorrectNodesFail {
-                // Unless the search has seen a failure, nothing shows that the program is wrong.
-                if latestFailure == nil { throw Self.unpassableRun(because: reason) }
+                // Even correct nodes fail that scenario, so it is not run. Only a failure from the
+                // search can still show that the program is wrong.
+                guard latestFailure != nil else { throw Self.unpassableRun(because: reason) }
             } else {
                 outcomes = finalRuns(of: plan.scenario, while: shouldContinue)
             }
@@ -169,6 +173,7 @@ package struct TestShrinker: Sendable {
             // A rare failure needs more seeds, so try further rounds while the run is still long.
             guard round == 0 || isLong(smallest) else { continue }
 
+            // `shrunk` offers lists of candidates, and goes on from the one that is returned.
             smallest = smallest.shrunk(while: isInTime) { candidates in
                 guard let found = firstFailing(of: candidates, round: round, while: shouldContinue)
                 else { return nil }
@@ -239,11 +244,12 @@ package struct TestShrinker: Sendable {
         return failuresByCandidate
     }
 
-    /// Returns the number of seeds to try for a candidate. A run gets more seeds if it is short,
-    /// and its workload does not end with reads after the recovery period.
+    /// Returns the number of seeds to try for a candidate: 9 for a short run, and otherwise 3. A
+    /// run that ends with reads after the recovery period never counts as short.
     private static func seedCount(for scenario: Scenario) -> Int {
         let length = (scenario.workload.timeLimit ?? .zero) + scenario.recovery
-        let isShort = !scenario.workload.hasFinalReads && length <= .seconds(12)
+        let maxShortLength = TimeSpan.seconds(12)
+        let isShort = !scenario.workload.hasFinalReads && length <= maxShortLength
         return isShort ? 9 : 3
     }
 
@@ -306,6 +312,7 @@ package struct TestShrinker: Sendable {
         let hasOtherTimeLimit = scenario.workload.timeLimit != plan.scenario.workload.timeLimit
         if keepsTimeLimit && hasOtherTimeLimit { return [] }
 
+        // The seed decides the requests and the faults, so correct nodes may fail with some seeds.
         let maxAttempts = UInt64(4 * count)
         var found: [Scenario] = []
         for offset in 0..<maxAttempts where found.count < count {
