@@ -340,9 +340,11 @@ struct WatchedTest: RealRun {
         }
     }
 
-    /// Returns the advice in one line. If the nodes are only too slow or send too many messages, it
-    /// returns the command that prints the advice instead. A pane may cut that advice short, and
-    /// a program that follows only a part of it can lose values.
+    /// Returns the advice in one line.
+    ///
+    /// Advice for nodes that are too slow or send too many messages must be read in full: a program
+    /// that follows only a part of it can lose values. A pane may cut it short, so the command that
+    /// prints it is returned instead.
     private func advice(on mistake: Mistake) -> String {
         guard mistake.kind.isMissedLimit, !mistake.advice.isEmpty else { return mistake.adviceLine }
         return "Run 'gossip-lab report \(store ?? "FILE")' to read the advice."

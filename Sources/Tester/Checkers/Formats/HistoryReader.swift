@@ -58,9 +58,9 @@ package struct HistoryReader {
     private var text: [UInt8] = []
     /// The line and the column at which `text` begins.
     private var origin = HistoryError.Location.startOfFile
-    /// The length that `text` must reach before it is parsed. It doubles while an entry is
-    /// incomplete, so that a long entry is not parsed again for each piece. The initial length
-    /// suffices to detect the format.
+    /// The length that `text` must reach before it is parsed: twice what the last parse left over,
+    /// so that a long entry is not parsed again for each piece. The initial length suffices to
+    /// detect the format.
     private var wantedLength = 1 << 12
     /// True if the text ends with `unfinishedMark`; known after `finish`.
     package private(set) var isUnfinished = false
@@ -86,8 +86,8 @@ package struct HistoryReader {
 
     /// Ends the text. Returns the remaining operations, completed before open.
     package mutating func finish() throws(HistoryError) -> [HistoryOperation] {
-        // `text` still has the file's last line, because `read` never discards the text of a step
-        // that reached the end.
+        // Look for the mark in the file's last line. That line is still in `text`, because `read`
+        // leaves the last step for later.
         let mark = Self.unfinishedMark.utf8
         let longestLineEnding = "\r\n".utf8.count
         isUnfinished = text.suffix(mark.count + longestLineEnding).firstRange(of: mark) != nil
@@ -104,21 +104,23 @@ package struct HistoryReader {
         while true {
             if case .done = stage { return }
 
-            // Near the end of the text, the next piece may change a result or resolve an error. So
-            // in both cases the loop stops there, and a later call repeats the step.
+            // Try a step. If it stops too close to the end of the text, a later call repeats it.
             let step: Step
             do {
                 step = try nextStep(&reader)
             } catch {
+                // The next piece may resolve the error, as when `{:type` goes on with ` :ok}`.
                 guard isAtEndOfFile || hasLookahead(after: reader.position) else { break }
                 throw locatedInFile(error)
             }
+            // The next piece may change the result, as when `0 :ok :read 1` goes on with `2`.
             guard isAtEndOfFile || hasLookahead(after: reader.position) else { break }
 
-            // Detecting the format skipped text by the rules of EDN, which a table does not follow.
-            // So a table is read again from the start.
+            // Detecting the format skipped whitespace and comments by the rules of EDN, which a
+            // table does not follow. So for a table, go back to where this step began.
             if case .start = stage, case .table = step.nextStage { reader.position = consumedCount }
 
+            // Accept the step. The pairer refuses an entry that contradicts earlier entries.
             stage = step.nextStage
             consumedCount = reader.position
             if let entry = step.entry, let mistake = pairer.add(entry) {
@@ -145,12 +147,13 @@ package struct HistoryReader {
             return Step(nextStage: try detectFormat(&reader))
 
         case .table:
+            // Read one line. A line of a log need not have an entry.
             if reader.position < text.count {
                 return Step(nextStage: .table, entry: try reader.nextLoggedEntry(at: pairer.count))
             }
             guard pairer.count > 0 else {
-                // No line was an entry, so the error belongs at the start of the file. Only the
-                // first `locatedInFile` affects an error, so that of `readText` will not move it.
+                // No line was an entry, so report line 1 of the file, although `text` may begin
+                // later. An error that has its place in the file keeps it when `readText` rethrows.
                 let error = HistoryError(EDNReader.expectedEntryMessage, at: 0, in: [])
                 throw error.locatedInFile(textOrigin: .startOfFile)
             }
@@ -196,7 +199,8 @@ package struct HistoryReader {
         return .entries(in: list)
     }
 
-    /// Returns an error about `text` with its line and column in the whole file.
+    /// Converts the line and the column of an error from a place in `text` to a place in the file.
+    /// An error that has been converted already stays as it is.
     private func locatedInFile(_ error: HistoryError) -> HistoryError {
         error.locatedInFile(textOrigin: origin)
     }

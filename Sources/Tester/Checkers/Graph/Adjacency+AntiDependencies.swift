@@ -1,4 +1,5 @@
-/// A test for cycles without two anti-dependencies in a row, which snapshot isolation forbids.
+/// A test for the cycles that snapshot isolation forbids: those in which no two anti-dependencies
+/// are adjacent.
 ///
 /// An *anti-dependency* is a `readWrite` edge: from a transaction that read a value to the
 /// transaction that overwrote it.

@@ -5,8 +5,8 @@ import Text
 ///
 /// In a *challenge*, such as 3d, nodes must broadcast values within limits on the latency and on
 /// the *cost*: the messages per client operation (msgs/op). A flood over a grid costs 78 msgs/op
-/// where 3d allows 30. It is advised not to send values back, and to use a *star*, in which one hub
-/// is every other node's only neighbour.
+/// where 3d allows 30. Its author gets a recommendation with two *steps*: not to send values back,
+/// and to use a *star*, in which one hub is every other node's only neighbour.
 ///
 /// The advice rests on one measured run. That run has no faults, because only then do the limits
 /// apply. Two families of nodes are recognized, and each lists its own candidates for the advice:
@@ -39,18 +39,19 @@ struct CostAdvisor {
 
     /// The recommendation; nil if no changes are known to work.
     var recommendation: Recommendation? {
-        // Reads lag if they still miss a value well after it has reached every node, as with a
-        // cache. If such a run is too slow, changing its messages may not help.
-        let longestDelivery = audit.deliveries.maxLatency + hopLatency
-        let doReadsLag = (stableLatencies.maximum ?? .zero) > longestDelivery
+        // Reads lag if they miss a value for longer than the slowest delivery and one more hop, as
+        // with a cache. If such a run is too slow, changing its messages may not help.
+        let longestExpectedLatency = audit.deliveries.maxLatency + hopLatency
+        let doReadsLag = (stableLatencies.maximum ?? .zero) > longestExpectedLatency
         if doReadsLag && !isFastEnough { return nil }
 
+        // A design is nil if the nodes are not of its family.
         let candidates = PushDesign(self)?.candidates ?? RoundDesign(self)?.candidates ?? []
         let simplest = candidates.filter(isCheapEnough).min { $0.steps.count < $1.steps.count }
         return simplest ?? replacement
     }
 
-    /// Returns the msgs/op that would remain; 0 if the run had no operations.
+    /// Returns the msgs/op that are predicted if the advice is followed; 0 without operations.
     func cost(after recommendation: Recommendation) -> Double {
         traffic.perOperation(Int(recommendation.messageCount)) ?? 0
     }
@@ -64,6 +65,7 @@ struct CostAdvisor {
     private var replacement: Recommendation? {
         guard let interval = longestInterval(along: .star) else { return nil }
 
+        // The steps: use a star, and send nothing but all values at each tick of a timer.
         var steps: [Recommendation.Step] = []
         if !isStar { steps.append(.starForRounds(hub: hubName)) }
         steps.append(.onlyWholeSets(every: interval))
@@ -138,12 +140,18 @@ extension CostAdvisor {
     }
 
     /// Returns true if values that wait for a timer before each hop would keep the latency limits.
+    ///
+    /// With 2 hops of 100 ms and an interval of 120 ms, the predictions are:
+    ///
+    ///               first wait   hop   second wait   hop   total
+    ///     median    60           100   120           100   380 ms
+    ///     maximum   120          100   120           100   440 ms
     func isFastEnough(along paths: PathLengths, every interval: TimeSpan) -> Bool {
         // The first wait is half an interval on average. At each later node, all values may just
-        // miss the timer, and wait a whole interval: 1.5 intervals in all for 2 hops.
+        // miss the timer, and wait a whole interval.
         let intervalsWaited = paths.medianHops - 0.5
-        // With a timer for each neighbour, the first wait is more than half an interval. So a path
-        // of 1 hop counts as 0.75 intervals, and not as 0.5.
+        // A node may have a separate timer for each neighbour. A value must then wait for the last
+        // of them, which takes more than half an interval. So even 1 hop counts as 0.75 intervals.
         let leastIntervalsWaited = 0.75
         let medianWait = max(leastIntervalsWaited, intervalsWaited) * interval.inSeconds
 
@@ -151,7 +159,9 @@ extension CostAdvisor {
         let maximum = paths.maxHops * (hopLatency + interval).inSeconds
 
         // The margins are for the time that nodes need to compute.
-        return median < 0.96 * limits.median.inSeconds && maximum < 0.9 * limits.maximum.inSeconds
+        let allowedMedian = 0.96 * limits.median.inSeconds
+        let allowedMaximum = 0.9 * limits.maximum.inSeconds
+        return median < allowedMedian && maximum < allowedMaximum
     }
 
     /// Returns the longest interval that keeps the latency limits; nil if none does.
@@ -159,8 +169,9 @@ extension CostAdvisor {
         Self.intervals.last { isFastEnough(along: paths, every: $0) }
     }
 
-    /// Returns true if a timer with `interval` explains how long values have waited at nodes. On a
-    /// busy machine, any wait is accepted, because the program may not have caused it.
+    /// Returns true if a timer with `interval` explains how long values have waited at nodes: their
+    /// mean wait is at most about one interval. On a busy machine, any wait is accepted, because
+    /// the program may not have caused it.
     func timerExplainsWaits(_ interval: TimeSpan) -> Bool {
         let meanWait = audit.deliveries.totalWait / Int64(max(1, audit.deliveries.count))
         let tolerance = hopLatency / 3

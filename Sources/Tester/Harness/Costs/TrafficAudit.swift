@@ -2,15 +2,15 @@ import Engine
 
 /// The roles of all messages between real nodes, and the habits that they are due to.
 ///
-/// A *role* says what a message achieved, such as "useful" or "retry". A *habit* says what its
-/// sender was doing, such as pushing values. A message gets its habit and an expected role when it
-/// is sent, and counts as undelivered. On arrival it takes the expected role, unless it brings a
-/// new value and so is useful.
+/// *Values* are the numbers that clients broadcast. A *role* says what a message achieved, such as
+/// "useful" or "retry". A *habit* says what its sender was doing, such as pushing values. A message
+/// gets its habit and an expected role when it is sent, and counts as undelivered. On arrival it
+/// takes the expected role, unless it brings a new value and so is useful.
 ///
 /// A *kind* is a type of message, such as `gossip` or `gossip_ok`. Values travel in a reply, in a
 /// *whole set*, which repeats most of its sender's values, or else in a *push*. An *empty batch*
 /// looks like a push, but lists no values. A *control message*, such as a heartbeat or an
-/// acknowledgement, spreads no values.
+/// acknowledgement, spreads no values. A *request* is any message that is not a reply.
 ///
 /// A real message does not declare its purpose, so the purpose is inferred from what the two nodes
 /// have exchanged before. The audit runs during the test, because the costliest nodes send too many
@@ -91,18 +91,21 @@ struct TrafficAudit: Sendable {
     /// The time in which a node prints the messages of one round to all its peers.
     private static let burstDuration = TimeSpan.milliseconds(20)
 
-    /// The history of each link, as its `source` sees it.
+    /// The history of each link, as its `source` sees it. The history of n1 → n2 has what n1 has
+    /// sent to n2, and also the values and requests that n1 has received from n2.
     private(set) var links: [Link: LinkHistory] = [:]
+    /// The evidence on the purpose of each kind of message, in the order of first use.
     private(set) var kinds: [MessageKindUsage] = []
     private(set) var deliveries = Deliveries()
     /// The time at which a whole set was last sent; zero if never.
     private(set) var latestWholeSetTime = Instant.zero
-    /// The number of messages, other than replies, sent after `endOfOperations`.
+    /// The number of requests sent after `endOfOperations`.
     private(set) var requestCountInRecovery = 0
 
     /// The time at which the clients stop, and the nodes' time for recovery begins.
     private let endOfOperations: Instant
     private var kindIndices: [MessageHeading.Kind: Int] = [:]
+    /// The nodes and the services, such as the store `lin-kv`, by the index of their IDs.
     private var holders: [Holder]
     /// The messages in flight, by their numbers.
     private var inFlight: [Int: InFlight] = [:]
@@ -120,7 +123,7 @@ struct TrafficAudit: Sendable {
 
     /// The number of messages with each role.
     var countsByRole: [MessageRole: Int] {
-        // Only the use of a kind over time shows that its control messages are acknowledgements.
+        // Acknowledgements are separated only now, because that needs all evidence on their kind.
         var counts = roleCounts
         for kind in kinds where kind.isAcknowledgement {
             counts[.control, default: 0] -= kind.deliveredControlCount
@@ -193,11 +196,11 @@ struct TrafficAudit: Sendable {
         var history = links.removeValue(forKey: transfer.link) ?? LinkHistory()
         defer { links[transfer.link] = history }
 
-        // Listing values that came from the receiver may just acknowledge them. Any other value is
-        // being spread. Once a kind has keys here, its `spreadsValues` is true, and `classify` can
-        // recognize an empty batch by these JSON keys.
-        let listsOnlyReceivedValues = transfer.values.allSatisfy(history.receivedValues.contains)
-        if !listsOnlyReceivedValues {
+        // A message that only lists values from its receiver may just acknowledge them. A message
+        // with any other value spreads it.
+        let isSpreading = !transfer.values.allSatisfy(history.receivedValues.contains)
+        if isSpreading {
+            // Its JSON keys make the kind's `spreadsValues` true, and identify its empty batches.
             kinds[kindIndex].keysOfSpreadingMessages.formUnion(transfer.heading.memberKeys)
         }
 
@@ -228,6 +231,7 @@ struct TrafficAudit: Sendable {
     }
 
     /// Collects the evidence on whether the control messages of a kind are acknowledgements.
+    /// `request` is the message that this control message answers; nil if none is known.
     private mutating func countControlMessage(
         ofKindAt kindIndex: Int, answering request: LinkHistory.Request?
     ) {
@@ -245,8 +249,7 @@ struct TrafficAudit: Sendable {
         }
     }
 
-    /// Returns the expected role and the habit of a message, and adds its values to `history`. The
-    /// first rule that applies decides:
+    /// Returns a message's expected role and habit, and updates `history`. The first match decides:
     ///
     /// 1. An error.
     /// 2. No values: an empty batch, or a control message.
@@ -264,7 +267,8 @@ struct TrafficAudit: Sendable {
             return (.control, nil)
         }
 
-        // An acknowledgement may list the values that it confirms, or all values of its sender.
+        // An acknowledgement may list the values that it confirms, or all values of its sender. So
+        // values are ignored in the reply to a push, and in a kind that has never spread a value.
         let answersPush =
             kind.isReply
             && history.request(answeredBy: transfer.heading, at: transfer.sentAt)?.habit == .pushing
@@ -277,6 +281,7 @@ struct TrafficAudit: Sendable {
         }
         let isWholeSet = isWholeSet(transfer)
 
+        // `recordReply` and `recordPush` return why the message may be redundant, such as `retry`.
         if kind.isReply {
             let role = isWholeSet ? .wholeSet : history.recordReply(transfer.values)
             return (role, .replyingWithValues)
@@ -346,10 +351,11 @@ struct TrafficAudit: Sendable {
     /// Gives a message's values to its receiver, and returns the number of new values.
     private mutating func receive(_ message: InFlight, at now: Instant) -> Int {
         let link = message.transfer.link
-        // The reversed link has the history as the receiver sees it.
+        // The receiver's history of the exchange is that of the link from it back to the sender.
         var history = links.removeValue(forKey: link.reversed) ?? LinkHistory()
         defer { links[link.reversed] = history }
 
+        // Keep a request, so that the receiver's answer can be matched with it.
         if !kinds[message.kindIndex].isReply {
             let request = LinkHistory.Request(
                 id: message.transfer.heading.id, kindIndex: message.kindIndex, arrivedAt: now,

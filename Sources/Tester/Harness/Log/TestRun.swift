@@ -12,6 +12,9 @@ import Workloads
 ///                                  ├─▶ store            the log and the history on disk
 ///                                  └─▶ anomalyMonitor   the first anomaly, before the run ends
 ///
+/// The *nodes* are the user's programs, to which the tester's *clients* send requests. The *setup*
+/// (the requests `init` and `topology`) comes before the first client operation.
+///
 /// The caller repeats `runTurn` while `state` is active, and then calls `endAndWriteResults`. Both
 /// return the new notifications, such as events and mistakes, for the caller to show.
 ///
@@ -45,7 +48,8 @@ package final class TestRun {
     private var anomalyMonitor: AnomalyMonitor?
     /// The time at which the run was stopped because it could no longer be valid; nil otherwise.
     package private(set) var provenInvalidAt: Instant?
-    /// The longest time that a node waited for a CPU in virtual time.
+    /// The longest time that a node waited for a CPU between two moments at which all nodes slept.
+    /// It is measured only in virtual time, and set at the end of the run.
     private(set) var longestCPUWait = TimeSpan.zero
     /// True if a cause may be named before the end of the run.
     private var namesCausesEarly = false
@@ -104,7 +108,7 @@ package final class TestRun {
 
     /// Makes `runTurn` report the first anomaly as soon as it is found, with checks at least
     /// `checkInterval` apart. Must be called before the first turn. If the plan `failsFast`, the
-    /// run stops at the anomaly instead of reporting it.
+    /// run stops once it can no longer be valid, and the anomaly is not reported early.
     ///
     /// With `reportsCause`, the report is the anomaly's cause, if one is found. The rest of the run
     /// may refute the cause, so use this only on a screen, which can withdraw what it has shown.
@@ -115,14 +119,14 @@ package final class TestRun {
         }
     }
 
-    /// Runs one turn of the event loop, and returns its notifications.
+    /// Runs one turn of the event loop, and returns its notifications, the *news*.
     package func runTurn(atMost limit: TimeSpan = .milliseconds(50)) -> [ProcessRun.Notification] {
         processRun.runTurn(atMost: limit)
         var news = takeUpdates()
         anomalyMonitor?.observe(news, at: now)
 
-        // Tracing denies some operations to a program. If a node has exited after such a denial,
-        // the test will be repeated, so this run need not go on.
+        // Tracing denies a program some things, such as set-ID privileges. If a node has exited
+        // after a denial, the test will be repeated without tracing, so this run need not go on.
         if state == .running && failedDueToTracing { news += stopAsInvalid() }
         news += reactToAnomaly()
 
@@ -159,8 +163,8 @@ package final class TestRun {
         store.flush()
     }
 
-    /// Aborts the run and returns true if a small file cannot be written to its folder. Nodes write
-    /// their standard error there, so their failures then prove nothing.
+    /// Aborts the run and returns true if its folder cannot be written. Nodes write their standard
+    /// error to that folder, so their failures then prove nothing.
     private func discardIfDiskIsFull() -> Bool {
         store.checkDiskSpace()
         guard let obstacle = store.failureMessage else { return false }
@@ -177,9 +181,11 @@ package final class TestRun {
         return takeUpdates()
     }
 
-    /// Returns the mistakes that explain an anomaly or, if none is proven, its *counterexample*:
-    /// the operations that show it. Returns nothing if a known mistake is *decisive*, which means
-    /// that it already explains a wrong result.
+    /// Returns the news about an anomaly, by the first rule that applies:
+    ///
+    /// 1. A known mistake is *decisive*, so it already explains a wrong result: no news.
+    /// 2. Causes may be named early, and some are found: these provisional causes.
+    /// 3. Otherwise: the *counterexample*, which lists the operations that show the anomaly.
     private func explain(_ anomaly: Anomaly) -> [ProcessRun.Notification] {
         if record.mistakes.contains(where: \.kind.isDecisive) { return [] }
 
@@ -201,7 +207,7 @@ package final class TestRun {
     // MARK: Recording
 
     /// Adds the pending notifications to the record and the log. Returns them, followed by the
-    /// mistakes that their replies show.
+    /// mistakes that the record finds in replies to clients.
     private func takeUpdates() -> [ProcessRun.Notification] {
         let updates = processRun.takeUpdates()
         let names = processRun.addresses
@@ -250,8 +256,8 @@ package final class TestRun {
             return nil
         case (.completed(let operation), .reply(let reply, _)) where operation.action == .read:
             return readDeltas.encode(reply, of: operation.node).bytes
-        // A read whose list of values is kept apart from the reply, and belongs under `key`.
         case (.completed(let operation), .values(let values, let key, let reply)):
+            // This is a read too. Its values are kept apart from the reply, and belong under `key`.
             return readDeltas.encode(reply, listing: values, as: key, of: operation.node).bytes
         case (_, .reply(let body, _)), (_, .request(let body, _)):
             return body.bytes
@@ -260,9 +266,10 @@ package final class TestRun {
         }
     }
 
-    /// Adds a notification that is not an event to the record and the log. A run that shrinks a
-    /// failure may report only some kinds of mistakes, and drops the others.
+    /// Adds a notification that is not an event to the record and the log.
     private func recordAndLog(_ notification: ProcessRun.Notification) {
+        // A shrunk run, which repeats a failure on a smaller scale, has less evidence against a
+        // wrong diagnosis. So its plan allows only the inferred mistakes that the full run had.
         if case .mistake(let mistake) = notification, !record.plan.mayReport(mistake.kind) {
             return
         }
@@ -297,9 +304,8 @@ package final class TestRun {
 
     /// The reason why the run used real time in place of virtual time; nil if there is none.
     private var virtualTimeObstacle: String? {
-        // A run that repeats a failed run without tracing has the reason in its plan. But if the
-        // nodes do not reply to `init` or `topology` without tracing either, tracing was not the
-        // problem.
+        // If an earlier run failed under tracing, this run is untraced, and its plan says why. That
+        // reason blames tracing, so it holds only if the untraced nodes have completed the setup.
         let isSetupComplete = processRun.clientTracker.pendingSetupCalls.isEmpty
         if isSetupComplete, let reason = record.plan.reasonForRealTime { return reason }
         return processRun.machine.virtualTimeObstacle
@@ -315,20 +321,21 @@ package final class TestRun {
         record.lateness = processRun.lateness(
             diagnosis, traffic: record.measurements.traffic, cpuWait: longestCPUWait)
 
-        // A run that is not `over` was aborted or interrupted. It gets causes only after a message
-        // storm (far more messages than any protocol needs), or if provisional causes must be
-        // confirmed or withdrawn.
+        // An aborted or interrupted run gets causes only after a message storm (far more messages
+        // than any protocol needs), or if provisional causes must be confirmed or withdrawn.
         var news: [ProcessRun.Notification] = []
+        let hasRunToEnd = processRun.state == .over
         let needsCauses =
-            processRun.state == .over || processRun.monitor.hasMessageStorm
-            || !provisionalCauses.isEmpty
+            hasRunToEnd || processRun.monitor.hasMessageStorm || !provisionalCauses.isEmpty
         if needsCauses { news = settleCauses(in: diagnosis, isValid: verdict.validity == .valid) }
 
+        // Observations are facts that name no cause, such as a node's last output.
         record.observations = processRun.observe(diagnosis, in: record)
         let missesLatencyLimit = record.judgement.cause?.kind == .tooSlow
         if missesLatencyLimit {
-            // This covers the whole run. Our own `longestCPUWait` covers one period of activity.
-            record.cpuWait = processRun.longestCPUWait
+            // Unlike `self.longestCPUWait`, this adds up a node's waits since the clients began.
+            let longestTotalCPUWait = processRun.longestCPUWait
+            record.cpuWait = longestTotalCPUWait
             record.slowestPath = diagnosis.valueFlow?.slowestPath
         }
         record.trafficFindings = trafficFindings(diagnosis)

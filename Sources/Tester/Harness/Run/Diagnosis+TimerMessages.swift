@@ -14,39 +14,47 @@ extension Diagnosis {
     /// Returns the messages per operation that may be missing from `traffic`, because the machine
     /// was stalled for `stalledShare` of the run.
     ///
-    /// If it was stalled for half of the run, each message might have been two, so 15 measured
-    /// messages may hide 15 more. But a message with a single new value cannot have been two, and
-    /// hides none.
+    /// Suppose that 10 messages per operation were measured, and the machine was stalled for three
+    /// quarters of the run:
+    ///
+    /// 1. The rough estimate lets each message grow into 4, so 30 messages are hidden.
+    /// 2. The refined estimate lets a batch split into at most one message per value. If every
+    ///    message is a batch of 3 values, each grows into 3, so only 20 messages are hidden.
     func hiddenMessagesPerOperation(in traffic: TrafficCounts, stalledShare: Double)
         -> Double
     {
         guard let measured = traffic.messagesPerOperation else { return 0 }
 
-        // Roughly, the stalled time would have had messages at the rate of the other time.
+        // 1. Assume that the stalled time would have had messages at the rate of the other time.
         let minRunningShare = 0.01  // prevents a division by zero
         let growthFactor = 1 / max(minRunningShare, 1 - stalledShare)
-        let roughAmount = measured * (growthFactor - 1)
+        let roughEstimate = measured * (growthFactor - 1)
 
-        // A better estimate must search all messages for values, which takes time. It is made only
-        // if the rough amount would lift the measurement to a challenge's limit, such as 30.
-        let possibleRange = measured...measured + roughAmount
-        let isNearLimit = ChallengeLimits.all.contains { limits in
+        // Refining must search all messages for values, which takes time. So it is done only if the
+        // hidden messages could reach the limit of a *challenge* (an exercise), such as 30.
+        let possibleRange = measured...measured + roughEstimate
+        let mayReachLimit = ChallengeLimits.all.contains { limits in
             possibleRange.contains(limits.messagesPerOperation)
         }
-        guard isNearLimit, let flow = valueFlow, flow.explainsAllReads else { return roughAmount }
-
-        // The rough amount lets each message grow into `growthFactor` messages, say 4. But a batch
-        // of 3 values can split into only 3 messages, so 1 of the 4 is impossible. Likewise,
-        // it can have only 3 replies.
-        var impossibleMessages = 0.0
-        for size in batchSizes(in: flow) {
-            impossibleMessages += max(0, growthFactor - Double(size))
+        guard mayReachLimit, let flow = valueFlow, flow.explainsAllReads else {
+            return roughEstimate
         }
 
-        // Convert that count to messages per operation. `measured` is the figure for all
-        // `serverSendCount` messages that nodes have sent to each other.
-        let overestimate = measured * impossibleMessages / Double(traffic.serverSendCount)
-        return max(0, roughAmount - overestimate)
+        // 2. Subtract the messages for which the batches have too few values. Their number is
+        // scaled like `serverSendCount`, the number of messages from which `measured` comes.
+        let impossibleCount = impossibleMessageCount(in: flow, growthFactor: growthFactor)
+        let impossiblePerOperation = measured * impossibleCount / Double(traffic.serverSendCount)
+        return max(0, roughEstimate - impossiblePerOperation)
+    }
+
+    /// Returns the number of messages that growth by `growthFactor` assumes, but for which there
+    /// are no values. With a factor of 4, a batch of 3 values adds 1, and so does its reply.
+    private func impossibleMessageCount(in flow: ValueFlow, growthFactor: Double) -> Double {
+        var count = 0.0
+        for size in batchSizes(in: flow) {
+            count += max(0, growthFactor - Double(size))
+        }
+        return count
     }
 
     /// Returns the messages per operation that a timer may have prompted: all but those that
@@ -61,20 +69,21 @@ extension Diagnosis {
 
     /// Returns the number of values in each batch, and the same number again for its reply.
     ///
-    /// A batch is a message that is sent only because there are new values. Two kinds of message
-    /// are left out, because a timer may send them anyway: those that repeat a value on their link,
+    /// A message counts as a batch only if new values have prompted it. Two kinds of message do not
+    /// count, because a timer may send them anyway: those that repeat a value to the same receiver,
     /// and those of a *periodic* type, which is also sent without values.
     ///
-    ///     values on one link    sizes of the message and its reply
-    ///     [1]                   1, 1
-    ///     [2, 3]                2, 2
-    ///     [3, 4]                none, because 3 is repeated
+    ///     messages from n1 to n2    sizes of the message and its reply
+    ///     [1]                       1, 1
+    ///     [2, 3]                    2, 2
+    ///     [3, 4]                    none, because 3 is repeated
     private func batchSizes(in flow: ValueFlow) -> [Int] {
         // A *carrier* is a message with values. Messages are identified by their `sendOrder`.
         let carrierIDs = Set(flow.carriers.map(\.message.sendOrder))
         let periodicTypes = Set(
             peerMessages.lazy.filter { !carrierIDs.contains($0.sendOrder) }.map(\.type))
 
+        // Find the batches, and note their sizes by `sendOrder`.
         var valuesSentOnLink: [NamedLink: ValueSet] = [:]
         var sizeOfBatch: [Int: Int] = [:]
         for carrier in flow.carriers where !periodicTypes.contains(carrier.message.type) {

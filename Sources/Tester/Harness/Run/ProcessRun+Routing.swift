@@ -23,11 +23,13 @@ import Workloads
 /// A very long line comes with an *outline*: the same message without the nested contents of its
 /// body. It shows the receiver without megabytes being parsed.
 extension ProcessRun {
-    /// Handles all whole lines that the node at `nodeIndex` has printed.
+    /// Handles all whole lines that the node at `nodeIndex` has printed. Stops if a bad line
+    /// turns `wantsOutput` off.
     func receiveLines(from nodeIndex: Int) {
         while let program = programs[nodeIndex], program.wantsOutput,
             let (line, outline) = program.nextLine()
         {
+            // Count the line, for the check of whether the node prints too many lines per second.
             monitor.recentLineCounts[nodeIndex, default: NodeMonitor.Lines(since: machine.time)]
                 .count += 1
 
@@ -36,9 +38,10 @@ extension ProcessRun {
             case .tooLong(let count): rejectLine(from: nodeIndex, byteCount: count)
             }
 
-            // The node may have been reported for not ending this line. Take that report back,
-            // unless the output stops in the middle of a line again, as when a node does not flush.
-            if program.unfinishedLength == 0 { withdraw(.unfinishedLine, of: nodeIndex) }
+            // While this line was incomplete, the node may have been reported for not ending it.
+            // The report stands if the output again stops mid-line, as when a node does not flush.
+            let hasUnfinishedLine = program.unfinishedLength > 0
+            if !hasUnfinishedLine { withdraw(.unfinishedLine, of: nodeIndex) }
         }
     }
 
@@ -53,11 +56,11 @@ extension ProcessRun {
         }
     }
 
-    /// The maximum length of a reply that is parsed in full.
+    /// The maximum length of a reply that is parsed in full: 1 MiB, and 16 bytes for each client
+    /// operation so far, because a read may list a value for each operation.
     ///
-    /// The reply to a read lists the values of all operations so far, so the limit grows with their
-    /// number. It is generous, because Maelstrom accepts a list that repeats a value: there is room
-    /// for each value twice, and in a typical run 25 times.
+    /// The limit is generous, because Maelstrom accepts a list that repeats values. 16 bytes hold a
+    /// value twice, as in `1234567,1234567,`. In a typical run, the 1 MiB holds 25 more copies.
     var maxReplyLength: Int {
         let bytesPerOperation = 16
         return PrintedLines.outlineThresholdBytes + bytesPerOperation * operationCount
@@ -77,16 +80,18 @@ extension ProcessRun {
         return try PrintedMessage(parsing: line)
     }
 
+    /// Passes a message on by the table above, if `checkSender` accepts it.
     private func route(_ message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>) {
-        // Two threads that print at the same time give `{…}{…}` and then an empty line. So text
-        // after a message is reported later, once its cause may be known. Copy the first line that
-        // has it.
+        // Text after a message, as in `{…}{…}`, is a mistake, but its cause is not known yet: if an
+        // empty line follows, two threads have printed at the same time. So keep the node's first
+        // such line for a later report, as a copy that does not hold on to the output buffer.
         if message.hasTrailingText && monitor.firstMultiMessageLines[nodeIndex] == nil {
             monitor.firstMultiMessageLines[nodeIndex] = Array(line)[...]
         }
         guard checkSender(of: message, from: nodeIndex, line) else { return }
 
         guard let destination = idsByAddress[message.destination] else {
+            // The message is for a client.
             let reply = NodeReply(
                 body: message.body, source: message.source, client: message.destination,
                 nodeIndex: nodeIndex, line: line)
@@ -96,6 +101,7 @@ extension ProcessRun {
         if let source = idsByAddress[message.source] {
             send(message.body, from: source, to: destination)
         } else {
+            // The message has a client's name as its `src`.
             forward(message, from: nodeIndex, to: destination)
         }
     }
@@ -104,7 +110,7 @@ extension ProcessRun {
     ///
     /// 1. The node's own name, or an active client: delivered.
     /// 2. Another node or a service: delivered as in Maelstrom, but reported if it is for a client.
-    /// 3. A client that has been replaced by a new client: rejected.
+    /// 3. A client that has given up waiting, and was replaced by a new client: rejected.
     /// 4. Any other name: rejected.
     private func checkSender(
         of message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>

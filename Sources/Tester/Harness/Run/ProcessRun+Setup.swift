@@ -77,8 +77,8 @@ extension ProcessRun {
 
     /// Sets time zero, so that the setup does not count towards the run.
     private func restartMeasurements() {
-        // A *challenge* is an exercise that may limit latencies, which waits for a CPU distort.
-        // Note how long the nodes have waited during the setup, so that it can be left out.
+        // A *challenge* is an exercise that may limit latencies. Waiting for a CPU distorts them,
+        // so it is measured. Note the waits during the setup, so that they can be left out.
         let mayJudgeLatencies = ChallengeLimits.areMeant(for: plan.scenario)
         if mayJudgeLatencies {
             initialCPUWaits = plan.nodeNames.indices.map(machine.totalCPUWait)

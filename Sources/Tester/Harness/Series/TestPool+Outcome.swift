@@ -58,7 +58,8 @@ extension TestPool {
         /// The most important kind of failure; nil if the run has not failed.
         package var failure: String? { failures.first }
 
-        /// True if the run is valid, has no objection, and has passed its challenge if it has one.
+        /// True if the run is valid, has no objection (which includes exceeding a challenge's
+        /// limits), and has no reason that keeps it from being judged in its challenge.
         package var isPassed: Bool {
             failure == nil && objection == nil && reasonsNotJudged.isEmpty
         }
