@@ -11,16 +11,16 @@ import Workloads
 ///
 /// A *rule* is a method that looks for one mistake. It returns the clearest instance, or nil
 /// if the messages prove none. The rules are in the extensions; this file has the record that they
-/// share, and `findCause`, which tries them in order. Two groups are tried elsewhere: the rules
-/// about time-outs in `causeOfTimeouts`, and those that need only one line of a node's output in
-/// `ProcessRun+Mistakes`.
+/// share, and `findCause`, which tries them in order. The rules about time-outs are tried in
+/// `causeOfTimeouts` instead. A mistake that shows in one line of a node's output needs no rule:
+/// `ProcessRun` reports it at once.
 ///
 /// People act on a cause, so a rule names it only if the relevant messages can be decoded, and none
 /// of them contradicts it. The cause must also explain the direction of the error. For example,
 /// double counting is never blamed for a sum that is too low.
 ///
-/// A rule that models a node's logic must reproduce the node's replies. Each rule is tested on its
-/// bug, on a near miss, and on correct nodes of all workloads.
+/// A rule that models a node's logic must reproduce the node's replies. Each `ResultRule` is tested
+/// on its bug and on a near miss.
 ///
 /// This is the entry to the folder `Diagnosis`. `ProcessRun+Causes.swift` passes in the
 /// `TrafficLog` and the checker's `Findings`. The diagnosis runs at the end, while the nodes are

@@ -5,7 +5,7 @@
 /// a program may catch an error, log it, and exit for another reason.
 extension ErrorLog {
     /// The entry after which the program has printed only stack traces and logged messages, such as
-    /// `Received {…}`; nil if there is none. Any earlier entry was not fatal.
+    /// `Received {…}`; nil if there is none. Any earlier entry is taken to be non-fatal.
     var finalEntry: Entry? {
         guard let last = entries.last else { return nil }
         let rolesOfLaterLines = lineRoles[last.range.upperBound...]

@@ -28,7 +28,7 @@ struct IdentifierClock {
         /// The name of the node, followed by the identifier without the timestamp.
         let nodeAndRest: String
 
-        /// A number above a billion is a timestamp, not a counter.
+        /// A number above a billion is taken for a timestamp, not a counter.
         private static var maxCounter: Int { 1_000_000_000 }
 
         /// Takes the first timestamp in an identifier such as `"n0-1700000000040"`.

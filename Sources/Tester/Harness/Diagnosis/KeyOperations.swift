@@ -46,7 +46,7 @@ struct KeyOperations {
         return (changes[key] ?? []).between(beforeFirstPosition, and: endBound, by: \.end)
     }
 
-    /// Returns true if a change of a key with an unknown outcome was sent before a position.
+    /// Returns true if a key's `write` or `cas` of unknown outcome was sent before a position.
     func hasIndeterminateChange(of key: JSONValue, before position: Int) -> Bool {
         indeterminateChanges[key]?.contains { $0.start < position } ?? false
     }
@@ -149,7 +149,7 @@ extension Diagnosis {
         guard workload.kind == .register else { return operations }
 
         // A change that was refused with one of Maelstrom's definite errors, such as 14 (`abort`),
-        // has not taken effect. After any other error, or without a reply, it may have.
+        // has not taken effect. With any other code, or no reply, its outcome counts as unknown.
         let definiteErrorCodes: Set<JSONValue> = [10, 11, 12, 14, 20, 21, 22, 30]
         for (request, answer) in nodeNames.flatMap({ calls(to: $0, ["write", "cas"]) }) {
             if let answer {

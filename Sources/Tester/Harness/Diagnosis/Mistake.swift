@@ -41,7 +41,7 @@ package struct Mistake: Hashable, Sendable {
         case notReading = "not-reading"
         /// A message to a name that does not exist.
         case unknownReceiver = "unknown-receiver"
-        /// A message that a node signs with a name other than its own.
+        /// A message whose `src` does not exist, or a reply to a client under another's name.
         case unknownSender = "unknown-sender"
         /// A reply that belongs to another request.
         case foreignReply = "foreign-reply"
@@ -164,8 +164,7 @@ extension Mistake.Kind {
         wrongOffset, refusedCommit, repeatedIdentifier, wrongReply, changedValue, ignoredComparison,
     ]
 
-    /// The kinds that a rule infers from many messages. Every other kind is evident from a single
-    /// line.
+    /// The kinds that a rule infers from many messages. The others are observed directly.
     private static let hypotheses: Set = [
         deadlock, blocked, droppedRequests, futileRequest, noReplication, forgetting, noRelay,
         noRetry, noTimer, backlog, miscount, overwriting, okAfterFailure, doubleChange, staleRead,
@@ -239,7 +238,7 @@ extension Mistake: CustomStringConvertible {
     package var evidenceLine: String { shownEvidence.joined(separator: " ") }
     package var adviceLine: String { advice.onOneLine }
 
-    /// The mistake in at most five lines: the finding, the evidence, and the advice.
+    /// The finding, at most three lines of evidence, and the advice.
     package var description: String {
         let indentedEvidence = shownEvidence.map { "    \($0)" }
         let withoutFullStop = sentence.dropLast()
