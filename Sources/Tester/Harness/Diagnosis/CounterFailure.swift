@@ -36,7 +36,7 @@ struct CounterFailure {
 
     /// The adds of each node, in order.
     let addsByNode: [String: [Add]]
-    /// All answered reads, in the order of their requests.
+    /// All reads that returned an integer, in the order of their requests.
     let reads: [Read]
     let finalReads: [Read]
     /// The sums that a final read may have.

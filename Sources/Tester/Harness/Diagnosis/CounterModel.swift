@@ -38,7 +38,7 @@ struct CounterModel {
     let field: String
     /// True if a node also merges what others say about its own sum.
     let mergesOwnEntry: Bool
-    /// True if the first number from a node is merged with 0, and false if it is taken unchanged.
+    /// True if an owner's first number is merged with 0, and false if it is taken unchanged.
     let startsAtZero: Bool
 
     /// Returns the numbers of a message that the model counts at its receiver.
@@ -72,7 +72,7 @@ struct CounterModel {
         }
     }
 
-    /// The time that a node may take to handle a message.
+    /// The longest time that a node is assumed to take to handle a message.
     private static var maxHandlingTime: TimeSpan { .milliseconds(50) }
 
     /// Returns true if the model reproduces every read of a node to which `updates` were sent.
@@ -129,12 +129,11 @@ struct CounterModel {
     /// state from `maxHandlingTime` before its request until its reply.
     private static func isExplained(_ read: CounterFailure.Read, by states: [State]) -> Bool {
         let replyPosition = read.call.end
-        // `between` finds the states whose position is in a range, here all before the reply.
         let beforeReply = states.between(.min, and: replyPosition, by: \.position)
         for state in beforeReply.reversed() {
             if state.total == read.value { return true }
 
-            // The node had surely reached this state, so the read cannot show an older one.
+            // The node has had time to reach this state, so older ones do not count.
             let wasReachedBeforeRead = state.time + maxHandlingTime < read.call.request.time
             if wasReachedBeforeRead { break }
         }

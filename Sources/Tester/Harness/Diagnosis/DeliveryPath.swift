@@ -44,7 +44,7 @@ extension ValueFlow {
         }
     }
 
-    /// All deliveries, in the order of their arrival. O(carried values).
+    /// All deliveries, in the order of their arrival.
     var deliveries: [Delivery] {
         // The values that each node has, and how it first got each of them.
         var known: [String: ValueSet] = [:]

@@ -62,7 +62,7 @@ extension Diagnosis {
     }
 
     /// Returns the first delta that reached a node more often than clients had added it; nil if
-    /// there is none, or if the adding model does not fit.
+    /// there is none, or unless the adding model fits and its field holds single deltas.
     ///
     ///     by 1.300 s, the delta 4 of n1 had been sent to n0 3 times, and clients had added it
     ///     there 2 times
@@ -78,7 +78,7 @@ extension Diagnosis {
                 let addCount = (counter.addsByNode[entry.owner] ?? []).count {
                     $0.delta == entry.number && $0.start < message.sendOrder
                 }
-                // No client had added this number, so the field does not hold single deltas.
+                // No such add at the owner: the field does not seem to hold single deltas.
                 guard addCount > 0 else { return nil }
 
                 let messages = (copies[entry.owner]?[entry.number] ?? []) + [message]

@@ -25,8 +25,8 @@ extension Diagnosis {
         let arrival: Message
         /// The number of values in `lastMessage` that were new on the link.
         let batchSize: Int
-        /// The number of values that the sender had and did not send, and that the receiver's final
-        /// read lacks.
+        /// The number of values that the sender got, but did not send before the final reads, and
+        /// that the receiver's final read lacks.
         let waitingCount: Int
     }
 
@@ -48,8 +48,8 @@ extension Diagnosis {
         else { return nil }
         let quietTime = lastAddition..<finalReadsStart
 
-        // A client's time-out suggests another cause: a blocked or overloaded node, which has not
-        // even read the values that it seems to hold back.
+        // A client's time-out suggests another cause: a blocked or overloaded node, which may not
+        // even have read the values that it seems to hold back.
         guard !trafficLog.messages.contains(where: \.hasTimedOut) else { return nil }
 
         let requests = flow.carriers.filter { !$0.message.isReply }

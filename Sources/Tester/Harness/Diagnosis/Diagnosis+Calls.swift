@@ -172,7 +172,7 @@ extension Diagnosis {
     /// Returns true if a node forwarded a call, or exchanged messages with a peer or a service
     /// before it replied.
     func hasCoordinated(during call: CompletedCall) -> Bool {
-        // The reply to a forwarded call comes from another node than the one that was asked.
+        // A call counts as forwarded if its reply does not come from the node that was asked.
         let wasForwarded = call.answer.source != call.node
         if wasForwarded { return true }
 
@@ -197,8 +197,9 @@ extension Diagnosis {
         }
     }
 
-    /// Returns true if no other request of a client, among the node's latest 200, was open at the
-    /// same time as `request`. A request is open from its sending until its reply, if any.
+    /// Returns true if no other request of a client, among the node's last 200 before the reply,
+    /// was open at the same time as `request`. A request is open from its sending until its reply,
+    /// if any.
     func isOnlyOpenRequest(_ request: Message) -> Bool {
         func end(of request: Message) -> Int { trafficLog.answer(to: request)?.sendOrder ?? .max }
 

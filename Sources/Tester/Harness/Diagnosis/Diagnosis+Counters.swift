@@ -128,7 +128,7 @@ extension Diagnosis {
         let total = deltas.reduce(0, +)
         var candidates = [Quantity("the sum of its own clients' adds", atNode: counter.total)]
 
-        // Small numbers are often equal by chance, so the other candidates need large ones.
+        // Small numbers match by chance, so the others need at least 10 adds and an error of 10.
         let hasLargeError = wrongReads.contains { counter.deviation(of: $0.value).magnitude >= 10 }
         if deltas.count >= 10 && hasLargeError {
             candidates += miscalculations(of: total, from: deltas, counter)

@@ -6,14 +6,14 @@ import Maelstrom
 /// A *position* is a place in the traffic log's order of all sends and arrivals. A message has:
 ///
 /// - `sendOrder`, the position of its send, and `arrivalOrder`, if it has arrived.
-/// - `id`, if it expects a reply, and `answerIndex`, if it got one.
+/// - `id`, if it has a `msg_id`, and `answerIndex`, if it got a reply.
 ///
-/// `peerMessages` go from node to node, so their `sender` and their `source` are the same node.
+/// `peerMessages` are those between nodes whose `sender` and `source` are the same.
 extension Diagnosis {
     /// Finds nodes that wait for each other, and leave their clients without a reply meanwhile.
     ///
-    /// The evidence is a cycle of requests on which their senders are blocked. A sign that a node
-    /// works while it waits takes that node out of the cycle.
+    /// The evidence is a cycle of requests on which their senders are blocked. A node that serves
+    /// its peers' requests of the same type while it waits is not blocked.
     ///
     ///     n0 waits for n1's copy_ok, and n1 for n0's copy_ok: a deadlock
     func findDeadlock(behind timedOut: Message) -> Mistake? {
@@ -56,7 +56,7 @@ extension Diagnosis {
     ///
     /// 1. The node has waited for half the client time-out, and a client waits for the node.
     /// 2. The missing reply cannot be explained by a missing handler or a wrong reply.
-    /// 3. The node did not serve other nodes while it waited.
+    /// 3. The node did not serve other nodes' requests of that type while it waited.
     /// 4. It sent the unanswered requests together, after the waiting client had asked.
     private func blockingRequests(of node: String) -> [Message] {
         let requests = peerMessages.filter {
@@ -80,7 +80,7 @@ extension Diagnosis {
         let ofLastType = requests.filter { $0.type == last.type }
         if servesPeers(node, type: last.type, whileWaitingFor: ofLastType) { return [] }
 
-        // 4. The unanswered requests are one burst. Retries would be further apart.
+        // 4. The unanswered requests are one burst. Those further apart may be retries.
         let unanswered = ofLastType.filter { $0.answerIndex == nil }
         guard let first = unanswered.first else { return [] }
         let followsClientRequest = first.sendOrder > clientRequest.sendOrder

@@ -4,9 +4,9 @@ import Workloads
 
 /// Rules about nodes that keep sending the same message until the run ends.
 ///
-/// Both rules start from `retransmission`: the *copies* of one message that a node still repeats
-/// in the last second, long after it has arrived. Either the sender does not recognize the replies,
-/// or a value circulates among the nodes, as in n0 → n1 → n2 → n0.
+/// Both rules start from `retransmission`: the *copies* of one message that a node still repeats in
+/// the last second, long after it has arrived. In one rule, the replies do not name their requests.
+/// In the other, a value circulates among the nodes, as in n0 → n1 → n2 → n0.
 ///
 /// A message's `sendOrder` and `arrivalOrder` are its positions in the order of all sends and
 /// arrivals. Its `time` is that of its arrival, if it has arrived.
@@ -82,10 +82,10 @@ extension Diagnosis {
         let forwards = flow.carriers.filter { $0.values.contains(value) && !$0.message.isOk }
             .map(\.message)
 
-        // The evidence: each forward has an arrival of its own. A timer sends without one.
+        // The evidence: each forward has an arrival of its own. A timer can send without one.
         guard isEachTriggeredByArrival(forwards, after: addition) else { return nil }
 
-        // The timers of several nodes can give the same evidence, but they send at a slower pace.
+        // The timers of several nodes can give the same evidence, but usually at a slower pace.
         guard keepsPaceWithNetwork(Array(copies.prefix(Self.timingSampleSize))) else { return nil }
 
         // Timers also make a value wait at a node, whereas a loop forwards it on arrival.
@@ -151,7 +151,8 @@ extension ValueFlow {
         return promptCount * 2 > arrivals.count
     }
 
-    /// Returns true if the receiver of `trigger` sent `value`, and no other, in the `reactionTime`.
+    /// Returns true if the receiver of `trigger` sent a message with only `value` within the
+    /// `reactionTime`.
     private func forwardsAtOnce(_ value: ValueID, after trigger: Message) -> Bool {
         guard let arrival = trigger.arrivalOrder else { return false }
 

@@ -23,7 +23,7 @@ extension Diagnosis {
     /// - Symptom: the dependent's final read lacks a value, although all carriers go to nodes, and
     ///   none was dropped.
     /// - Evidence: no node ever passes on another node's value. The relay got the value from its
-    ///   origin, and kept it. The relay sends to the dependent, but the origin does not.
+    ///   origin, and kept it. The relay sends values to the dependent, but the origin does not.
     /// - Ruled out: if the relay sent no carrier to the dependent after it got the value, as it
     ///   may simply have hung.
     func findMissingRelay() -> Mistake? {
@@ -126,7 +126,7 @@ extension Diagnosis {
     /// Finds nodes that retry only when a request arrives: `n2 still owed 9 to n0 when the clients
     /// stopped, and sent it only when it was read itself, 10 s later`.
     ///
-    /// - Symptom: a final read lacks a value, and the nodes were silent while no client asked.
+    /// - Symptom: a final read lacks a value, and the nodes fell silent when the clients stopped.
     /// - Evidence: another node sent the missing value right after its own final read.
     /// - Ruled out: if the value had reached the node that lacks it before the final reads.
     func findMissingRetryTimer() -> Mistake? {
@@ -139,7 +139,7 @@ extension Diagnosis {
             let message = carrier.message
             guard let value = firstValueMissed(in: carrier) else { continue }
 
-            // The last request that a node gets from a client is its final read.
+            // The last request that a node gets from a client is taken for its final read.
             guard let ownFinalRead = requestsByNode[message.sender]?.last else { continue }
             let isPromptedByRead =
                 ownFinalRead.sendOrder < message.sendOrder

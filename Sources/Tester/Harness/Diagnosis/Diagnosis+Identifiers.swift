@@ -17,8 +17,8 @@ struct IssuedIdentifier {
 /// a reply that repeats an identifier.
 ///
 /// A call's `start` and `end` are the positions of its request and its reply in the order of all
-/// messages. `call.mistake` begins its text with a node's name: the one after `of:`, or else the
-/// node that was asked.
+/// sends and arrivals. `call.mistake` begins its text with a node's name: the one after `of:`, or
+/// else the node that was asked.
 extension Diagnosis {
     /// Two successive uses of one identifier.
     private struct DuplicateID {
@@ -62,8 +62,8 @@ extension Diagnosis {
 
     /// Finds a node that repeats its identifiers after a restart.
     ///
-    /// The evidence is that the node was killed between the two uses. Any other duplicate rules
-    /// this out.
+    /// The evidence is that the node was killed between the two uses. Any duplicate without such a
+    /// kill rules this out.
     func findIDsReusedAfterRestart() -> Mistake? {
         let duplicates = duplicates
         guard let duplicate = duplicates.first, duplicates.allSatisfy(isAcrossRestart) else {
@@ -104,7 +104,7 @@ extension Diagnosis {
         let duplicates = duplicates
         guard let duplicate = duplicates.first else { return nil }
 
-        // There is a `clock` if every identifier contains a timestamp.
+        // There is a `clock` only if every identifier contains a timestamp.
         guard let clock = IdentifierClock(identifiers), clock.isOnlyChangingPart else { return nil }
 
         let mayBeRounded = FloatRounding(identifiers) != nil
