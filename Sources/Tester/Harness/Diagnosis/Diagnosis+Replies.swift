@@ -117,7 +117,7 @@ extension Diagnosis {
     /// - Symptom: at least five reads do not return the latest value of their key.
     /// - Evidence: every read that has a value returns the latest value of all keys together.
     /// - Ruled out: if any change is indeterminate, or if the workload is not one of plain
-    ///   registers with `cas`. These cheap tests come first.
+    ///   registers with `cas`.
     func findRegisterSharedByKeys() -> Mistake? {
         guard keyOperations.indeterminateChanges.isEmpty else { return nil }
         let hasPlainRegisters = workload.replyFieldsByType["cas"] != nil

@@ -32,8 +32,8 @@ extension Diagnosis {
     ///
     /// - Symptom: the stored total is wrong, in a way that a lost add explains.
     /// - Evidence: a write was not based on a read of the count that it replaced.
-    /// - Ruled out: if any change in the run writes something other than a count that was read plus
-    ///   the delta of an open add.
+    /// - Ruled out: if any change of a count is a `cas`, or writes something other than a count
+    ///   that was read plus the delta of an open add.
     func findLostUpdate() -> Mistake? {
         guard let counter = miscountedStore, counter.mayHaveLostAdds else { return nil }
 

@@ -13,7 +13,8 @@ import Workloads
 /// A *call* is a client's request with its reply. Its `start` and `end`, a message's `arrivalOrder`
 /// and a node's kill are not times, but positions in the order of all sends, arrivals and kills.
 ///
-/// The other rules about sets are in `Diagnosis+Forwarding` and `Diagnosis+EndlessMessages`.
+/// The other rules about sets are in `Diagnosis+Forwarding`, `Diagnosis+EndlessMessages` and
+/// `Diagnosis+Backlog`.
 extension Diagnosis {
     /// The rules of set workloads, in the order in which they are tried. They run even if the
     /// checker has accepted the run.
@@ -152,8 +153,8 @@ extension Diagnosis {
     ///
     /// - Symptom: a node's final read lacks values.
     /// - Evidence: a value disappeared between two reads, between which a carrier arrived.
-    /// - Ruled out: if any read shows a value that a replacement would have erased, or if the node
-    ///   was killed.
+    /// - Ruled out: if a read of that node shows a value that a replacement would have erased, or
+    ///   if the node was killed.
     func findReplacedSet() -> Mistake? {
         guard let flow = flowBehindIncompleteReads else { return nil }
 

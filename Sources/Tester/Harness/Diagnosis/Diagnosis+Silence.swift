@@ -5,7 +5,7 @@ import Workloads
 /// Rules that explain why a client's request timed out, such as a wait for an unreachable node.
 ///
 /// Each rule gets the first request that timed out at a node. The rules examine the whole run, so a
-/// late reply refutes them. A rule gives a `Mistake`, whose text continues the name of that node.
+/// late reply may refute one. A rule gives a `Mistake`, whose text continues the name of that node.
 ///
 /// A *position* is a place in the traffic log's order of all sends and arrivals. A message has:
 ///
@@ -186,7 +186,7 @@ extension Diagnosis {
     }
 
     /// Returns a wait for each answered client request during which the node asked somebody else.
-    /// The wait lasts until the reply to the last of the node's own requests arrives.
+    /// The wait lasts until the reply to the last of the node's answered requests arrives.
     private func replyWaits(of node: String, serving clientRequests: [Message]) -> [ReplyWait] {
         let ownRequests = nonClientMessages.filter { $0.sender == node && $0.answerIndex != nil }
 

@@ -53,7 +53,7 @@ extension Diagnosis {
             let corrected = read.value &+ total(of: lostUpdates(to: read.node))
             let isExplainedByLosses = failure.isAcceptable(corrected)
 
-            // With a retry, the messages would carry more than clients have added.
+            // With a retry, the messages would carry some deltas twice.
             let otherNodes = nodeNames.filter { $0 != read.node }
             let addedElsewhere = otherNodes.map(failure.total(at:)).reduce(0, +)
             let isEachSentOnce = total(of: counterUpdates[read.node] ?? []) == addedElsewhere
