@@ -4,7 +4,7 @@ import Checkers
 /// the order in which they are tried.
 ///
 /// `mistake(by:)` maps each case to the method of `Diagnosis` that implements and describes it. A
-/// rule reports a mistake only if its explanation agrees with every event of the run. For each
+/// rule reports a mistake only if the run shows evidence of the cause beside the symptom. For each
 /// rule, `ResultRuleTests` has a node with the bug, and a node whose similar symptom has another
 /// cause. *CAS* stands for compare-and-set.
 enum ResultRule: CaseIterable {

@@ -117,7 +117,7 @@ struct ThreadErrors: Sendable {
     var kind: Mistake.Kind { hasManyErrors ? .uncaughtError : .threadEnded }
 
     /// Returns the errors as a mistake of the node with this name. `kind` is usually `self.kind`,
-    /// but is `.threadEnded` for any number of errors once a request to the node has timed out.
+    /// but is `.threadEnded` for any number of errors that are found when a request times out.
     func mistake(_ kind: Mistake.Kind, of node: String, at instant: Instant) -> Mistake {
         Mistake(
             kind, of: node, at: instant, finding,

@@ -16,7 +16,7 @@
 /// This goroutine waits for the mutex at `main.go:31`. A call belongs to the standard library, to a
 /// *dependency* such as Maelstrom's library, or to the author's *own* code.
 extension ThreadStack {
-    /// Returns the goroutines in a dump, without those of the runtime.
+    /// Returns the goroutines in a dump, without those that are wholly in the standard library.
     static func goroutines(in lines: [Substring]) -> [ThreadStack] {
         let sections = sections(of: lines[...]) { line in
             line.hasPrefix("goroutine ") && line.hasSuffix("]:")
@@ -60,7 +60,7 @@ private struct Goroutine {
 
     // MARK: The stack
 
-    /// The stack as a report shows it; nil for a goroutine of the runtime.
+    /// The stack as a report shows it; nil if all its calls are in the standard library.
     ///
     /// The *shown function* is that of the innermost own call or, if there is none, of the
     /// innermost call in a dependency. The *library calls* are those inside it, and the outermost

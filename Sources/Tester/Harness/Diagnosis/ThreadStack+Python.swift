@@ -128,8 +128,8 @@ private struct PythonStack {
         let isInEventLoop = innermost.path.hasSuffix("/selectors.py")
         if isInEventLoop { return .events }
 
-        // The kernel's state is sampled twice, and is steady if both samples agree. A thread whose
-        // state was changing, or that was running, may do something else in the printed stack.
+        // The kernel's state is sampled twice, and is steady if the thread has not blocked anew in
+        // between. An unsteady or a running thread may do something else in the printed stack.
         let steadyState = kernelStates.first { state in
             state.id == threadID && state.isSteady && state.activity != .running
         }

@@ -50,7 +50,8 @@ struct ThreadStack: Hashable, Sendable {
     /// The runtime's word for a thread, such as `goroutine`.
     var threadNoun = "thread"
     let activity: Activity
-    /// The frames in the author's code, such as `main.go:31`, the innermost first.
+    /// The frames in the author's code, such as `main.go:31`, the innermost first. If there are
+    /// none, it may have one frame of a library.
     var locations: [String] = []
     /// The library function that the innermost location calls, such as `in CompletableFuture.join`,
     /// or for Python the line of code at that location; nil if there is nothing to add.

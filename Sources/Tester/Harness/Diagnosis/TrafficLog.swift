@@ -19,7 +19,8 @@ import Maelstrom
 struct TrafficLog: Sendable {
     /// A message, and what became of it.
     struct Message: Sendable {
-        /// The program that really sent the message.
+        /// The program that really sent the message. For a reply to a client, a `src` that names a
+        /// node or a service is trusted.
         let sender: String
         /// The message's `src`. It differs from `sender` if, for example, n0 forwards a request in
         /// the name of the client c1.
@@ -51,7 +52,7 @@ struct TrafficLog: Sendable {
         /// The time of its arrival or, if it has not arrived, at which it was sent.
         var time: Instant { arrivedAt ?? sentAt }
 
-        /// True for a reply that is not an error.
+        /// True if the type is that of a successful reply, such as `read_ok`.
         var isOk: Bool { type.hasSuffix("_ok") }
 
         /// True for a reply, and for an acknowledgement that does not name its request.
@@ -89,7 +90,7 @@ struct TrafficLog: Sendable {
         var timeout = TimeSpan.zero
         /// The time at which clients began the reads that end a test; nil before that.
         var finalReadsStart: Instant?
-        /// The latest time at which a message was dropped or a node had a fault; nil if never.
+        /// The latest time at which a dropped message was sent or a node had a fault; nil if never.
         var lastFault: Instant?
     }
 
@@ -136,7 +137,7 @@ struct TrafficLog: Sendable {
     /// Adds a message, whose `body` has the JSON `text`. `source` defaults to `sender`.
     ///
     /// A message that travels through the simulated network has a `number` there, by which
-    /// `recordArrival` or `recordDrop` later finds it. Any other message arrives at once.
+    /// `recordArrival` or `recordDrop` later finds it. Any other counts as arriving at once.
     mutating func recordSend(
         _ body: JSONObject, _ text: [UInt8], from sender: String, source: String? = nil,
         to destination: String, number: Int? = nil, at instant: Instant

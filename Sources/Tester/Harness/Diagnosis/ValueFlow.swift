@@ -10,15 +10,15 @@ import Maelstrom
 /// the field `gossip.items.[]`. Programs name their fields as they like, so the fields that carry
 /// values are inferred:
 ///
-/// 1. Each field is rated. Only a field whose numbers have all been added by clients, and that does
-///    not look like a constant, can be `strong` or a `fallback`; see `Rating`.
+/// 1. Each field is rated. Only a field whose numbers have all been added by clients can be
+///    `strong` or a `fallback`; see `Rating`.
 /// 2. A replay of the run *refutes* each strong field that ever holds a number which its sender had
 ///    not received before. If the remaining fields cannot explain how the nodes got the values in
 ///    their reads, the replay is repeated with the fallbacks too.
 /// 3. The fields that pass the replay carry values. A message with such values is a *carrier*.
 ///
-/// Values in other encodings, such as ranges or bitmaps, are not found, and `explainsAllReads` is
-/// false then.
+/// Values in other encodings, such as ranges or bitmaps, may be missed. If a read depends on them,
+/// `explainsAllReads` is false.
 struct ValueFlow {
     typealias Message = TrafficLog.Message
 
@@ -84,7 +84,7 @@ struct ValueFlow {
     private(set) var additions: [ValueID: Message] = [:]
     /// The messages with values, in the order in which they were sent.
     private(set) var carriers: [Carrier] = []
-    /// True if a read shows a value that a client gave to another node.
+    /// True if a read shows a value that no client gave to the node that was read.
     private(set) var hasSpread = false
     /// True if values have spread, and the carriers explain every value that a read shows. Only
     /// then does the absence of a carrier prove anything.

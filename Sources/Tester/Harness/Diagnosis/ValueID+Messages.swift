@@ -6,10 +6,10 @@ import Maelstrom
 ///
 /// A value is a number, such as the 3 in `{"type":"broadcast","message":3}`.
 extension ValueID {
-    /// Clients add only values whose numbers are below this limit.
+    /// Clients add 0, 1, 2 and so on, and are assumed to stay below this limit.
     private static var clientNumberLimit: Int { 1 << 24 }
 
-    /// Creates the value with this number; nil if no client can have added it.
+    /// Creates the value with this number; nil if it is negative or not below the limit.
     init?(ofClient number: Int) {
         guard (0..<Self.clientNumberLimit).contains(number) else { return nil }
         self.init(number)
