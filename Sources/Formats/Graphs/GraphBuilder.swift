@@ -82,7 +82,7 @@ struct GraphBuilder {
         return node
     }
 
-    /// Returns the name without line breaks and other control characters.
+    /// Returns the name with single spaces if it has a byte below the space, such as a line break.
     private static func withoutControlCharacters(_ name: String) -> String {
         let hasControlCharacter = name.utf8.contains { $0 < UInt8(ascii: " ") }
         return hasControlCharacter ? name.withSingleSpaces : name
@@ -288,8 +288,8 @@ struct GraphBuilder {
 }
 
 extension String {
-    /// The text without white space and control characters at its ends, and with one space for each
-    /// run of them inside.
+    /// The text without spaces and lower bytes, such as tabs, at its ends, and with one space for
+    /// each run of them inside.
     var withSingleSpaces: String {
         let words = utf8.split { $0 <= UInt8(ascii: " ") }
         return words.map { String(decoding: $0, as: UTF8.self) }.joined(separator: " ")

@@ -1,7 +1,6 @@
 /// The format of a graph file. The raw value is that of `--topology-format`.
 ///
-/// Students write neighbour lists and matrices, whereas real networks are published as GML or
-/// GraphML. The formats are told apart by their content, because most file names end in `.txt`.
+/// The formats are told apart by the content of a file, not by its name.
 ///
 /// The *head* of a file is its start in lower case, without leading white space and comments.
 package enum GraphFormat: String, CaseIterable, Sendable {

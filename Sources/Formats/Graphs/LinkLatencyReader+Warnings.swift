@@ -16,7 +16,7 @@ extension LinkLatencyReader {
     /// Returns the result of each check that applies; nil for a check that finds nothing.
     private func remarks(on network: NetworkModel) -> [String?] {
         guard let latencies = network.linkLatencies else { return [unusedColumn(in: network)] }
-        // The latencies stay when the topology changes, so they may be from another file.
+        // The latencies can stay when the topology changes, so they may be from another file.
         guard latencies.file == file else { return [] }
 
         switch latencies.basis {

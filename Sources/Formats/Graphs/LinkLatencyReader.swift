@@ -19,7 +19,7 @@ struct LinkLatencyReader {
 
     /// The value of `--link-latency` that means the nodes' locations.
     static let distance = "distance"
-    /// No link is slower, so a larger number is in another unit, or no latency at all.
+    /// The limit for the latency of a link. A cell with a larger one is an error.
     static let maximumLatency = TimeSpan.seconds(1_000)
 
     let graph: TopologyGraph
@@ -137,7 +137,7 @@ struct LinkLatencyReader {
         var candidatesByNode = [[Candidate]](repeating: [], count: graph.nodeCount)
         for (value, number) in zip(values, numbers) {
             guard let number, let latency = notation.latency(of: number) else {
-                // A cell that is a number fails only if the column leaves its meaning open.
+                // A cell that `number` parsed fails only if the column leaves its meaning open.
                 let isAmbiguous = number != nil
                 throw badValueError(value, columnName: column.name, isAmbiguous: isAmbiguous)
             }

@@ -4,8 +4,8 @@ import Text
 
 /// Writes a graph as a file for other tools, in DOT or in JSON.
 ///
-/// Both formats read back as the same graph, with two exceptions: in an undirected graph, the
-/// neighbours come back in ascending order, and DOT may have the positions in another unit.
+/// Both formats read back with the same nodes and links. In an undirected graph, the neighbours
+/// come back in ascending order, and DOT may have the positions in another unit.
 ///
 /// A graph's `names`, `labels` and `positions` each have an entry for every node, or are empty.
 /// Graphviz, which draws DOT files, measures lengths in *points* of 1/72 inch.

@@ -38,7 +38,7 @@ extension DOTScanner.Token {
         return scalar.isTerminalControl || scalar == "\n" ? scalar : nil
     }
 
-    /// Returns the text as Graphviz shows it in a node, in one line.
+    /// Returns the text as Graphviz shows it in a node, but with a space for `\n` or `<br/>`.
     ///
     /// The names `node` and `graph` replace `\N` and `\G`. A record is a node with `shape=record`
     /// or `Mrecord`. Its label has fields, which may have names called *ports*: `<p> one|two` shows

@@ -22,7 +22,7 @@ struct DOTScanner {
         }
 
         let kind: Kind
-        /// The text without its quotes. Of the escapes, only `\"` is decoded.
+        /// The text without its quotes. Only escaped quotes and line breaks are decoded.
         let text: String
         let line: Int
 
