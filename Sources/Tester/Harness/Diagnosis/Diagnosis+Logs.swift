@@ -167,7 +167,7 @@ extension Diagnosis {
         else { return nil }
 
         // Clients send consecutive numbers, so a node that adds 1 to each message would seem to
-        // shift the offsets. Such a node also shows a message that nobody sent.
+        // shift the offsets. Such a node is likely to show a message that nobody sent.
         let sentMessages = sentMessagesByKey
         let areMessagesUnchanged = polls.allSatisfy { poll in
             let sent = sentMessages[poll.key] ?? []

@@ -70,8 +70,8 @@ extension Diagnosis {
     /// A change is ignored if its node is handling a `commit_offsets` of the `kafka` workload,
     /// since the checker does not judge commits.
     func droppedParts() -> Observation? {
-        // Transactions never write the same value twice, and a grow-only counter never returns to
-        // an older sum. In any other workload, an older value may rightly come back.
+        // Transactions never write a value to the same key twice, and a grow-only counter never
+        // returns to an older sum. In any other workload, an older value may rightly come back.
         let hasTransactions = workload.replyFieldsByType["txn"] != nil
         let canDetectRestoredParts = hasTransactions || (counterFailure?.isGrowOnly ?? false)
 

@@ -65,8 +65,8 @@ extension Diagnosis {
         // `write`, the read before it shows the value.
         var steps = [first, second]
         if second.request.type == "cas" {
-            // Example: `cas` from 5 to 8, and then `cas` from 5 to 6. Only the last-write-wins
-            // service, lww-kv, accepts a `cas` from a value that has been replaced.
+            // Example: `cas` from 5 to 8, and then `cas` from 5 to 6. The last-write-wins service,
+            // lww-kv, may accept both, on different replicas.
             let base = first.requestBody["from"]
             guard second.requestBody["from"] == base else { return nil }
             let hasFirstReplacedBase = first.attemptedValue != base
@@ -145,8 +145,8 @@ extension Diagnosis {
         // The step from the base to the sum of `second`: 1 in the example.
         let addedToBase = (second.attemptedValue?.integer ?? 0) - base
 
-        // A node may *batch*: store the deltas of several adds in one change. But then its own
-        // changes do not overlap.
+        // A node may *batch*: store the deltas of several adds in one change. A node whose own
+        // changes overlap is assumed not to batch.
         let mayFollowBase: Bool
         if first.node == second.node {
             // `lostUpdate` has found that the two changes overlap, so the step is a single delta.

@@ -18,7 +18,7 @@ extension Diagnosis {
     /// The messages that are printed besides the calls themselves.
     struct MessageSelection {
         private(set) var messagesBySendOrder: [Int: Message] = [:]
-        /// The changes that other nodes made meanwhile to the service keys that the calls used.
+        /// Some changes that other nodes made meanwhile to the service keys that the calls used.
         var foreignChanges: [StoreAccess] = []
         /// True if some messages during a call may have been left out.
         var isPartial = false
@@ -40,7 +40,7 @@ extension Diagnosis {
 
     /// Selects the requests that nodes sent while they handled `calls`:
     ///
-    /// 1. The first and the last requests during each call, two to five for a call.
+    /// 1. The first and the last requests during each call, up to five for a call.
     /// 2. The first stale read from a service during each call, even if it is in the middle.
     /// 3. A few changes that other nodes made meanwhile to the same keys.
     func selectMessages(during calls: [CompletedCall], mentioning terms: [String])

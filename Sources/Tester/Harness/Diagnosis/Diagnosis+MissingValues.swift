@@ -157,7 +157,7 @@ extension Diagnosis {
             // The absence of a carrier proves nothing if values also travel in unknown encodings.
             guard flow.explainsAllReads else { return ValueSet() }
 
-            // Any number in a message to the node might be the value, even outside a carrier.
+            // A message that is no carrier may still have brought the value, as in a list.
             let possiblySent = flow.possibleValuesByReceiver[finalRead.node] ?? ValueSet()
             return missing.subtracting(possiblySent).subtracting(carried { _ in true })
         }

@@ -46,14 +46,14 @@ extension Diagnosis {
             evidence: Message.timeline([first, followUp, followUp.flatMap(trafficLog.answer)]))
     }
 
-    /// Returns a message that a node sent to a peer or a service soon after a client's request. A
-    /// message whose reply never arrived is preferred, since the node may be waiting for it.
+    /// Returns one of the first requests that a node sent to a peer or a service after a client's.
+    /// One whose reply never arrived is preferred, since the node may be waiting for it.
     private func followUp(to request: Message) -> Message? {
         let later = nonClientMessages.filter {
             $0.sender == request.destination && $0.sendOrder > request.sendOrder
                 && $0.inReplyTo == nil
         }
-        // "Soon" leaves room for a message to each peer, and three more.
+        // Leave room for a message to each peer, and three more.
         let peerCount = nodeNames.count - 1
         let soonAfter = later.prefix(peerCount + 3)
         let stillOpen = soonAfter.first { message in

@@ -6,7 +6,7 @@ import Workloads
 /// Rules about nodes that keep registers, and fail to put the operations on a key in one order.
 ///
 /// A *register* is a key that clients read, `write`, or change with `cas` (compare-and-set). A node
-/// *coordinates* a request if it hears from a peer or a service before it replies.
+/// *coordinates* a request if it forwards it, or consults a peer or a service before it replies.
 ///
 /// `keyOperations` has the successful reads and *changes* that clients saw: writes, `cas`
 /// operations and, in transactions, appends. An *indeterminate* change may or may not have taken
