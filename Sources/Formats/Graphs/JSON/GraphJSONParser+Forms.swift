@@ -18,7 +18,7 @@ extension GraphJSONParser {
         builder.isDeclaredDirected = declaredIsDirected ?? false
         let nodes = graph["nodes", "vertices"]
         let links = try findLinks(in: graph)
-        // Only networkx writes this key, and the y of its node positions grows upwards.
+        // This key marks networkx's format, in which the y of the nodes' positions grows upwards.
         let isYUpwards = graph["multigraph"] != nil
 
         if let links, !Self.isKeyedByNode(links) {

@@ -19,7 +19,7 @@ extension GraphJSONParser {
         (["u"], ["v"]), (["v"], ["w"]), (["a"], ["b"]), (["node1"], ["node2"]),
         (sourceKeys, ["destination"]),
     ]
-    /// The keys that identify a link or its ends, and so are not attributes.
+    /// The usual keys that identify a link or its ends. They are not read as attributes.
     static let linkIdentityKeys = sourceKeys + targetKeys + ["id", "key", "u", "v"]
 
     /// Reads nodes and the links between them.

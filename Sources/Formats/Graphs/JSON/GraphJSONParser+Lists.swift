@@ -95,7 +95,7 @@ extension GraphJSONParser {
         guard let keys else { return true }
 
         // If a node is itself called 'peers', that key in an entry is a neighbour, not a list:
-        // {"a": {"peers": {}}, "peers": {"a": {}}}. Only a short name can be such a word.
+        // {"a": {"peers": {}}, "peers": {"a": 1}}. Only a short name can be such a word.
         let shortKeys = Set(keys.filter { $0.utf8.count < keywordLengthLimit })
         guard shortKeys.isDisjoint(with: neighborKeys) else { return false }
 
@@ -116,7 +116,7 @@ extension GraphJSONParser {
                 throw makeError("\(name.quotedExcerpt) has a second list: merge the two", at: entry)
             }
 
-            // Go writes an empty list as null.
+            // A null passes as an empty list. Go writes a nil slice that way.
             guard entry.isContainer || entry.isNull else {
                 throw makeError(
                     "\(name.quotedExcerpt) is \(entry.value.summary), not a list of neighbours: "

@@ -131,8 +131,8 @@ struct GMLParser {
                 try readGraph()
             case ("graphics", nil):
                 var drawing = try readCoordinates(addingTo: NodeAttributes())
-                // In `attributes.center`, y grows upwards. In the file, it does so only if Gephi
-                // has written it.
+                // In `attributes.center`, y grows upwards. The file's y is taken to grow downwards,
+                // unless Gephi has written it.
                 if creator != "gephi" { drawing.y?.negate() }
                 node.attributes.center = (x: drawing.x, y: drawing.y)
             case ("pos", nil), ("position", nil), ("location", nil):

@@ -7,7 +7,7 @@ import Text
 /// `graph`. So the caller must read each child to its end before it asks for the next child.
 ///
 /// Names lose their namespace prefix. A document type declaration is skipped, so no entity that
-/// it declares is ever fetched or expanded: a reference to such an entity is an error.
+/// it declares is ever fetched or expanded: a reference such as `&city;` is an error.
 ///
 /// The scanner is our own, because on Linux we import only FoundationEssentials, which has no XML
 /// parser.
