@@ -18,8 +18,8 @@
 /// This file finds the layout. `AdjacencyMatrix+Entries` reads a single entry, and
 /// `AdjacencyMatrix+Evidence` looks for the patterns of a matrix, such as `isBinary`.
 struct AdjacencyMatrix {
-    /// The most rows that are tried as a matrix, with a margin for titles. A larger matrix would
-    /// exceed the size limit of a graph file.
+    /// The most rows that are tried as a matrix, with a margin for titles. A larger matrix, written
+    /// in full, would exceed the size limit of a graph file.
     static let rowLimit = 4_200
 
     /// The places where a table names its nodes.
@@ -249,7 +249,7 @@ struct AdjacencyMatrix {
         }
         if isLowerTriangle && size > 2 { return true }
 
-        // A spreadsheet may leave out the empty cells at the end of a row: `,1,1`, `1` and `1`.
+        // A spreadsheet may leave out the empty cells at the end of a row: `a,,1,1` above `b,1`.
         // Rows that are separated by white space have no empty cells.
         let isSpreadsheet = rows[0].separator != nil
         guard isSpreadsheet else { return false }

@@ -8,7 +8,7 @@
 extension EdgeListColumns {
     /// The endings of two headings that are otherwise equal, as in `node1 node2` or `u v`.
     private static let pairedEndings = ["12", "01", "ab", "uv", "ij", "xy"]
-    /// All known headings are shorter than this many bytes, so longer text need not be looked up.
+    /// All `nodeWords` and `sourceWords` have fewer bytes, so longer text need not be looked up.
     private static var headingLengthLimit: Int { 10 }
     /// The most columns in which a heading is compared with the fields below it.
     private static var comparedColumnCount: Int { 100 }
@@ -18,8 +18,8 @@ extension EdgeListColumns {
     /// Returns the index of the header that names the two ends of a link; nil if there is none.
     ///
     /// Each of the first 20 rows is tested. A later row is tested only if it has a plain heading,
-    /// such as `source`. But if `isExpected` is true, all rows are tested: the caller passes true
-    /// if the file begins with a table of nodes, which a table of links should follow.
+    /// such as `source`. But if `isExpected` is true, any row may be tested: the caller passes
+    /// true if the file begins with a table of nodes, which a table of links should follow.
     static func headerIndex(in rows: [TableRow], isExpected: Bool) -> Int? {
         var rejectedCount = 0
         for index in rows.indices {

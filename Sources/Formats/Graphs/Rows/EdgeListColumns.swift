@@ -55,7 +55,7 @@ struct EdgeListColumns {
     ///     Backbone        skipped: one cell
     ///     Our network     skipped: words above numbered nodes
     ///     left right      the header
-    ///     n1 n2           the first link
+    ///     n1 n2           the first of five or more such links
     private mutating func skipTitlesAndHeader(in rows: [TableRow]) {
         let firstRows = rows.prefix(Self.headerSearchRowCount)
         var index = firstRows.firstIndex { $0.nonEmptyIndices.count > 1 } ?? 0

@@ -125,7 +125,7 @@ extension EdgeListParser {
     /// more than an optional weight explains. Such rows suggest neighbour lists, but these would
     /// have been accepted earlier if they *agreed*, by listing each link at both of its ends.
     private func refuseRaggedNumbers(widths: Set<Int>) throws(GraphFileError) {
-        // `0 1`, `1 2 0` and `2`
+        // `0 1`, `5 2 7` and `9`
         let variesDownToOneField = widths.count > 2 && widths.contains(1)
         // `0 1` and `1 2 3 4`
         let variesBeyondWeight = widths.count > 1 && widths.contains { $0 > 3 }

@@ -22,7 +22,7 @@ struct KeyedEntry {
         "topology", "vertex", "vertices",
     ]
 
-    /// The text before the sign; nil if the line has no key, or one that is too long for a name.
+    /// The text before the sign; nil if the line has no key, or if `key(of:)` finds it too long.
     private(set) var key: String?
     /// The sign after the key; empty if there is none, as in `a [b, c]`.
     private(set) var sign = ""
@@ -271,8 +271,8 @@ struct KeyedEntry {
         }
 
         // `KeyedLists` takes the first entry's sign for that of the file. But an empty first list,
-        // such as `a:` above `b -> c`, may have another sign, so it gets that of the first list
-        // with items.
+        // such as `a:` above `b -> a, c`, may have another sign, so it gets that of the first
+        // list with items.
         if let firstFilled = joined.first(where: { !$0.items.isEmpty }) {
             joined[0].sign = firstFilled.sign
         }

@@ -47,7 +47,7 @@ extension KeyedLists {
         let shortKeySet = Set(shortKeys)
 
         // Use the short keys only if one of them appears as a neighbour. The neighbours may still
-        // have their weights here, as in `Node 0: 1(5)`, so look without the weights too.
+        // have their weights here, as in `Node A: B(5)`, so look without the weights too.
         let isShortKeyNeighbor =
             hasNeighbor(among: shortKeySet, in: lists)
             || hasNeighbor(among: shortKeySet, in: lists.withAttachedWeights ?? [])

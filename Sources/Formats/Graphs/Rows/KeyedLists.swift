@@ -75,7 +75,7 @@ struct KeyedLists {
                 NeighborList(node: entry.key ?? "", neighbors: neighbors, line: entry.line))
         }
 
-        // Give each node the same name as a key and as a neighbour: `Node 0` and `0(3)` become `0`.
+        // Give each node the same name as a key and as a neighbour: `Node A` and `A(3)` become `A`.
         Self.matchNeighbors(in: &lists, toKeys: keys, of: entries)
     }
 
