@@ -24,8 +24,8 @@ import Text
 /// *condition* under which it is right, such as `max = 600ms`. The text below the choices is the
 /// *explanation*. A chapter may also set a *puzzle*: a goal, for which the author has a solution.
 ///
-/// The copy is the author's text with lines removed, so that it still reads well on GitHub.
-/// `HandoutCheck` then refuses it if an answer remains in it.
+/// The copy is the author's text with lines removed or rewritten, so that it still reads well on
+/// GitHub. `HandoutCheck` then refuses it if the lesson's parser still finds an answer in it.
 package struct Handout {
     /// The Markdown text.
     package private(set) var text = ""
@@ -128,7 +128,7 @@ package struct Handout {
     private mutating func hideAnswers(of lesson: Lesson, in document: MarkdownDocument)
         throws(LessonError)
     {
-        // A chapter's `line` is that of its heading, and the chapter ends before the next heading.
+        // A chapter's `line` is that of its heading, and it ends where the next chapter begins.
         let endLines = lesson.chapters.dropFirst().map(\.line) + [lines.count]
         var remainingBlocks = document.blocks[...]
         for (chapter, endLine) in zip(lesson.chapters, endLines) {

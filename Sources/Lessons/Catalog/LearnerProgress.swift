@@ -86,7 +86,7 @@ package struct LearnerProgress: Hashable, Sendable {
         progress.update(chapter, of: lesson, change)
         let newRecord = progress[chapter, of: lesson]
 
-        // The chapter's line moves to the end. All other lines are copied as they are.
+        // The chapter's line moves to the end. All other non-empty lines are copied as they are.
         var newLines: [String] = []
         for (line, record) in zip(oldLines, oldRecords) {
             if let record, record.isOfSameChapter(newRecord) { continue }
