@@ -83,8 +83,8 @@ extension [NeighborList] {
         else { return nil }
 
         // In `Node 1` or `host:80`, the number is no weight. That shows if the first neighbour,
-        // with its number, has a list of its own, or if every node with a list ends in a number
-        // too.
+        // with its number, has a list of its own, or if the name of every node with a list has that
+        // form too.
         let isNumberPartOfName =
             contains { $0.node == firstNeighbor }
             || allSatisfy { Self.weightedNeighbor(in: $0.node) != nil }

@@ -13,8 +13,8 @@ struct NeighborListGraph {
     enum Direction {
         case oneWay, bothWays
         /// Both ways if two things hold: no link is listed at both ends, and one-way links would
-        /// leave some node unable to reach another. So `a: b` and `b: c` are undirected, as
-        /// networkx writes such graphs, but with `c: a` they are a directed ring.
+        /// leave some node unable to reach another. So `a: b` and `b: c` are undirected, but with
+        /// `c: a` they are a directed ring.
         case inferredFromConnectivity
         /// Both ways if all lists have only later nodes, or all have only earlier nodes, as in an
         /// adjacency matrix of which only one triangle is filled in.

@@ -66,8 +66,8 @@ extension NeighborListInterpretation {
         let header = titles.last.flatMap { isHeader($0) ? $0 : nil }
         guard !rows.isEmpty, var best = bestSplitting(of: rows, below: header) else { return nil }
 
-        // Even if no splitting gave any evidence, a header such as `node,neighbors` proves that the
-        // rows are lists, provided that some node has several neighbours (a degree above 1).
+        // Even if no splitting gave any evidence, a header such as `node,neighbors` is conclusive,
+        // provided that some node has several neighbours (a degree above 1).
         let hasHeader = header != nil
         if hasHeader && best.graph.maximumDegree > 1 && best.rowsBeginWithNodes {
             best.evidence = .conclusive
@@ -193,8 +193,9 @@ extension NeighborListInterpretation {
         return top.count
     }
 
-    /// Returns true for a header, for a row such as `Adjacency list:`, or for words above numbered
-    /// nodes. If the first field occurs again below, it is a node, and the row is no title.
+    /// Returns true for a header, for a row such as `Adjacency list:` or `id links`, or for words
+    /// above numbered nodes. If the first field occurs again below, it is a node, and the row is no
+    /// title.
     private static func isTitle(_ row: TableRow, above below: ArraySlice<TableRow>) -> Bool {
         let isMentioned = below.contains { $0.fields.contains(row[0]) }
         guard !isMentioned else { return false }

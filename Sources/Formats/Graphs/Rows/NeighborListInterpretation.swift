@@ -9,8 +9,8 @@
 ///     1 2          only the neighbours: the first row is for node 0 or 1, and so on
 ///
 /// The rows come as `NeighborList`s, in which the first field is taken for the node and all other
-/// fields for its neighbours. `init(keyed:)` chooses among the layouts that begin with the node.
-/// `bestLayout(of:)` builds on it, and also tries the last layout.
+/// fields for its neighbours. `init(keyed:)` chooses among the first three layouts.
+/// `bestLayout(of:)` builds on it, and also tries the last two.
 ///
 /// `RowFileParser` then uses `evidence` to choose between the lists and an *edge list*, which has
 /// one link in each row: `0 1`, or `0 1 7` with a weight.
@@ -23,7 +23,7 @@ struct NeighborListInterpretation {
         case possible
         /// An edge list would be a strange one.
         case likely
-        /// The rows are lists beyond doubt.
+        /// No warning is needed that the rows may be an edge list.
         case conclusive
     }
 
@@ -95,7 +95,7 @@ struct NeighborListInterpretation {
     /// Returns the best reading of rows whose first field may be the node, or already a neighbour.
     static func bestLayout(of lists: [NeighborList]) -> Self {
         // 1. Each row begins with its node. Weights as in `1:7` are split off first. Rows that are
-        // all pairs, such as `0 1`, are just an edge list.
+        // all pairs, such as `0 1`, give no evidence in this step.
         var best = Self(keyed: lists.withAttachedWeights ?? lists)
         let areAllPairs = lists.allSatisfy { $0.neighbors.count == 1 }
         if areAllPairs { best.evidence = .none }
@@ -140,7 +140,7 @@ struct NeighborListInterpretation {
     private static func evidence(for graph: NeighborListGraph) -> Evidence {
         let lists = graph.lists
 
-        // A weight is a number, so a name in its place is a neighbour: the `c` in `a b c`.
+        // A weight is a number, so a name in its place suggests a neighbour: the `c` in `a b c`.
         let hasNameInPlaceOfWeight = lists.contains { list in
             list.neighbors.dropFirst().contains { !$0.name.looksLikeNumber }
         }

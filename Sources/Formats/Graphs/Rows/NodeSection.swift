@@ -18,7 +18,7 @@ struct NodeSection {
         case possible
         /// The number of nodes is given, or the rows are like `0 Paris`.
         case likely
-        /// The declared number of links is right, or the rows are single names.
+        /// The declared number of links is right, or the rows are single names or between headings.
         case conclusive
     }
 

@@ -10,8 +10,8 @@ import JSON
 /// link `a -> b`, and JSON.
 extension RowFileParser {
     /// Returns true if `bytes`, which begin like JSON, are lists in the notation of a programming
-    /// language, such as `{0: [1], 1: [0]}` or `[(0, 1), (1, 2)]`. Returns false for JSON, with or
-    /// without a mistake.
+    /// language, such as `{0: [1], 1: [0]}` or `[(0, 1), (1, 2)]`. Returns false for valid JSON,
+    /// and for what seems to be JSON with a mistake.
     static func isNonJSONLiteral(_ bytes: [UInt8]) -> Bool {
         // Valid JSON, with nothing after it: {"0": [1], "1": [0]}
         if let json = try? JSONValue.first(in: bytes[...]), json.rest.isEmpty { return false }
@@ -50,7 +50,8 @@ extension RowFileParser {
         if graph.isSymmetric && graph.maximumDegree > 1 && !graph.hasRepetitions { return true }
 
         // 2. A table, if the sign is an arrow, and the lines may be single links (`a -> b`) or
-        // paths (`a -> b -> c`). The lines `a -> b, c`, `a -> [b c]` and `a: b` pass this rule.
+        // paths (`a -> b -> c`). The lines `a -> b, c`, `a -> [b c]` and `a: b` go on to the next
+        // rule.
         let mayBeLinksWithArrows = !keyed.hasListNotation
         if mayBeLinksWithArrows { return false }
 
@@ -77,7 +78,8 @@ extension RowFileParser {
         let hasColonOrArrow = keyed.hasColonAfterNodes || hasArrowAfterNodes
         if hasColonOrArrow && isPlausibleGraph(keyed, graph: graph) { return true }
 
-        // 7. Otherwise a table. But no table has colons after its nodes, so `port: 80` is refused.
+        // 7. Otherwise a table. But edge lists have no colons after nodes, so `port: 80` is
+        //    refused.
         if keyed.hasColonAfterNodes { throw refusal(of: graph.lists) }
         return false
     }

@@ -28,8 +28,7 @@ extension RowFileParser {
         return evidentMatrix(in: spacedRows)
     }
 
-    /// Returns the matrix above a few short rows, such as the origin of an exercise, and warns that
-    /// they are ignored.
+    /// Returns the matrix above a few short rows of notes, and warns that they are ignored.
     mutating func evidentMatrix(aboveNotes rows: [TableRow]) -> AdjacencyMatrix? {
         // A note has at most two fields, and there may be as many notes as titles above a matrix.
         let lastRows = rows.suffix(Self.maximumTitleRowCount)

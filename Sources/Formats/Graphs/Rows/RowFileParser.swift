@@ -7,7 +7,7 @@
 /// - A matrix is square. It also has matching labels, only zeros and ones, a zero diagonal,
 ///   symmetry, or rows that sum to 1.
 /// - In neighbour lists, each node has one row, and each link is listed at both ends. A colon or a
-///   fitting header is also enough.
+///   fitting header is evidence too.
 /// - An edge list has a header such as `source,target`, a node that begins several rows, or numbers
 ///   that are not nodes.
 ///
@@ -30,7 +30,7 @@ struct RowFileParser {
     let givenFormat: GraphFormat?
     /// The graph that has been read so far, with its warnings.
     var builder = GraphBuilder()
-    /// The rows of an edge list; empty for any other file.
+    /// The rows of a table that was read as an edge list; otherwise empty.
     private var linkRows: [TableRow] = []
 
     /// Returns the graph, and the format in which it was read.
@@ -152,8 +152,8 @@ struct RowFileParser {
     }
 
     /// Reads the rows as an edge list, unless the evidence is for `lists` or for a matrix. If that
-    /// evidence is not conclusive, a warning names both formats. `lists` are the same rows read as
-    /// neighbour lists; nil if that is ruled out.
+    /// evidence is not conclusive and no format is given, a warning names both formats. `lists` are
+    /// the same rows read as neighbour lists; nil if that is ruled out.
     private mutating func readLinks(
         _ rows: [TableRow], or lists: NeighborListInterpretation?
     ) throws(GraphFileError) -> GraphFormat {
@@ -230,7 +230,7 @@ struct RowFileParser {
         return reading
     }
 
-    /// Returns true if a long table shows at once that it has no lists, as most edge lists do.
+    /// Returns true if a long table shows at once that it has no lists.
     private static func isClearlyEdgeList(_ rows: [TableRow]) -> Bool {
         let body = rows.dropFirst(maximumTitleRowCount)
 

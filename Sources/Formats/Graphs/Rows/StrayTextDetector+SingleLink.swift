@@ -3,8 +3,8 @@ import Text
 /// The check of an edge list that has given at most two nodes. It may be a whole graph on one line,
 /// such as `a-b b-c`, which was read as a link between `a-b` and `b-c`.
 ///
-/// In a longer list, names recur and confirm the reading. Here nothing does, so every part of the
-/// line must be understood.
+/// In a longer list, recurring names can confirm the reading. Here nothing does, so every part of
+/// the line must be understood.
 ///
 /// The examples show a line as its fields: `a b; b c` is split into ["a b", "b c"]. The *words* of
 /// a field are its runs of letters and digits: `dc` and `1` for `dc-1`. A field has *nested

@@ -6,8 +6,8 @@ import Text
 /// between the nodes `EdgeView([(0` and `1)`. These checks look for the traces of such a split.
 /// They do not apply if the user names the format.
 ///
-/// A check *throws* a `GraphFileError` if the text cannot be the graph that was read. If it could
-/// also be a valid graph, the check *returns* the error instead, as a warning.
+/// A check *throws* a `GraphFileError` if the text is almost surely not the graph that was read. If
+/// it may well be, the check *returns* the error instead, as a warning.
 struct StrayTextDetector {
     static let openingBrackets = Array("([{".utf8)
     private static let closingBrackets = Array(")]}".utf8)
@@ -87,7 +87,7 @@ struct StrayTextDetector {
     }
 
     /// Returns true if the lists of `dictionary` have several words, each of which is also a key.
-    /// That holds for neighbour lists in any notation, such as `{:n0 [:n1], :n1 [:n0]}`.
+    /// That holds for neighbour lists in square brackets, such as `{:n0 [:n1], :n1 [:n0]}`.
     private static func isGraph(_ dictionary: Substring) -> Bool {
         // ["n0", "n2"]
         let list = /\[[^\[\]]*\]/
@@ -146,7 +146,7 @@ struct StrayTextDetector {
             line: rows[1].line)
     }
 
-    /// Returns true if the header and the row's number are in quotes, but no other number is.
+    /// Returns true if the header and the row's number are in quotes, but a number after it is not.
     private static func isQuotedLikeR(header: String, row: String) -> Bool {
         // "1" 2 3, or "1","a","b"
         let rowOfR = /"\d+"[\s,;]+(?:\d|"\D[^"]*"[\s,;]+")/

@@ -62,7 +62,7 @@ extension TableReader {
         }
         guard canSplitAtSpaces else { return false }
 
-        // The right split gives more names that occur both as a source and as a target.
+        // The right split tends to give more names that occur both as a source and as a target.
         let markedRows = rows(separatedBy: separator, atMost: Self.sampleRowCount)
         let countWithMark = Self.countNamesAtBothEnds(in: markedRows)
         let countWithSpaces = Self.countNamesAtBothEnds(in: spacedRows)
