@@ -1,8 +1,8 @@
 /// Writes the nodes of a command so that a resolver reads them back as the same nodes.
 ///
 /// Stored commands refer to nodes by *position*, as `n0` does to the first node, so that one text
-/// works for all graphs. They use names only where a position would be misread. That happens if a
-/// graph has a *misleading name*, which looks like the position of another node.
+/// works for all graphs. They use names instead if the graph has a *misleading name*, which looks
+/// like the position of another node.
 ///
 /// A name is percent-encoded as in a URL, so that it stays one word: `New%20York`. As a *literal*,
 /// it has its first character encoded too, so that it can only be read as a name: `%61ll` is the

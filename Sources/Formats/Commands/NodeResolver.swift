@@ -20,7 +20,7 @@ import Text
 /// either `.everyone` or a set of nodes, and a `LinkGroup` is the links from one `NodeGroup` to
 /// another: `n1|n2` in both directions (`isMutual`), or `n1>n2` in one.
 ///
-/// The methods throw a `ValidationError` that lists the names if a word stands for no node.
+/// If a word stands for no node, the methods throw a `ValidationError` that suggests valid words.
 package struct NodeResolver: Sendable {
     private static let randomTargets: [NodeTarget] = [
         .one, .subset, .minorityThird, .minority, .majority,

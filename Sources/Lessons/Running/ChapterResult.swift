@@ -17,8 +17,8 @@ package struct ChapterResult: Hashable, Sendable {
     package let readings: Readings
     /// The time at which the last scene ended.
     package let end: Instant
-    /// The grade of a puzzle's sample solution, which has the best known score; nil in a handout,
-    /// the copy of a lesson for students.
+    /// The grade of a puzzle's sample solution, which has the best known score; nil if there is
+    /// none, as in a handout, the copy of a lesson for students.
     @Indirect package private(set) var solutionGrade: Grade?
     /// The grade of a puzzle without any move.
     @Indirect package private(set) var untouchedGrade: Grade?

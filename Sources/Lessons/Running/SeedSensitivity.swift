@@ -145,7 +145,7 @@ extension SeedSensitivity {
         let answer = question.choices[answerIndex]
         let quantity = answer.conditions.first?.quantity
 
-        // A learner must see the qualifier before choosing, so the other texts do not count.
+        // The qualifier counts only in the question or in the marked answer.
         var claim = Claim(
             kind: .answer, line: answer.text.line,
             text: answer.text.singleLineText(shownResult.readings), quantity: quantity,
