@@ -14,8 +14,8 @@ import Text
 /// `brackets`, and a *delimiter run*, such as `*`, `__` or `~~`, waits in `runs`. Section numbers
 /// refer to CommonMark 0.31.2.
 struct InlineText {
-    /// The mark that replaces each brace of a placeholder in `text`. Markdown never contains
-    /// U+0000.
+    /// The mark that replaces each brace of a placeholder in `text`. `InlineScanner` replaces any
+    /// U+0000 in the source.
     static let placeholderMark: Unicode.Scalar = "\0"
 
     /// The text, with a line feed at each hard line break.

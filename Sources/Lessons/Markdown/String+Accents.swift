@@ -5,8 +5,8 @@ import Text
 /// Unicode can write `é` as one *precomposed* letter, or as `e` and the *combining mark* U+0301.
 /// The screen would show the second form as `e`.
 extension String {
-    /// The text with a precomposed letter in place of each letter with combining marks, if Unicode
-    /// has one.
+    /// The text with a precomposed letter in place of each letter with combining marks, if
+    /// `precomposedLetters` has one.
     var precomposed: String {
         let mayHaveCombiningMark = unicodeScalars.contains { $0.displayWidth == 0 }
         guard mayHaveCombiningMark else { return self }

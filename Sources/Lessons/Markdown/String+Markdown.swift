@@ -45,7 +45,7 @@ extension String {
     /// The start of the text in quotes, on one line and safe to print, for an error message.
     package var excerpt: String { "'\(onOneLine.clipped.terminalEscaped.shortened(to: 40))'" }
 
-    /// The text, cut off if it is longer than any screen can show.
+    /// The text, cut off after 4,000 scalars.
     package var clipped: String {
         let maxScalarCount = 4_000
         if utf8.count <= maxScalarCount { return self }

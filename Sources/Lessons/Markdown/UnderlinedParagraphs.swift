@@ -59,7 +59,7 @@ struct UnderlinedParagraphs {
 
                 if becomesHeading {
                     blocks[index].kind = .heading(level: level)
-                    // No title can follow a title or a chapter.
+                    // No underlined title can follow an underlined heading.
                     isTitleAllowed = false
                 } else {
                     remarks.append(Self.remark(on: blocks[index]))
