@@ -3,9 +3,9 @@ package import Engine
 /// A learner's attempt at a puzzle: some *moves*, each of which is one change to the cluster, as in
 /// `link n0 n24, kill n3`.
 ///
-/// All moves take effect at the start of the run. An attempt is therefore a set of moves, with one
-/// short spelling, its *canonical form*, that does not depend on the order or the timing of key
-/// presses.
+/// All moves take effect at the start of the run. An attempt therefore has a short spelling, its
+/// *canonical form*, that does not depend on the timing of key presses. Only drops keep the order
+/// in which they were made.
 package struct Attempt: Hashable, Sendable {
     /// The scenario with the attempt's settings and links. `@Indirect` keeps the large value on the
     /// heap.

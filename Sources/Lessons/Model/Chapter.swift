@@ -64,7 +64,7 @@ package struct Chapter: Hashable, Sendable {
         /// One of the answers: ``- [x] after 600 ms `max = 600ms` ``.
         package struct Choice: Hashable, Sendable {
             package let text: Prose
-            /// The conditions under which the choice is right; empty if it never is.
+            /// The conditions under which the choice is right; a wrong choice may have none.
             let conditions: [Condition]
         }
 

@@ -19,7 +19,7 @@ package struct Lesson: Hashable, Sendable {
     /// or a stream, such as a pipe.
     package internal(set) var version: FileVersion?
     package let title: String
-    /// The first paragraph below the title.
+    /// The first paragraph above the chapters; empty if there is none.
     package let summary: String
     /// At least one chapter; the first one has number 1.
     package let chapters: [Chapter]

@@ -65,7 +65,7 @@ extension Puzzle {
         let configured = try scenario(with: arguments)
         let otherMoves = moves.filter { $0.settingArguments == nil }
 
-        // A move that changes a link or drops a message has to build the whole topology, to see
+        // A move that changes a link or drops a message may build the whole topology, to see
         // which links there are. Charge that work to the budget first.
         let linkBuildCount = otherMoves.count { !$0.isCrash }
         if linkBuildCount > 0 {

@@ -32,7 +32,7 @@ package struct Puzzle: Hashable, Sendable {
 
     /// Faults despite which the goal must be met. Each requirement is tested in runs of its own.
     enum FaultRequirement: Hashable {
-        /// This many nodes crash at the start. Every choice of nodes is tried.
+        /// This many nodes crash at the start. Every choice that spares a named origin is tried.
         case crashes(Int)
         /// Each link in turn is cut at the start.
         case cutLink
@@ -70,7 +70,7 @@ package struct Puzzle: Hashable, Sendable {
     /// The number of the solution's line in the lesson's file.
     var solutionLine = 0
     /// The author's reason why no solution is better; nil if that is not proven. `OptimaTests`
-    /// confirms the optimum of each built-in puzzle.
+    /// confirms the optimum of each built-in puzzle that has a proof.
     package var proof: String?
 
     /// The timed commands in all `faultRequirements`.

@@ -90,7 +90,7 @@ extension ChapterFields {
     }
 
     /// Returns the files that `word` may name. A `+` or a `~` may be part of the name, or begin a
-    /// suffix that adds or removes a link. So `--topology=towns.txt+n0-n3` may name
+    /// suffix that edits the topology. So `--topology=towns.txt+n0-n3` may name
     /// `towns.txt+n0-n3` or `towns.txt`.
     private static func possibleFileNames(in word: String) -> Set<Substring> {
         var value = word[...]

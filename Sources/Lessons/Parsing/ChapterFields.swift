@@ -48,7 +48,8 @@ struct ChapterFields {
     let budget: WorkBudget
 
     /// Parses the `lines` of a code block whose fence is in line `start`. A line that ends with a
-    /// backslash continues in the next line, and `#` begins a comment.
+    /// backslash continues in the next line, and `#` begins a comment at the start of a line or
+    /// between spaces.
     init(_ lines: [String], start: Int, budget: WorkBudget) throws(LessonError) {
         self.budget = budget
         for (offset, source) in lines.enumerated() {

@@ -50,7 +50,7 @@ extension Puzzle {
         }
 
         if let field = fields["solution"] {
-            // Quotes as on a command line are dropped: `'link n0 n7'` is `link n0 n7`.
+            // Single quotes are dropped: `'link n0 n7'` is `link n0 n7`.
             solution = field.value.filter { $0 != "'" }
             solutionLine = field.line
         }
