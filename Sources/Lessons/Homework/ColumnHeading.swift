@@ -4,7 +4,7 @@ import Lessons
 /// a table, or is a *label* before a colon, as in `Name: Ada`.
 ///
 /// Teachers word their own forms, so "Your full name" and "Nombre" must both be recognized as the
-/// heading of the students' names. Most tests require that all words are known, so that "Name one
+/// heading of the students' names. Most kinds require that all words are known, so that "Name one
 /// weakness" and "Student A" are no headings of names.
 struct ColumnHeading {
     /// The words in lower case, up to a remark in parentheses: `["full", "name"]` for

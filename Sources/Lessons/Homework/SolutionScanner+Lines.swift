@@ -37,8 +37,8 @@ extension SolutionScanner {
         // some puzzle must accept them.
         guard moves.contains(where: \.isNumber) || isAttempt(moves) else { return nil }
 
-        // The text must consist of moves. `below` takes a heading that may name the puzzle, such as
-        // `Answer to shortcut`; here the label serves as that heading.
+        // The text must begin with a move. `below` takes a heading that may name the puzzle, such
+        // as `Answer to shortcut`; here the label serves as that heading.
         guard let solution = bareSolution(in: moves, below: label) else { return nil }
 
         let startOfMoves = line.firstRange(of: moves)?.lowerBound ?? line.startIndex

@@ -65,8 +65,8 @@ struct SolutionScanner {
         }
     }
 
-    /// Returns the solution in a text that has only moves, such as `link n0 n4, link n0 n8`; nil
-    /// for other text. The moves need not be valid if the text begins with a known verb.
+    /// Returns all of `text` as a solution, such as `link n0 n4, link n0 n8`; nil unless it begins
+    /// with a move or some puzzle accepts it. The moves need not be valid.
     func bareSolution(in text: String, below heading: String = "") -> Submission.Solution? {
         guard beginsWithMove(text) || isAttempt(text) else { return nil }
         return Submission.Solution(

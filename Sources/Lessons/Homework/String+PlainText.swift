@@ -4,9 +4,9 @@ import Text
 /// Getting plain text from what students send: HTML is converted, and documents are recognized so
 /// that they can be refused.
 extension String {
-    /// True for the contents of a PDF, rich text, a ZIP archive or another binary file.
+    /// True for the contents of a PDF, rich text, a ZIP archive, or a file that looks binary.
     var isBinaryOrRichText: Bool {
-        // The first bytes of those three formats. A zero byte near the start shows any other.
+        // The first bytes of those three formats. Others may have a zero byte near the start.
         let signatures = ["%PDF", "{\\rtf", "PK\u{3}"]
         return signatures.contains { utf8.starts(with: $0.utf8) } || utf8.prefix(16).contains(0)
     }

@@ -6,8 +6,8 @@ import Text
 /// There is no list of the class, so `Ada Lovelace` is taken for a name only because it does not
 /// look like a sentence (`here is my answer`) or a title (`Homework 3`).
 extension String {
-    /// True unless the text looks like a sentence, a title, or the command with which a solution is
-    /// handed in: `shortcut --solution 'link n0 n6'`.
+    /// True for a few words that do not look like a sentence, a title, or the command with which a
+    /// solution is handed in: `shortcut --solution 'link n0 n6'`.
     var mayBeStudentName: Bool {
         let words = prefix(Self.examinedLength).split { $0.isWhitespace || $0 == "," }
         guard let firstWord = words.first, words.count <= Self.maxWordsInName else { return false }

@@ -7,10 +7,10 @@
 ///
 /// Here `shortcut` names the puzzle, and the text in quotes is its two *moves*. A student without a
 /// solution also gets a submission. So does a *remark*, a line with neither a name nor a solution,
-/// such as `Homework 3`. In that way, nothing is dropped silently.
+/// such as `Homework 3`.
 package struct Submission: Hashable, Sendable {
     package struct Solution: Hashable, Sendable {
-        /// The name of the puzzle; empty if the solution names none, and the lesson has several.
+        /// The name of the puzzle; empty if neither the solution, its heading nor the lesson tells.
         package let puzzleName: String
         /// The moves; nil if their quote is not closed, so that some may be missing.
         package let moves: String?

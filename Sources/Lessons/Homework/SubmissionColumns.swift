@@ -12,7 +12,7 @@ import Text
 struct SubmissionColumns {
     /// The columns that make up a student's name.
     private(set) var nameColumns: [Int] = []
-    /// True if no heading says which column has the names.
+    /// True if neither the teacher nor a heading says which column has the names.
     private(set) var isNameGuessed = false
     /// The column that tells students of one name apart.
     private(set) var idColumn: Int?

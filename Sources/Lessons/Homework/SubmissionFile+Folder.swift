@@ -46,7 +46,7 @@ extension SubmissionFile {
 
     // MARK: Entries
 
-    /// Adds the rows of one entry. A student without any solution gets a single row that says so.
+    /// Adds the rows of one entry. If none is worth keeping, its author gets a single row.
     private mutating func read(_ entry: String, in root: String, scanner: SolutionScanner) {
         let isFolder = Folder.exists("\(root)/\(entry)")
         let author = Self.author(of: entry, isFolder: isFolder)

@@ -32,12 +32,12 @@ package struct SubmissionFile: Sendable {
         var isEmpty: Bool { nameColumns.isEmpty && idColumn == nil }
     }
 
-    /// The rows to grade. Only blank lines, comments, headers, and the lines of a message that have
-    /// no solution are left out.
+    /// The rows to grade. Some lines get none, such as comments, the header of a table and the rows
+    /// above it, and the lines of a message that have no solution.
     package internal(set) var submissions: [Submission] = []
     /// A sentence that names the columns that were read; nil unless the file is a table.
     package internal(set) var columnSummary: String?
-    /// True if no heading says which column has the names.
+    /// True for a table in which neither the teacher nor a heading identifies the names.
     package internal(set) var isNameGuessed = false
     /// Sentences about lines that could also be read in another way.
     package internal(set) var warnings: [String] = []

@@ -14,8 +14,8 @@ import Text
 /// *row*, a `Submission`, for each solution.
 ///
 /// The parser remembers the *owner*: the student to whom the next solution belongs if it has no
-/// name of its own. An owner who gets no solution still gets a row. A line that could belong to
-/// either of two students gets a warning.
+/// name of its own. An owner who gets no solution still gets a row. Doubts about whom a line
+/// belongs to become warnings.
 ///
 /// An owner's `kind` says how the name was given: as a `.label` like Ada, as a `.heading` like Bob,
 /// or as the sender of a `.message` like Cy. The owner's `row` has the name, and `puzzles` lists

@@ -44,7 +44,7 @@ struct SubmissionTable {
     /// Reads the table with the separator that gives the clearest header; nil if the text is no
     /// table. A table `isRequired` if the teacher has chosen columns. It then needs no header.
     init?(_ text: String, scanner: SolutionScanner, isRequired: Bool) {
-        // The semicolon of an HTML entity separates no cells.
+        // Decode these HTML entities first, so that their semicolons separate no cells.
         var text = text.replacingBytes(of: "&gt;", with: ">")
         for apostrophe in ["&#39;", "&#x27;", "&apos;"] {
             text = text.replacingBytes(of: apostrophe, with: "'")
