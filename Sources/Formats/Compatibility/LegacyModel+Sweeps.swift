@@ -31,8 +31,8 @@ extension LegacyModel {
             // asked for. Earlier releases did that only in sweeps over several protocols.
             if case .noAntiEntropy = model.effect, hasOneProtocol { return false }
 
-            // Nobody wants a flaw in a new sweep. So even in a run of a later release, a flawed
-            // model shows that an old sweep was continued.
+            // Even in a run of a later release, a flawed model is taken to show that an old sweep
+            // was continued.
             let isFlawed = model.flaw != nil
             let isEarlyEnough = release <= model.lastImplyingRelease
             guard isFlawed || isEarlyEnough else { return false }

@@ -54,7 +54,7 @@ package enum GoalText {
         for quantity: Quantity, _ relation: Condition.Relation, _ limit: Double
     ) -> Goal? {
         // `reached` is a number of nodes, and `reached-share` their share. As a number of nodes,
-        // 'reached >= 0.99' would always hold, so a limit of at most 1 is taken for a share too.
+        // 'reached >= 0.99' would need just one, so a limit of at most 1 is taken for a share too.
         guard ["reached", "reached-share"].contains(quantity.text), limit <= 1 else { return nil }
 
         switch relation {

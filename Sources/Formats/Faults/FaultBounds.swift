@@ -2,8 +2,8 @@ import ArgumentParser
 import Engine
 import Text
 
-/// The limits for faults in a scenario: they may name only nodes in the cluster, and must begin and
-/// end before its clients stop. An error quotes the fault, and says what to change:
+/// The limits for faults in a scenario: they may name only nodes in the cluster, and must begin
+/// before its clients stop and end by then. An error quotes the fault, and says what to change:
 ///
 ///     --fault 'kill n9 at 2s' names n9, which does not exist: with '--node-count 5' nodes are n0
 ///     to n4.

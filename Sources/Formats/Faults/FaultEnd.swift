@@ -1,7 +1,7 @@
 import Engine
 
-/// A command that ends faults which were given no duration. With a target, as in `restart n3`, it
-/// ends the faults with exactly that target. Without one, it ends all that its verb can undo.
+/// A command that ends faults which were given no duration. In `--fault`, one with a target, such
+/// as `restart n3`, ends the faults with exactly that target; any other, all that its verb undoes.
 enum FaultEnd: Hashable {
     /// Undoes cuts, losses, duplication and clogs (delays) of exactly these links; nil for all
     /// links, partitions included.

@@ -77,7 +77,7 @@ struct FaultSchedule {
     private static func advice(toEnd faults: [ScheduledFault], at time: TimeSpan) -> String {
         let statements = faults.map { scheduled in
             let end = FaultEnd(of: scheduled.fault)
-            // The nodes of a percentage, as in `kill 30%`, are random, so an end cannot name them.
+            // The nodes of `kill 30%` depend on the seed, so the advice names none.
             let hasPercentage = scheduled.share != nil
             let suggestedEnd = hasPercentage ? end.withoutTarget : end
             return "'\(suggestedEnd) at \(time)'"
