@@ -4,16 +4,16 @@ import Text
 
 /// A parser for files with the latencies between groups of nodes:
 ///
-///     # three data centres; latencies in milliseconds
-///     eu    n0-n8
-///     us    n9-n16 n18
-///     asia  n17
+///     # two data centres; latencies in milliseconds
+///     eu  n0-n8 n17
+///     us  n9-n16 n18
 ///     eu eu 1
+///     us us 1
 ///     eu us 80
 ///
 /// A line is a group with its nodes, or two groups and the mean latency from the first to the
 /// second. The latency applies in both directions unless another line gives the latency in the
-/// opposite direction. A file may differ from the example in three ways:
+/// opposite direction. A file may also be `LatencyJSON`, or differ from the example in these ways:
 ///
 /// - It has a `LatencyTable`, such as `ms,eu,us` above `eu,1,80`, in place of single latencies.
 /// - It has no lines for nodes. The groups then share the nodes evenly.

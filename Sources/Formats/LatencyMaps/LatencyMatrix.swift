@@ -1,4 +1,4 @@
-/// A matrix of latencies, with receivers in its header and a sender at the start of every other
+/// A matrix of latencies, with receivers in its header and a sender at the start of each further
 /// row. Senders and receivers are *groups* of nodes, such as data centres.
 ///
 ///     whole                   upper triangle          lower triangle
@@ -216,8 +216,8 @@ struct LatencyMatrix {
         let missing = groups.indices.filter { !groupsWithRow.contains($0) }
         guard let firstMissing = missing.first else { return }
 
-        // A triangle without a diagonal may lack one row, which would be empty: `ms,fra,iad` with
-        // the single row `iad,45` needs no row for `fra`.
+        // A triangle without a diagonal may lack one row, which would be empty: `ms,fra,iad,nrt`
+        // with the rows `iad,45` and `nrt,116,78` needs no row for `fra`.
         let mayLackRow = missing.count == 1 && !hasDiagonal
         guard mayLackRow else {
             throw LatencyMapError(

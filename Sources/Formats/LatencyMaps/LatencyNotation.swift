@@ -8,7 +8,7 @@ import Engine
 ///
 /// Call `observe` for all numbers of the file first, and then `latency(of:)`.
 struct LatencyNotation {
-    /// True if semicolons separate cells, as in countries with a decimal comma.
+    /// True if the file has semicolons, which separate cells in countries with a decimal comma.
     let hasSemicolons: Bool
     /// The decimal marks of the unambiguous numbers.
     private var decimalMarks: Set<Character> = []
@@ -75,8 +75,8 @@ struct LatencyNotation {
         return hasEvidentDecimal || hasOnlyAmbiguousNumbers
     }
 
-    /// Returns true for a number such as `80.125`. The other reading is 80125 ms, and nobody gives
-    /// so long a latency to the millisecond. A comma counts only in a file with semicolons.
+    /// Returns true for a number such as `80.125`. Its other reading, 80125 ms, is implausible: at
+    /// least 10 s, and no multiple of 100 ms. A comma counts only in a file with semicolons.
     private func isPlausibleOnlyAsDecimal(_ number: LatencyNumber) -> Bool {
         guard let latencyIfThousands = number.latencyIfThousands else { return false }
         guard hasSemicolons || number.decimalMark == "." else { return false }

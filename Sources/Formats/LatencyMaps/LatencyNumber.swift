@@ -4,9 +4,9 @@ import Engine
 /// A latency in a cell of a table: `45`, `45,5`, `1 160 ms` or `0.08s`.
 ///
 /// A *mark* is a point or a comma. In `1,160` and `1.160`, it may be a decimal mark or separate
-/// thousands, so both readings are kept. Only the rest of the file can resolve such an ambiguous
-/// number; see `LatencyNotation`. If it does not, the number is an error, because a guess could be
-/// wrong by a factor of a thousand.
+/// thousands, so both readings are kept. `LatencyNotation` resolves such an ambiguous number, by
+/// its size or by the rest of the file. If it cannot, the number is an error, because a guess could
+/// be wrong by a factor of a thousand.
 struct LatencyNumber {
     /// Private-use characters that replace the comma in `45,5` and the space in `1 160`, so that
     /// the number stays whole when its line is split into words.
@@ -46,7 +46,7 @@ struct LatencyNumber {
             throw ValidationError("it must be a single number, such as 45.5 or 1160")
         }
 
-        // No link takes minutes, so '45m' is a mistake.
+        // A unit longer than a second, as in '45m', is taken for a mistake.
         if let unit = OptionText.Unit(name: number.suffix),
             unit.nanosecondCount > OptionText.Unit.seconds.nanosecondCount
         {

@@ -1,9 +1,9 @@
 /// A table with latencies, as cloud providers and spreadsheets write it. The latencies are between
 /// *groups* of nodes, such as the data centres `fra` and `iad`.
 ///
-/// It may be a `LatencyMatrix`, with receivers in its first row and a sender at the start of every
-/// other row, or a `LatencyPairList`, with two groups and a latency in each row. This type guesses
-/// which of the two it is.
+/// It may be a `LatencyMatrix`, with receivers in its first row and a sender at the start of each
+/// further row, or a `LatencyPairList`, with two groups and a latency in each row. This type
+/// guesses which of the two it is.
 ///
 ///     ms;fra;iad;nrt          from,to,ms
 ///     fra;1;45;116            fra,iad,45
@@ -17,6 +17,7 @@
 ///     site,fra,iad            a top row: the header
 ///     unit,s,s                a unit row
 ///     fra,0.001,0.045         the body
+///     iad,0.045,0.001
 ///
 /// A *name* is a cell with text. A row's `leadingNames` are those before its first number or empty
 /// cell: `fra` and `iad` in `fra,iad,45`.

@@ -10,7 +10,7 @@
 struct LatencyTableRow {
     /// All cells, including those without a value.
     let cells: [Substring]
-    /// The number of the row's line, counted from 1.
+    /// The number of the row's line, counted from 1; 0 for none, as in JSON.
     let line: Int
 
     /// The names at the start of the row, up to the first cell of another kind.

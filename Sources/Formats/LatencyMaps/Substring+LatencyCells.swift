@@ -62,7 +62,7 @@ extension Substring {
 
 extension OptionText.Unit {
     /// Creates the unit of time that is written as `name`, such as `ms`. Returns nil for a unit
-    /// longer than a second, because `min` in a table means a minimum.
+    /// longer than a second, because `min` in a table may mean a minimum.
     init?(ofLatency name: Substring) {
         guard let unit = Self(name: name), unit.nanosecondCount <= Self.seconds.nanosecondCount
         else { return nil }

@@ -6,7 +6,7 @@
 ///     45  0   78                 group-2;45;0;78
 ///     116 78  0                  group-3;116;78;0
 enum UnlabeledMatrix {
-    /// Returns true if `line` has only numbers, such as `0 45 116`.
+    /// Returns true if `line` has only numbers, from 2 to 1,000 of them, such as `0 45 116`.
     static func canBegin(with line: LatencyMapLine) -> Bool {
         (2...LatencyMapParser.maximumGroupCount).contains(line.words.count)
             && line.words.allSatisfy(\.isLatencyCell)
