@@ -48,8 +48,8 @@ extension ChallengeResult {
         let agreeingCount = agreeingVerdicts.count
         var text = "in \(agreeingCount) of \(verdicts.count) runs, \(verdictText)"
 
-        // Partitions are random, so with some seeds none separates any nodes. Those runs are not
-        // judged, and only they can differ from an overall verdict of "passed".
+        // Partitions are random, so with some seeds none separates nodes for long enough. Those
+        // runs are not judged, and only they can differ from an overall verdict of "passed".
         if overallVerdict == .passed, agreeingCount < verdicts.count {
             text += "; in the rest, no lasting partition separated nodes"
         }

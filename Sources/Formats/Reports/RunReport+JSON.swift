@@ -17,7 +17,7 @@ extension RunReport {
     /// The key of the member that a report has only if the run ends early.
     package static let earlyEndKey = "ended-early"
 
-    /// The report as JSON. Latencies are in milliseconds, and unmeasured metrics are null.
+    /// The report as JSON. Latencies are in milliseconds, and most unmeasured metrics are null.
     package var json: JSONValue {
         let results: JSONObject = [
             "scenario": scenario.json,

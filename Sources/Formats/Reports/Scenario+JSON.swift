@@ -2,13 +2,13 @@ package import Engine
 package import JSON
 import ProtocolFiles
 
-/// Writes scenarios as JSON objects, which other versions of the programs can read. There is a
-/// member for each command-line option:
+/// Writes scenarios as JSON objects, which other versions of the programs can read. The members
+/// are named after the command-line options:
 ///
 ///     {"node-count":25,"topology":"grid","rate":100,"time-limit":8,"latency":100, …}
 ///
-/// A missing or null option has its default, because older files lack newer options. The default of
-/// a new option must therefore leave existing runs unchanged.
+/// A missing option has its default, because older files lack newer options. The default of a new
+/// option must therefore leave existing runs unchanged.
 ///
 /// *Attachments* are members that follow the options: the contents of the data files that options
 /// name, the hash of a protocol's source file, and the script of timed commands.
@@ -33,8 +33,8 @@ extension Scenario {
         ]
     }
 
-    /// The options of version 0.4.0, which every file has. Any other option is written only if it
-    /// differs from its default, so older versions can read every file that does not use it.
+    /// The options of version 0.4.0, which every file has. Most other options are written only if
+    /// they differ from their defaults, so older versions can read a file that does not use them.
     static let firstOptions: Set = [
         "node-count", "topology", "rate", "time-limit", "latency", JSONKey.latencyMap,
         "latency-dist",

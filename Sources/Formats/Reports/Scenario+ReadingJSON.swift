@@ -3,13 +3,13 @@ package import Engine
 package import JSON
 import ProtocolFiles
 
-/// Reads a scenario from the JSON object that `json` writes, which has a member for each
-/// command-line option:
+/// Reads a scenario from the JSON object that `json` writes, whose members are named after the
+/// command-line options:
 ///
 ///     {"node-count":25,"topology":"grid","latency":100,"latency-map":null,"fault":[]}
 ///
-/// Each member becomes a `GivenSetting`, as an option on a command line does. A missing or null
-/// option has its default. A stored scenario reads no file: an option that names a file has an
+/// Each member becomes a `GivenSetting`, as an option on a command line does. A missing option
+/// has its default. A stored scenario reads no file: an option that names a file has an
 /// *attachment*, another member with the file's contents or its hash.
 extension Scenario {
     /// Creates the scenario from its own JSON object. For a whole file, use `init(storedIn:)`.
@@ -24,7 +24,7 @@ extension Scenario {
 
         self = try GivenSettings(Self.givenSettings(in: object)).scenario()
 
-        // Unlike other options, a null time limit means that there is none.
+        // A null time limit means that there is none. For other options, null gives the default.
         if object["time-limit"] == .null { workload.timeLimit = nil }
 
         // The script has the commands that the cluster gets while it runs.
