@@ -148,8 +148,8 @@ struct LegacyLineDetector {
         return typed.settingWords.allSatisfy { Setting.named($0) != nil && $0 != "protocol" }
     }
 
-    /// The commands that a line would show. A run without a time limit begins with an automatic
-    /// broadcast, which is left out.
+    /// The commands that a line would show. The automatic broadcast that may begin a run is left
+    /// out.
     private var printedCommands: [PrintedCommand] {
         zip(session.entries, session.commandTexts)
             .dropFirst(session.scenario.firstBroadcastCount)

@@ -15,7 +15,7 @@ extension Scenario {
     package static let editVerbs = ["link", "unlink", "add-node", "remove-node"]
 
     /// Returns the edit that adds the link if `isPresent` is true, and otherwise removes it. Throws
-    /// for a link from a node to itself, or if the topology is a complete graph too large to edit.
+    /// if it would link a node to itself, or if the topology is a complete graph too large to edit.
     func linkEdit(
         from source: NodeID, to destination: NodeID, isPresent: Bool, isOneWay: Bool
     ) throws -> TopologyEdit {

@@ -53,7 +53,7 @@ extension Scenario {
         return scenario
     }
 
-    /// True if the settings alone keep values from some nodes unless anti-entropy delivers them.
+    /// True if the settings may keep values from some nodes unless anti-entropy repairs that.
     package var needsAntiEntropy: Bool {
         let hasRandomFaults = !nemesis.families.isEmpty
         return network.loss > 0 || hasRandomFaults || !faults.isEmpty

@@ -4,9 +4,9 @@ package import Engine
 /// are the options of its scenario, and `--do` with the commands and their times, such as
 /// `heap@2 cut n0-n9|n10-n24@5.1 heal@8 end@9`.
 ///
-/// An *endless* run has no time limit, and begins with an automatic *first broadcast*. The text of
-/// `--do` may begin with a word such as `version=0.9.0`. The run then uses that release's *models*:
-/// its behaviours that have since been corrected.
+/// An *endless* run has no time limit, and usually begins with an automatic *first broadcast*. The
+/// text of `--do` may begin with a word such as `version=0.9.0`. The run then uses that release's
+/// *models*: its behaviours that have since been corrected.
 extension Session {
     /// Creates a session of `scenario` from the text of `--do`. The models are today's unless the
     /// text names an earlier release; no release is guessed from the way the line looks.

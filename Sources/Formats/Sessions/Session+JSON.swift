@@ -13,7 +13,7 @@ package import JSON
 ///
 /// A session may also have these members beside `commands`:
 ///
-/// - `do`: the commands as they were typed, such as `kill 30%@1 end@9`. `commands` then has the
+/// - `do`: the typed script, such as `engine=4 endless kill 30%@1 end@9`. `commands` then has the
 ///   nodes that this run chose.
 /// - `final-faults`: true if the run treated its faults as permanent after its last command.
 /// - The members of `ComparisonFacts`, which restore the dashboard's comparison.

@@ -13,8 +13,8 @@ extension Session {
     /// The simulated time between two checks of whether the message has been sent.
     private static let searchStep = TimeSpan.milliseconds(100)
 
-    /// Throws a `ValidationError` if a command names the number of a message that has already
-    /// arrived, or is never sent. Only a run can tell, so this runs up to the last such message.
+    /// Throws a `ValidationError` if a command names the number of a message that is no longer
+    /// in flight, or is not sent in time. Only a run can tell, so this simulates the session.
     func checkMessageCommands() throws {
         let commands = entries.map(\.liveCommand)
         guard let highestNumber = commands.highestMessageNumber else { return }

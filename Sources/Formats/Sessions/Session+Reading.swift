@@ -15,7 +15,7 @@ package import JSON
 /// A *protocol file* is a protocol that the user has written. The JSON has its name and hash, but
 /// its code must be loaded anew, and may have changed.
 extension Session {
-    /// Thirty years in microseconds, a limit that keeps times from overflowing.
+    /// About thirty years in microseconds, a limit that keeps times from overflowing.
     private static let maxMicroseconds = 1_000_000_000_000_000
 
     /// Reads a session, or the report of a run, from the file at `path`. If the run needs a
@@ -33,7 +33,7 @@ extension Session {
     }
 
     /// Creates a session from its JSON. If that has no `commands`, as in the report of an ordinary
-    /// run, the session ends at its start.
+    /// run, the session has no entries and no `end`.
     ///
     /// `load` may give the stored scenario the code of its protocol file. Throws a
     /// `ValidationError` that says what is wrong.

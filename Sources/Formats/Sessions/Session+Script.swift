@@ -49,9 +49,9 @@ extension Session {
     /// Returns the time from which a replay stops waiting for faults to end, as the stored run did;
     /// nil if it keeps waiting.
     ///
-    /// After `--do 'kill n3@2s'`, no later command can restart n3. From 2 s on, the run thus treats
-    /// the fault as *permanent*, and the session records that in `hasPermanentFaults`. A run in the
-    /// dashboard keeps waiting, since the user may give another command.
+    /// After `--do 'kill n3@2s'`, no later command can restart n3. From 2 s on, a run with
+    /// `--until-converged` thus treats the fault as *permanent*, which `hasPermanentFaults`
+    /// records. A run in the dashboard keeps waiting, since the user may give another command.
     private func startOfPermanentFaults(whenReplaying newScript: Script) -> Instant? {
         if let ownScript = scenario.script { return ownScript.faultsPermanentAfter }
         return hasPermanentFaults ? newScript.faultsPermanentAfter : nil

@@ -28,8 +28,8 @@ package struct Session: Equatable {
     package var scriptAsTyped: Script?
     /// True if the run finished by itself at `end`; false if it was stopped there.
     var isFinished = false
-    /// True if the stored run treated its faults as *permanent* after its last command: after
-    /// `--do 'kill n3@2s'`, it did not wait for n3 to restart. A run in the dashboard keeps
+    /// True if the stored run treated its faults as *permanent* after its last command: with
+    /// `--until-converged --do 'kill n3@2s'`, it did not wait for n3. A run in the dashboard keeps
     /// waiting, since another command may come. In JSON, this is `final-faults`.
     package var hasPermanentFaults = false
     /// A behaviour of an earlier release that the run imitates, such as "memberlist as in 0.6.0".

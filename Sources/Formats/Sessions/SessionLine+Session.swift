@@ -117,9 +117,9 @@ extension SessionLine {
 
     /// Returns a writer without commands of the user.
     ///
-    /// A run without a time limit begins with an automatic broadcast at `origin`. If `origin` is
-    /// nil, or `remove-node` has put it beyond the last node, the models or the scenario choose the
-    /// node.
+    /// A run without a time limit usually begins with an automatic broadcast at `origin`. If
+    /// `origin` is nil, or `remove-node` has put it beyond the last node, the models or the
+    /// scenario choose the node.
     private static func makeWriter(
         for scenario: Scenario, origin: NodeID?, models: [LegacyModel]
     ) -> ScriptWriter {
