@@ -22,7 +22,7 @@ extension ParsableCommand {
     }
 
     /// True if the program does nothing without a subcommand. The subcommand `run` shows this:
-    /// `gossip-lab` needs it to run a scenario, whereas `gossip-tui` has none and starts at once.
+    /// `gossip-lab` needs it to run a scenario, whereas `gossip-tui` has no `run`.
     static var needsSubcommand: Bool { subcommandNames.contains("run") }
 
     /// Returns the help that `arguments` ask for; nil if they ask for none.

@@ -4,8 +4,8 @@ import Files
 /// The errors for a wrong command line. They replace the argument parser's own where `CommandHints`
 /// knows what was meant: "there is no command 'tets'; did you mean 'test'?"
 ///
-/// Two programs use this. `gossip-lab` `needsSubcommand`, as in `gossip-lab run heap`. `gossip-tui`
-/// has subcommands too, but also runs without one: `gossip-tui heap`.
+/// `gossip-lab` needs a subcommand, as in `gossip-lab run heap`. `gossip-tui` has subcommands too,
+/// but also runs without one: `gossip-tui heap`.
 extension ParsableCommand {
     /// Throws an `InputFailure` if the first word was meant as a subcommand but is none, or if the
     /// line lacks the subcommand that it needs.

@@ -147,7 +147,7 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
 
     // MARK: The scenario
 
-    /// True if the command line names a preset.
+    /// True if the command line names a preset or a challenge.
     package var presetWasGiven: Bool { given.contains("preset") }
 
     /// True if the command line names a seed.

@@ -36,7 +36,7 @@ package struct ShortHelp: Sendable {
     }
 }
 
-/// A command whose `--help` begins with examples.
+/// A command whose `--help` shows examples.
 package protocol DocumentedCommand: ParsableCommand {
     static var shortHelp: ShortHelp { get }
 }

@@ -8,7 +8,7 @@ import Text
 /// `--loss 0.1` is a *common* option, which applies to both. `RaceArguments` tells them apart, and
 /// `ParsedContender` makes a scenario of each contender.
 package struct Contenders: Hashable, Sendable {
-    /// The settings that decide what clients do and when. They must be equal for all contenders.
+    /// The settings of the workload that must be equal for all contenders.
     private static let workloadSettingNames = [
         "node-count", "rate", "time-limit", "value-interval", "warm-up",
     ]
@@ -42,8 +42,7 @@ package struct Contenders: Hashable, Sendable {
         allowsNoTimeLimit: Bool = false
     ) throws {
         let arguments = try RaceArguments(arguments, program: program)
-        // Any run with `--do` begins with the defaults of the interactive dashboard, such as a low
-        // rate and no time limit. Other runs begin with the plain defaults.
+        // With `--do`, the defaults are those of `dashboardBase`: a low rate and no time limit.
         let base = commands == nil ? Scenario() : .dashboardBase
         let contenders = try Self.readContenders(in: arguments, base: base)
         try Self.checkCommonOptionsApply(in: arguments, to: contenders)
@@ -162,8 +161,8 @@ package struct Contenders: Hashable, Sendable {
 
     // MARK: Fairness
 
-    /// Throws a `ValidationError` unless all scenarios differ and have the same client
-    /// operations. `words` are the contenders as the user wrote them.
+    /// Throws a `ValidationError` unless all scenarios differ but agree in the
+    /// `workloadSettingNames`. `words` are the contenders as the user wrote them.
     package static func checkFairness(of scenarios: [Scenario], called words: [String]) throws {
         for second in scenarios.indices {
             for first in 0..<second {
@@ -177,7 +176,7 @@ package struct Contenders: Hashable, Sendable {
     }
 
     /// Throws an error such as "'a.json' and 'b.json' have '--rate' 100 and 10, but a race needs
-    /// the same operations for both: …" if the clients of the two scenarios differ.
+    /// the same operations for both: …" if one of the `workloadSettingNames` differs.
     private static func checkSameWorkload(
         _ first: Scenario, _ second: Scenario, called pair: String
     ) throws {

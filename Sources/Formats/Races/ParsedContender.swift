@@ -41,7 +41,7 @@ struct ParsedContender {
 
         switch WordKind(of: word) {
         case .arguments:
-            // `tree4 --fanout 3` becomes `--topology tree4 --fanout 3`.
+            // `tree4 --loss 0.1` becomes `--topology tree4 --loss 0.1`.
             let ownWords = try BareWord.insertingOptions(word.shellWords())
             // The `name` of `--fanout=3` is `--fanout`. Values such as `tree4` get into the set
             // too, but do no harm, because only the names of options are looked up in it.
