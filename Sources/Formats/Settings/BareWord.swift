@@ -49,7 +49,7 @@ package enum BareWord {
         let isMeantAsFile = isStandardInput || LineFile.exists(at: word) || describesGraph(word)
         guard isMeantAsFile else { return nil }
 
-        // No option takes a folder or a lesson. The error about such a word suggests a command.
+        // A folder or a lesson stands for no option. The error about it suggests a command.
         if Folder.exists(word) || isLessonFile(word) { return nil }
         return isTopology(word) ? "--topology" : "--scenario"
     }

@@ -67,8 +67,7 @@ extension GivenSettings {
         }
     }
 
-    /// Extends the time limit beyond the last fault, because failure detection takes longer than
-    /// the default limit.
+    /// Moves the time limit beyond the last statement, unless it is later than that already.
     private func extendTimeLimit(beyond statements: [FaultStatement], in scenario: inout Scenario) {
         guard let limit = scenario.workload.timeLimit,
             let latestTime = statements.map(\.latestTime).max(), latestTime >= limit

@@ -44,7 +44,7 @@ extension GivenSettings {
     /// Returns `base` with the seed of the first run. A protocol file is loaded for that seed, so
     /// that the run need not load it again.
     ///
-    /// `isForNode` is true for a node under the test harness Maelstrom, which always has seed 0.
+    /// `isForNode` is true under the test harness Maelstrom, where nodes load the file for seed 0.
     func baseForLoadingProtocol(_ base: Scenario, isForNode: Bool) -> Scenario {
         guard contains(Setting.protocolFile.name) else { return base }
         let seed = settingsByName["seed"].flatMap { UInt64($0.text) } ?? base.seed

@@ -161,7 +161,7 @@ extension Scenario {
         let singleValueReason = "the run spreads a single value until it converges"
         switch name {
         case "rate":
-            // `--rate 0` always has its effect: it turns the clients off.
+            // `--rate 0`, which asks for no clients, gets no warning.
             if workload.rate == 0 { return nil }
             if endsAtConvergence { return singleValueReason }
             if workload.valueInterval != nil {

@@ -49,7 +49,7 @@ package struct GivenSettings: Sendable {
         return GivenSettings([file])
     }
 
-    /// Returns true if the setting called `name` was given.
+    /// Returns true if the setting called `name` was given; false for `fault` and `set`.
     ///
     /// A challenge also counts as a given `preset`, because both replace the program's defaults.
     package func contains(_ name: String) -> Bool {

@@ -63,8 +63,8 @@ extension Overlay {
 
     /// Returns the topology that `text` describes, reading a file if it names one.
     ///
-    /// A text may be both a name and a file. The name wins, unless it is that of a *custom tree*: a
-    /// tree that is not in the menu, such as `tree10`. Only the files in `FileScope.current` count.
+    /// A text may be both a name and a file. A name without edits wins, except for a *custom tree*:
+    /// one that is not in the menu, such as `tree10`. Only the files in `FileScope.current` count.
     ///
     /// Throws a `GraphFileError` for a mistake in the file, and otherwise a `ValidationError`.
     static func read(_ text: String, format: GraphFormat? = nil) throws -> Overlay {

@@ -8,8 +8,8 @@ import Text
 /// complete scenario by name. A *challenge* is a predefined exercise that brings its own settings.
 /// A protocol's *rule* is its way of forwarding values, such as Plumtree.
 extension Scenario {
-    /// All settings except the preset, with their names and values. Together they describe the
-    /// scenario, except for the contents of a latency map.
+    /// All settings except the preset, with their names and values. A file, such as a graph or
+    /// a latency map, appears only by its name.
     package var settingValues: [(name: String, value: SettingValue)] {
         let settingsAfterPreset = Setting.all.dropFirst()
         return settingsAfterPreset.map { ($0.name, $0.value(self)) }
