@@ -6,7 +6,7 @@ import Workloads
 /// The JSON that `gossip-lab judge` prints about a recorded history of clients' operations: a full
 /// report for a single history, or one line for each history in a file of many.
 ///
-/// Transactions are judged by *consistency models*, such as `serializable`. The names in the JSON
+/// Transactions are judged by *consistency models*, such as `serializable`. Most names in the JSON
 /// are those of the test tool Maelstrom, where `f` is an operation's function, such as `read`.
 extension HistoryCheck {
     /// The full report: the results, the anomalies with their evidence, and the clients' errors.
@@ -24,7 +24,7 @@ extension HistoryCheck {
         return .object(json)
     }
 
-    /// Returns the output line for one of a file's many histories, and the history's validity.
+    /// Returns the output line for one of a file's many histories, and the checker's validity.
     /// Transactions get a verdict per consistency model, and the worst of them counts:
     ///
     ///     {"id":"a","verdict":{"valid":true}}

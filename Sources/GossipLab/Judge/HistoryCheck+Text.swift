@@ -10,7 +10,7 @@ import Workloads
 /// An *anomaly* is a violation that the checker has found, such as a lost value. An *error* is what
 /// a client got in place of a valid reply. A `Fact` is a text with a label in front.
 extension HistoryCheck {
-    /// Returns the verdict, the shortest counterexample and the advice. `source` says where the
+    /// Returns the verdict, the evidence of the worst anomaly and advice. `source` says where the
     /// consistency models came from, such as `the default`; nil if the user has named them.
     func text(modelSource source: String?) -> String {
         let findings = verdict.findings

@@ -4,7 +4,7 @@ import Maelstrom
 import Workloads
 
 /// The check of a recorded *history*: the operations of clients in a test, with their outcomes.
-/// The operations are added as they are read, and are not kept.
+/// The operations are added as they are read, and the checker keeps what it needs of them.
 ///
 /// A `Judge` applies the rules of the *workload* (the kind of test, such as `-w lin-kv`) as the
 /// test tool Maelstrom does. This class adds two cases, in both of which the verdict is unknown:

@@ -165,7 +165,7 @@ struct LessonCommand: ParsableCommand {
             try StandardOutput.writeLine(line.trimmingTrailingBlanks)
         }
 
-        // A remark is no mistake: it warns of Markdown that the screen cannot show as GitHub does.
+        // A remark is no mistake: it warns, for example, of Markdown that the screen cannot show.
         for remark in lesson.remarks {
             try StandardOutput.writeLine(remark.diagnostic(asRemarkIn: lessonName))
         }

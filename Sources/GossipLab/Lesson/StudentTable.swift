@@ -62,7 +62,7 @@ struct StudentTable {
     /// submissions are marked with `isRemark`.
     private let ignoredLocations: [String]
 
-    /// Groups the rows by their ID, or else by their name. Rows with neither stay apart.
+    /// Groups the rows by their ID, or else by their name, or else by their line.
     init(_ grades: GradeTable, in lesson: Lesson) {
         puzzles = lesson.chapters.filter { $0.puzzle != nil }
         ignoredLocations = grades.rows.map(\.submission).filter(\.isRemark).map(\.sourceLocation)
