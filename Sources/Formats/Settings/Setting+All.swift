@@ -12,7 +12,7 @@ import Engine
 /// - `get` and `set`, which read and write the value in a `Scenario`;
 /// - `ifAbsent`, the reason why the setting has no use where `get` returns nil.
 extension Setting {
-    /// The table, in the order of menus and files. Given values are applied in this order too, so a
+    /// The table, in the order of files. Given values are applied in this order too, so a
     /// setting may depend on those before it.
     ///
     /// Brackets enclose single rows; the other names are lists of rows. Rows that this file does

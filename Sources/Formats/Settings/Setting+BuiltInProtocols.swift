@@ -24,7 +24,7 @@ extension Setting {
 
     /// Returns the rule called `text`, in any case and with any hyphens; nil if there is none.
     ///
-    /// The `gossip` of course assignments is a rumour that a node gives up after ten tries.
+    /// `gossip` is a rumour that a node gives up once ten peers in a row have known it.
     static func rule(called text: String) -> DisseminationRule? {
         let key = text.normalizedName
         return switch key {

@@ -6,7 +6,7 @@ package import Engine
 /// Files store a setting under its *canonical* name, the one in the table, but users may spell it
 /// otherwise. For example, `--protocol plumtree` sets `dissemination`, and `--fanout` sets
 /// `dissemination-fanout`, `d` or `gossip-fanout`, depending on the protocol. The help and the
-/// reports show only one spelling of each option, its *usual* name.
+/// reports prefer one spelling of each option, its *usual* name.
 extension Setting {
     /// The usual name for each name that is not the usual one itself.
     private static let usualNames = [

@@ -51,7 +51,7 @@ package struct Setting: Sendable {
     package let choices: [String]
     /// An example of a value, for settings without choices.
     package let example: String
-    /// The values that the menu steps through, ascending.
+    /// The values that the menu steps through, in order.
     package let menuSteps: [String]
     /// True if the setting is either on or off, and its option takes no value.
     package let isFlag: Bool
@@ -82,8 +82,8 @@ package struct Setting: Sendable {
     ///   - steps: The values that the menu steps through; by default, the choices of `format`.
     ///   - neutral: A value that may be given even if the setting is inactive. It then does
     ///     nothing.
-    ///   - get: Returns the value in a scenario; nil if the setting is inactive there.
-    ///   - set: Puts a value into a scenario in which the setting is active.
+    ///   - get: Returns the value in a scenario; nil if the scenario has none.
+    ///   - set: Puts a value into a scenario, in which the setting may be inactive.
     ///   - ifAbsent: The reason why the setting is inactive where `get` returns nil.
     ///   - inactivity: Returns any other reason. It takes precedence over `ifAbsent`.
     init<Value: Equatable>(
@@ -195,6 +195,5 @@ package struct Setting: Sendable {
     /// Returns the setting called `name`; nil if the table has none.
     package static func named(_ name: some StringProtocol) -> Setting? { byName[String(name)] }
 
-    /// An index, because reports parse thousands of scenarios.
     private static let byName = Dictionary(uniqueKeysWithValues: zip(all.map(\.name), all))
 }

@@ -14,7 +14,7 @@ package enum SettingValue: Hashable, Sendable {
     case flag(Bool)
     /// The values of a setting that may be given several times.
     case texts([String])
-    /// The setting is inactive in the scenario.
+    /// The scenario has no value: the setting is inactive, or is unset, as `--rest` is by default.
     case absent
 
     /// The value as text; empty for an absent one.
