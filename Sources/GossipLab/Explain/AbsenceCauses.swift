@@ -54,7 +54,7 @@ struct AbsenceCauses {
     /// that applies decides:
     ///
     /// 1. The node had the value, and lost it in a crash. That is a reason only in a flood, which
-    ///    never sends a value again.
+    ///    passes each node only once.
     /// 2. A fault was in the way while the value spread, and the protocol is not a flood.
     /// 3. The node has no neighbour, or no neighbour ever had the value.
     /// 4. Neighbours had the value, but did not send it.

@@ -64,7 +64,7 @@ extension Explanation {
         guard let hop = hops.first(where: { $0.totalTime * 2 > total }) else { return nil }
 
         var causes = delayNotes(on: hop)
-        // An exchange is a repair such as anti-entropy. The first sending of a value is in none.
+        // An exchange is a repair such as anti-entropy. Plain forwarding belongs to none.
         if hop.waitAtSender > hop.transitTime, let exchange = exchangeName(of: hop.carrier) {
             causes.append("the value waited for \(exchange)")
         }
@@ -138,7 +138,7 @@ extension Explanation {
             return ["A cut stopped it\(cutText(for: absences))\(lackOfRepair)"]
         case .lost(.lost): return ["A message was lost\(lackOfRepair)"]
         case .lost(.down): return ["A crash erased or stopped it\(lackOfRepair)"]
-        // Nobody will send the value again, although no message was dropped.
+        // Nobody will send the value again, and no dropped message or crash is to blame.
         case .diedOut: return [generalSentence + lackOfRepair]
         // The nodes with the value and those without have declared each other dead.
         case .splitBrain: return ["\(generalSentence); '--rejoin-interval' would reunite them"]

@@ -51,7 +51,7 @@ extension Explanation {
         facts.append(Fact("sum", table.row(of: sum)))
 
         // Explain the column `waiting` if the protocol sends new values only with its next `round`
-        // or `batch` (the `awaitedEventName`). A hop that repaired a loss does not count here.
+        // or `batch` (the `awaitedEventName`). A hop by an exchange does not count here.
         let hasScheduledWait = hops.contains { !$0.isRepair && $0.times[.waiting] > .zero }
         if hasScheduledWait, let awaitedEventName {
             facts.append(Fact("waiting", "for the sender's next \(awaitedEventName)"))
@@ -77,7 +77,7 @@ extension Explanation {
     /// Returns the notes on why a hop took its time, such as `by IHAVE and IWANT`.
     private func causes(of hop: Hop) -> [String] {
         var causes: [String] = []
-        // Only a message that repaired a loss belongs to a named exchange.
+        // Name the exchange, such as anti-entropy, if the message belongs to one.
         if let repairName = exchangeName(of: hop.carrier) { causes.append("by \(repairName)") }
         if let outages = receiverOutagesText(of: hop) { causes.append(outages) }
         if let queue = queueCause(of: hop) { causes.append(queue) }

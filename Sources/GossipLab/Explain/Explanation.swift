@@ -27,10 +27,10 @@ struct Explanation {
     /// The names of real nodes, and of the services that they call, such as a key-value store. It
     /// is empty if the names are n0, n1 ….
     var realNodeNames: [String] = []
-    /// The last reads of real nodes; nil for a simulated run, in which a node keeps what it gets.
+    /// The last reads of real nodes; nil for a simulated run.
     var lastReads: LastReads?
-    /// True if the value was not found in all messages that carried it, so that its times and its
-    /// path are unknown.
+    /// True if some message may have carried the value unnoticed, so that its times and its path
+    /// are unknown.
     var isValueHidden = false
     /// The number of control messages, such as acknowledgements, that listed the value.
     var controlMessageCount = 0
@@ -75,7 +75,7 @@ struct Explanation {
         return lines.joined(separator: "\n")
     }
 
-    /// The informed nodes and the messages over time; only the header if no node has the value.
+    /// The informed nodes and the messages over time; only the header if no node got the value.
     var csv: String {
         ([SpreadCurve.csvHeader] + (journey.curve?.csvRows ?? [])).joined(separator: "\n")
     }
@@ -116,7 +116,7 @@ struct Explanation {
     private var partialFacts: [Fact] {
         guard isPartial else { return [] }
 
-        // The run was ended either by its script, the user's timed commands, or by Ctrl-C.
+        // A script (the user's timed commands) or Ctrl-C ended the run, or a test stopped early.
         var text: String
         if !isInterrupted, let scriptEnd = scenario.script?.end {
             text = scenario.earlyEndText(after: scriptEnd.sinceStart)

@@ -117,8 +117,8 @@ struct LastReads {
         return facts
     }
 
-    /// Returns two findings from the test's own report, if a last read lacks the value: the warning
-    /// that the machine was busy, and the first mistake of the program that can be the cause.
+    /// Returns up to two findings from the test's own report, if a last read lacks the value: the
+    /// warning that the machine was busy, and the program's first mistake that can be the cause.
     func findings(of record: TestRecord) -> [Fact] {
         guard !nodes(showingValue: false).isEmpty else { return [] }
 

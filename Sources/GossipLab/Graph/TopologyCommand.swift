@@ -81,7 +81,7 @@ struct TopologyCommand: ParsableCommand {
         arguments += ["--topology", topology]
         if let topologyFormat { arguments += ["--topology-format", topologyFormat] }
         if let linkLatency { arguments += ["--link-latency", linkLatency] }
-        // A rate of 0 means no clients, so the limits on a run's number of values do not apply.
+        // At a rate of 0 nothing is broadcast, so no limit on a run's number of values applies.
         arguments += ["--rate", "0"]
 
         let given = try GivenSettings(arguments: arguments)
