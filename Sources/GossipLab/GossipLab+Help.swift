@@ -1,4 +1,4 @@
-// The examples and the most common options of each command, which `--help` shows.
+// The examples and the most common options of the commands, which `--help` shows.
 //
 // The arguments of `ShortHelp` are:
 // - first, the example commands;

@@ -1,10 +1,10 @@
 import Files
 
-/// The contents of a file as one word, `inline:NAME:CONTENTS`, for a command that repeats a run
-/// without that file. Both parts are percent-encoded. This is `links.txt` with the lines `a b` and
-/// `b c`:
+/// A file of latencies as one word, `inline:NAME:CONTENTS`, for a command that repeats a run
+/// without that file. Both parts are percent-encoded. This is `dc.map` with the lines `eu us 80`
+/// and `eu eu 5`:
 ///
-///     inline:links.txt:a%20b%0Ab%20c
+///     inline:dc.map:eu%20us%2080%0Aeu%20eu%205
 struct InlineFile {
     private static let prefix = "inline:"
 
@@ -25,7 +25,7 @@ struct InlineFile {
 }
 
 extension InlineFile {
-    /// Parses a word such as `inline:links.txt:a%20b`; nil for anything else, such as a path.
+    /// Parses a word such as `inline:dc.map:eu%20us%2080`; nil for anything else, such as a path.
     init?(word: String) {
         let parts = word.split(separator: ":", maxSplits: 2)
         guard word.hasPrefix(Self.prefix), parts.count == 3 else { return nil }

@@ -2,8 +2,7 @@ package import Engine
 
 /// Parsers for numbers with units, such as `1m30s`, `3%`, `10kB` and `38Mbps`.
 ///
-/// Options, commands and files all use these parsers, so a spelling works everywhere. Each parser
-/// returns nil for invalid text.
+/// Options, commands and files share these parsers. Each returns nil for invalid text.
 extension OptionText {
     // MARK: Digits
 

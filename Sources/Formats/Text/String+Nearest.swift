@@ -9,8 +9,8 @@ extension String {
     /// Returns the most similar of `words`, the first in a tie; nil if none is similar.
     ///
     /// A word is similar if few edits turn this text into it: one edit for a word of 2 to 5
-    /// letters, two for 6 to 8 letters, and so on. No edit is allowed for a word of one letter. A
-    /// word that is the same apart from case counts as one edit away.
+    /// letters, two for 6 to 8 letters, and so on. A word of one letter is never similar. A word
+    /// that is the same apart from case counts as one edit away.
     package func closestMatch(among words: [String]) -> String? {
         var closest: String?
         var leastDistance = Int.max

@@ -36,7 +36,7 @@ package struct TraceReader {
             zip(names, names.indices.map(NodeID.init)), uniquingKeysWith: { first, _ in first })
     }
 
-    /// Returns the event that `line` describes; nil if it is of a kind that is not known here.
+    /// Returns the event that `line` describes; nil for a line to skip, such as an unknown event.
     ///
     /// Throws a `ValidationError` if a member is missing or wrong.
     package mutating func readEvent(_ line: JSONValue) throws -> TimedEvent? {
