@@ -24,8 +24,8 @@ extension LineFile {
     /// in order. Returns the lines that are not JSON.
     ///
     /// A whole run in the last line needs no line break. Throws an `InvalidLine` about the first
-    /// line that is JSON but not a run, or for which `take` throws. Throws a `SystemFailure` if the
-    /// file cannot be read. `scenarios` is a cache of parsed scenarios.
+    /// line that cannot be skipped or for which `take` throws, or if the file is of the wrong kind.
+    /// Throws a `SystemFailure` if it cannot be read. `scenarios` is a cache of parsed scenarios.
     mutating func readRuns(
         with scenarios: ScenarioReader,
         _ take: (_ run: RunLine, _ number: Int) throws(InvalidLine.Flaw) -> Void

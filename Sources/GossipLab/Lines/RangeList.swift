@@ -15,8 +15,8 @@ struct RangeList: Hashable, CustomStringConvertible {
         }
     }
 
-    /// Parses a `description` such as `1,5,42..61`; nil if `text` has another form, if its ranges
-    /// do not ascend, or if a range has more than a million numbers, the limit on a sweep's runs.
+    /// Parses a `description` such as `1,5,42..61`; nil if an end is no number, if the ranges do
+    /// not ascend, or if a range has more than a million numbers, the limit on a sweep's runs.
     init?(parsing text: String) {
         for part in text.split(separator: ",", omittingEmptySubsequences: false) {
             guard let range = Self.range(in: part) else { return nil }

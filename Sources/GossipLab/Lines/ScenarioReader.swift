@@ -5,9 +5,8 @@ import Synchronization
 
 /// A caching parser for the scenarios of many runs.
 ///
-/// Scenarios that differ only in their seeds are parsed once, because parsing a scenario takes most
-/// of the time to read a stored run. 3 topologies with 20 seeds are 60 runs, but need only 3
-/// scenarios to be parsed. Several threads may use the same reader.
+/// Scenarios that differ only in their seeds share an entry: 3 topologies with 20 seeds are 60
+/// runs, but need only 3 scenarios to be parsed. Several threads may use the same reader.
 final class ScenarioReader: Sendable {
     /// The cache stops growing at this number of scenarios. Each takes a few kilobytes.
     private static let capacity = 10_000

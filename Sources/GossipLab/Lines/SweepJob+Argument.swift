@@ -9,8 +9,8 @@ import Maelstrom
 ///     id=9f2c…:combinations=2:seeds=42..61:arguments=+--topology+grid,heap:run=5
 ///
 /// The fields are the job's JSON members, and `+` begins each element of a list. Special characters
-/// are percent-encoded, so the word needs no shell quotes. Quotes would get lost when a list of
-/// jobs passes through `xargs` or `$(sed -n 5p jobs)`.
+/// are percent-encoded, so the word needs no shell quotes. `xargs` would strip such quotes, and
+/// `$(sed -n 5p jobs)` would leave them in the word.
 extension SweepJob {
     /// The job as one word.
     var argument: String {

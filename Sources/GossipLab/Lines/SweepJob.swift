@@ -116,8 +116,8 @@ extension RunOutcome {
 }
 
 extension JSONValue {
-    /// The value as a measured number; nil if it is no number, or so large that its square, as in a
-    /// variance, would overflow.
+    /// The value as a measured number; nil if it is no number, or so large that a sum of squares,
+    /// as in a variance, might overflow.
     var metricReading: Double? {
         guard case .number(let number) = self, let value = Double(number.text) else { return nil }
         let limitForSquaring = 1e150

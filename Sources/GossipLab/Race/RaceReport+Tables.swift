@@ -53,8 +53,8 @@ extension RaceReport {
             rows.insert(protocols, at: index)
         }
 
-        // Contenders always differ. If all their settings are equal, the difference must be in
-        // the one thing that settings do not show: the contents of a latency map's file.
+        // Contenders always differ. If all their settings are equal, they differ in something that
+        // settings do not show, such as the contents of a file. This row assumes a latency map.
         if rows.isEmpty {
             return [DifferenceRow(title: "latency-map", a: "the file's contents differ", b: "")]
         }
