@@ -30,9 +30,9 @@ extension AdviceQuestion {
         return Set((axesWithChoice + restrictedAxes).map(\.name))
     }
 
-    /// True if all goals limit the latency of values, and bandwidth is unlimited. A program is then
-    /// never advised to gossip less often than by default, even if that would meet the goals
-    /// because probes or push-pull also carry the values.
+    /// True if all goals limit the latency of values, and bandwidth is unlimited. The search then
+    /// proposes no slower gossip than a program's default, even if that would meet the goals
+    /// because probes or push-pull also carry the values. The user's own intervals are still tried.
     private var wantsSpeed: Bool {
         if isAboutFailureDetection { return false }
         if conditionScenarios.contains(where: \.network.hasBandwidthLimit) { return false }

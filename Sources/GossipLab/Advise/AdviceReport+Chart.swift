@@ -22,7 +22,7 @@ extension AdviceReport {
         let otherNames = otherQuantities.map { name(of: $0) }
         let columns = ChartColumns(numberNames: otherNames)
 
-        // The scale extends a quarter beyond the limit. Without a limit, it ends at the highest
+        // The scale extends a quarter beyond the upper limit. Without one, it ends at the highest
         // mean. A trial has no mean if its result is infinite or unmeasured; its bar is then full.
         let means = advice.trials.map { estimate(of: goal.quantity, in: $0).mean }
         let highestMean = means.compactMap(\.self).max()

@@ -64,7 +64,7 @@ extension GivenSettings {
 
         let pausedCount = max(1, scenario.nodeCount / 8)
         let lastPaused = NodeID(pausedCount - 1)
-        // A fault must end before the clients' time limit, even though these runs have no clients.
+        // All faults end at the clients' time limit, even though these runs have no clients.
         let pause = [
             "--fault", "pause n0-\(lastPaused) at 10s for 5s", "--stall", "--time-limit", "20",
         ]

@@ -54,8 +54,7 @@ extension MemberlistProgram {
 
     /// Returns the number of packets that a node must be able to write at the same time.
     private static func neededWriterCount(in scenario: Scenario) -> Int {
-        // In each gossip interval, a node sends a packet to each of `fanout` peers. The fallbacks
-        // are for protocols other than memberlist, which may have no fan-out or no interval.
+        // In each gossip interval, a node sends a packet to each of `fanout` peers.
         let packetsPerInterval = scenario.broadcastProtocol.rule.fanout ?? 0
         let intervalMilliseconds = scenario.broadcastProtocol.batching.interval?.inMilliseconds ?? 1
 

@@ -10,8 +10,8 @@ import Search
 ///   settings, which are the *baseline*.
 /// - *Push-pull* is a periodic exchange of the whole state, which repairs what gossip has missed.
 ///
-/// The advice is simulated exactly as it is printed, with the program's defaults from
-/// `MemberlistProgram+Table.swift` for everything else. `PastedAdviceTests` parses the printed
+/// The advice is simulated as printed, except for its `transportFlags`, with the program's defaults
+/// from `MemberlistProgram+Table.swift` for everything else. `PastedAdviceTests` parses the printed
 /// lines, and checks them with other seeds and its own copy of the defaults.
 struct ProgramAdvice {
     let program: MemberlistProgram
@@ -29,7 +29,7 @@ struct ProgramAdvice {
     /// The settings that the user has given.
     private let given: MemberlistProgram.SettingValues
 
-    /// The highest cost, relative to the program's defaults, at which the answer for memberlist
+    /// The highest cost, relative to the `baselineTrial`, at which the answer for memberlist
     /// itself is reused. Above it, a program with larger packets may have cheaper settings.
     private static let maxCostFactorForReuse = 2.0
 
@@ -119,7 +119,7 @@ struct ProgramAdvice {
     ///
     /// Unless the user has listed the intervals, the default comes first, and then the others from
     /// the longest down. So the advice is the longest interval that suffices. A full search, in
-    /// contrast, would pick the shortest, which costs only a few extra messages.
+    /// contrast, may pick a shorter one, which costs only a few extra messages.
     private static func tuningPushPull(in search: SettingSearch, with runs: RunCache) throws
         -> Trial?
     {

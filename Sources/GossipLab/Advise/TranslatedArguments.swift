@@ -90,8 +90,7 @@ struct TranslatedArguments {
         ValidationError(restoringUserSpelling(error.message))
     }
 
-    /// Returns `text`, such as `'--batch-interval soon' is wrong`, with the names that the user
-    /// gave.
+    /// Returns `text` with the names that the user gave in place of ours.
     func restoringUserSpelling(_ text: String) -> String {
         text.replacing(/--[a-z-]+/) { match in
             let spelling = spellings.first { $0.ours == match.output }

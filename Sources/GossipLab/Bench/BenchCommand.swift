@@ -37,7 +37,7 @@ struct BenchCommand: ParsableCommand {
         let valueCount: Int
     }
 
-    /// Each flood has about three million deliveries of a message.
+    /// Each flood has about three to four million deliveries of a message.
     private static let usualFloods = [
         FloodSize(nodeCount: 25, valueCount: 50_000),
         FloodSize(nodeCount: 1_000, valueCount: 1_000),
