@@ -45,7 +45,7 @@ extension SweepCommand {
                 "'--output \(output ?? "")' cannot be written: \(failure). "
                     + advice(for: failure, after: work))
         }
-        // Warn of commands of `--do` that had no effect in any new run.
+        // Warn of commands of `--do` about a message that no new run has sent.
         Scenario.warnAboutUnusedCommands(in: work.sweep.newOutcomes)
 
         let hasWholeSweep = work.sweep.isComplete && shard == nil

@@ -9,8 +9,8 @@ import Text
 ///
 /// A *sweep* runs every combination of some options with several seeds, and its *plan* lists these
 /// runs. Opening `runs.ndjson` finds the runs that an earlier command has stored there, so that the
-/// sweep appends only the missing runs. The file is locked against other programs as long as this
-/// object exists.
+/// sweep appends only the missing runs. This object holds an advisory lock on the file for as
+/// long as it exists.
 final class SweepFile: Sendable {
     /// A file format, named after its extension.
     enum Format: String, CaseIterable {
@@ -115,11 +115,11 @@ final class SweepFile: Sendable {
         return skipped
     }
 
-    /// True unless another program has moved, deleted, replaced or changed the file. Checks at most
+    /// True unless another program has moved, deleted, replaced or resized the file. Checks at most
     /// once a second. Can be used on any thread.
     ///
     /// `append` also checks, but only when a run has finished. Polling this property lets a sweep,
-    /// which may take hours, stop at once. The sweep does not create the file again, because a
+    /// which may take hours, stop sooner. The sweep does not create the file again, because a
     /// deletion may be deliberate.
     var isUntouched: Bool {
         watch.withLock { watch in

@@ -6,8 +6,8 @@ import Search
 /// The runs of a sweep: every combination of the values of its options, each with every seed.
 ///
 /// `--topology grid,heap --batch-interval 0ms,100ms --runs 3` has 4 combinations and 12 runs. An
-/// option with its values is an *axis*. Any option can be varied, because the values go through the
-/// same parser as those of `gossip-lab run`.
+/// option with its values is an *axis*. Any option of a scenario can be varied: its values go
+/// through the same parser as those of `gossip-lab run`.
 ///
 /// A *legacy model* is one way in which earlier releases simulated differently, such as memberlist
 /// sending values to nodes that were declared dead. Most have a flag that selects them, here
