@@ -125,6 +125,16 @@ import Testing
         #expect(map.meanMilliseconds(from: NodeID(24), to: NodeID(0)) == 1_500)
     }
 
+    @Test(arguments: [
+        "from,to,latency\n,,(s)\nfra,iad,1.5", "from,to,latency\nname,name,[sec]\nfra,iad,1.5",
+        ",fra,iad\n,s,s\nfra,0,1.5\niad,1.5,0", ",fra,iad\n,[s],[s]\nfra,0,1.5\niad,1.5,0",
+    ])
+    func aRowOfUnitsMayHaveBracketsOrNoLabel(text: String) throws {
+        let map = try Self.map(text)
+        #expect(map.groups == ["fra", "iad"])
+        #expect(map.meanMilliseconds(from: NodeID(0), to: NodeID(24)) == 1_500)
+    }
+
     @Test func groupsMayHaveNumbersForNames() throws {
         #expect(try Self.map("1 2 80\n1 3 90\n2 3 70").groups == ["1", "2", "3"])
     }

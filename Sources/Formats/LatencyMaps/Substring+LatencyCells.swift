@@ -61,9 +61,12 @@ extension Substring {
 }
 
 extension OptionText.Unit {
-    /// Creates the unit of time that is written as `name`, such as `ms`. Returns nil for a unit
-    /// longer than a second, because `min` in a table may mean a minimum.
-    init?(ofLatency name: Substring) {
+    /// Creates the unit of time that is written as `text`, such as `ms`, `(ms)` or `[ms]`. Returns
+    /// nil for a unit longer than a second, because `min` in a table may mean a minimum.
+    init?(ofLatency text: Substring) {
+        let isInBrackets =
+            (text.first == "(" && text.last == ")") || (text.first == "[" && text.last == "]")
+        let name = isInBrackets ? text.dropFirst().dropLast() : text
         guard let unit = Self(name: name), unit.nanosecondCount <= Self.seconds.nanosecondCount
         else { return nil }
         self = unit
