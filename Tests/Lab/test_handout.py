@@ -88,6 +88,12 @@ def test_two_kinds_of_comment_in_one_line_are_both_removed(line):
     assert "SECRET" not in output("lesson", "mine.md", "--handout")
 
 
+@pytest.mark.parametrize("line", ["<!-- x --> [//]: # (SECRET)", "  [//]: # (SECRET)"])
+def test_a_link_to_nowhere_after_spaces_is_removed(line):
+    pathlib.Path("mine.md").write_text(LESSON.replace("[//]: # (SECRET)", line))
+    assert "SECRET" not in output("lesson", "mine.md", "--handout")
+
+
 def test_a_solution_from_the_copy_is_graded_with_either_file():
     ended = run("lesson", EXAMPLE, "--handout")
     assert "stays, because its chapter has no question" in ended.stderr

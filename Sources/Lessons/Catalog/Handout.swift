@@ -113,7 +113,7 @@ package struct Handout {
 
         // A link to nowhere is a line such as `[//]: # (a note)`. These links are removed second,
         // because a comment's `rest` may be such a link. Only the start of a line is searched.
-        let linkToNowhere = #/\[[^\]]+\]: *(#|<>) /#
+        let linkToNowhere = #/[ ]*\[[^\]]+\]: *(#|<>) /#
         let maxSearchedLength = 80
         for number in lines.indices {
             guard let start = lines[number]?.prefix(maxSearchedLength) else { continue }
