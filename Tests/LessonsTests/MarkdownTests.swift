@@ -58,6 +58,11 @@ import Text
         #expect(lines == expected && remarks.isEmpty, "\(lines) \(remarks)")
     }
 
+    @Test func `A long closing fence may have a space after it`() throws {
+        let (lines, remarks) = try shown("~~~~text\n~~~\na\n~~~~ ")
+        #expect(lines == ["~~~", "a"] && remarks.isEmpty, "\(lines) \(remarks)")
+    }
+
     @Test(arguments: [
         ("a\n![map](map.png)", "7: an image cannot be shown"),
         ("~~old~~", "6: text cannot be struck through"),

@@ -44,8 +44,9 @@ struct MarkdownDocument {
 
     init(_ text: String) throws(LessonError) {
         source = text.lines.map(\.expandingTabs)
-        for (index, line) in source.enumerated() where line.last == "`" || line.last == "~" {
-            lastIndexOfFence[line.trimmed] = index
+        for (index, line) in source.enumerated() {
+            let content = line.trimmed
+            if content.last == "`" || content.last == "~" { lastIndexOfFence[content] = index }
         }
 
         skipFrontMatter()
