@@ -105,6 +105,14 @@ import Testing
         ("--node-count 1 --nemesis kill,loss", ["--nemesis loss", "needs links", "--node-count"]),
     ]
 
+    @Test func twoBuiltInProtocolsAreRefusedWithAdvice() throws {
+        let error = try #require(throws: (any Error).self) {
+            try ScenarioOptions.parse(["--protocol", "flood", "--dissemination", "plumtree"])
+        }
+        let message = ScenarioOptions.message(for: error)
+        #expect(message.contains("two options choose the protocol"), "\(message)")
+    }
+
     @Test(arguments: LongTests.sample(wrong, oneIn: 4))
     func theAnswerNamesTheOptionAndWhatWouldBeRight(line: String, parts: [String]) throws {
         let error = try #require(throws: (any Error).self) {

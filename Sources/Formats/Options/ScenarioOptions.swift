@@ -36,6 +36,8 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     package internal(set) var given = GivenSettings()
     /// True if a bare word, such as `heap` for `--topology heap`, stood for one of the settings.
     private(set) var hasBareWords = false
+    /// True for two built-in protocols, as in `--protocol flood --dissemination plumtree`.
+    private var hasTwoProtocols = false
 
     /// Creates an empty set of options.
     package init() {}
@@ -63,13 +65,18 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         let values = try decoder.container(keyedBy: Label.self)
         let settings = try Setting.allOptions.flatMap { try Self.decode($0, from: values) }
 
-        // Refuse two built-in protocols, as in `--protocol flood --dissemination plumtree`. Both
-        // options give a setting with the name `dissemination`.
+        // Either option for a built-in protocol gives a setting with the name `dissemination`.
         let protocolCount = settings.count { $0.name == "dissemination" }
-        guard protocolCount < 2 else { throw GivenSettings.twoProtocolsError }
+        hasTwoProtocols = protocolCount > 1
 
         // The user has typed these options, so a protocol file among them may run its code.
         given = GivenSettings(settings).markedAsTyped(true)
+    }
+
+    /// Refuses two built-in protocols. The argument parser calls this after `init(from:)`, whose
+    /// own errors it would report as internal ones.
+    package func validate() throws {
+        if hasTwoProtocols { throw GivenSettings.twoProtocolsError }
     }
 
     /// Returns the values that the command line gives to `setting`; empty if it gives none. Each
