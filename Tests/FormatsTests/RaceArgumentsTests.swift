@@ -44,4 +44,10 @@ import Testing
         #expect(arguments.contenders == contenders)
         #expect(arguments.commonOptions.map(\.words) == common)
     }
+
+    @Test func severalCommonNemesesAddUp() throws {
+        let words = ["grid", "heap", "--nemesis", "kill", "--nemesis", "pause"]
+        let arguments = try RaceArguments(words, program: "gossip-lab race")
+        #expect(arguments.commonOptions.map(\.words) == [["--nemesis", "kill,pause"]])
+    }
 }
