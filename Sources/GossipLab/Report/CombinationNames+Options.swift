@@ -48,10 +48,10 @@ extension CombinationNames {
         return table.distinctRowCount(of: [leader, index]) <= table.distinctRowCount(of: [leader])
     }
 
-    /// Returns the names of presets, keyed by their scenarios. All seeds are set to 0, so that they
-    /// do not affect a lookup. `variedCount` is the number of varied options.
+    /// Returns the names of presets, keyed by the scenarios made from them. All seeds are set to 0,
+    /// so that they do not affect a lookup. `variedCount` is the number of varied options.
     ///
-    /// The result is empty unless each combination equals a preset, and at least two presets occur.
+    /// The result is empty unless each combination has a preset, and at least two presets occur.
     static func presets(in report: SweepReport, variedCount: Int) -> [Scenario: String] {
         let scenarios = report.combinations.map { $0.scenario.seeded(0) }
         func canNameCombinations(_ presets: [Scenario: String]) -> Bool {

@@ -185,8 +185,8 @@ struct CombinationNames {
     /// Returns the *tasks*, each as the indices of the combinations that compete with each other.
     ///
     /// Without chosen axes, all combinations are one task. With chosen axes, a task has the
-    /// combinations under the same conditions; otherwise the easiest condition, such as the
-    /// smallest value size, would always win.
+    /// combinations under the same conditions, so that none wins merely by an easier condition,
+    /// such as a smaller value size.
     func tasks(of report: SweepReport) -> [[Int]] {
         let conditions = report.chosenAxes == nil ? [] : conditionOptions
         return Array(report.combinations.indices)

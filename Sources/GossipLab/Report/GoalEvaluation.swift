@@ -27,7 +27,7 @@ struct GoalEvaluation {
     }
 
     /// Returns true if a run that passed its checks was stored without a metric that the goals
-    /// need. The goal's column in the table then shows `?`.
+    /// need. The table's column `meets goals` then shows `?`.
     func isUnknown(for combination: SweepReport.Combination) -> Bool {
         let neededMetrics = quantities.flatMap(\.operands)
         return combination.outcomes.contains { outcome in
@@ -59,7 +59,7 @@ struct GoalEvaluation {
             return [Fact("not judged", "\(subject) runs without these metrics")]
         }
 
-        // The smallest cluster is always the cheapest, so report the sizes instead.
+        // The smallest cluster is usually the cheapest, so report the sizes instead.
         if names.isNodeCountSweep { return clusterSizeFacts }
 
         return bestCombinationFacts
