@@ -12,7 +12,7 @@ struct SweepColumn {
     let cells: [String]
     /// True if the column may be left out of a table that is too wide.
     fileprivate(set) var isOptional = false
-    /// The metric in the cells; nil if the column is never looked up with `shows(_:)`.
+    /// The metric in the cells; nil if `shows(_:)` is not to recognize the column.
     fileprivate var metric: Metric?
 
     var width: Int {
@@ -139,7 +139,7 @@ struct SweepColumns {
             standard.first { $0.shows(axis) }
         }
 
-        // Both axes lead the table. But in runs without clients, an axis that has a standard
+        // Both axes come first here. But in runs without clients, an axis that has a standard
         // column, such as `messages`, stays where that column is.
         var leadingAxes = [axes.y, axes.x]
         if !report.hasClients { leadingAxes.removeAll { standardColumn(for: $0) != nil } }

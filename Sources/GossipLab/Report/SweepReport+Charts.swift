@@ -4,9 +4,9 @@ import Files
 
 /// The picture of a sweep, a batch of runs with varied options, as `--svg chart.svg` writes it.
 ///
-/// A sweep over the number of nodes gets a `GrowthChart`, which shows how latency and cost grow.
-/// For any other sweep, `GrowthChart.init` returns nil, and it gets a `TradeOffChart`, a scatter
-/// plot.
+/// A sweep over the number of nodes gets a `GrowthChart`, which shows how latency and cost grow,
+/// unless it has chosen axes. For any other sweep, `GrowthChart.init` returns nil, and it gets a
+/// `TradeOffChart`, a scatter plot.
 extension SweepReport {
     /// Throws an `InputFailure` if no chart can be written to the file at `path`.
     static func checkChartIsWritable(at path: String) throws { try write(nil, to: path) }

@@ -25,7 +25,7 @@ extension SweepReport {
         return min(max(columns, 60), 200)
     }
 
-    /// Returns the report as text. Only names and commands may be wider than `columns`.
+    /// Returns the report as text. The table, the answer and commands may exceed `columns`.
     func text(
         columns: Int, goals: [Goal] = [], isUTF8: Bool = CharacterEncoding.isUTF8
     ) -> String {
@@ -159,7 +159,7 @@ extension SweepReport {
         guard chosenAxes == nil else { return nil }
 
         // *Conditions* are the varied options that make the task harder or easier. A sweep over the
-        // node count has no front across its sizes, so that option needs no caution.
+        // node count has no front, so that option needs no caution.
         var conditions = names.conditionOptions
         if names.isNodeCountSweep { conditions.removeAll { $0 == "node-count" } }
         guard !conditions.isEmpty else { return nil }

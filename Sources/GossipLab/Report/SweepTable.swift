@@ -50,7 +50,7 @@ struct SweepTable {
     }
 
     /// Returns true if the sweep is judged by a front on the standard axes. Two kinds of sweeps are
-    /// not: a sweep over the node count, where the smallest cluster always wins, and a sweep whose
+    /// not: a sweep over the node count, whose sizes do not compete, and a sweep whose
     /// runs end once a single value has converged, which has no trade-off.
     private static func hasStandardFront(_ report: SweepReport, _ names: CombinationNames) -> Bool {
         report.chosenAxes == nil && !names.isNodeCountSweep && !report.endsAtConvergence

@@ -105,7 +105,7 @@ extension TradeOffChart {
     private static let rowsPerPanel = 12
     private static let legendIndent = 6
 
-    /// Returns the chart as text, at most `columns` wide, and only in ASCII unless `isUTF8` is
+    /// Returns the chart as text, with plots at most `columns` wide, in ASCII unless `isUTF8` is
     /// true: each plot under its heading, then the title of the x axis, and the legend.
     func text(columns: Int, isUTF8: Bool) -> String {
         guard !points.isEmpty else { return "no combination has the statistics for a chart" }
