@@ -7,8 +7,8 @@ import Text
 ///
 ///     [{"name": "eu", "node-count": 9, …, "sent": {"eu": {…}, "asia": {…}}}, …]
 ///
-/// `missed-count` counts the values that the group lacked when a fault ended, and `longest-wait` is
-/// the time until it had them. `incomplete-count` counts the values that it lacks in the end.
+/// `missed-count` is the most values that the group lacked when a fault ended, and `longest-wait`
+/// the longest time to catch up. `incomplete-count` counts the values that it lacks in the end.
 extension GroupReport {
     /// The results of each group, with latencies in milliseconds. Unmeasured metrics are null.
     var json: JSONValue { .array(groups.indices.map(json(ofGroupAt:))) }

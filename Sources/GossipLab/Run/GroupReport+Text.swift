@@ -3,7 +3,7 @@ import Formats
 import Text
 
 /// The lines of a report on each *group* of nodes, such as a data centre of a latency map. They
-/// form two tables, of latencies and of traffic, in at most 80 columns:
+/// form two tables, of latencies and of traffic:
 ///
 /// ```
 /// groups       ms until all its nodes had a value; groups share the nodes evenly

@@ -21,7 +21,7 @@ import Text
 ///     diedOut       no node passes the value on, and some lack it; or all nodes are down
 ///     unreachable   lasting faults keep some live nodes apart
 ///     shifted       the nodes agree on a wrong result
-///     limit         the time limit has been reached
+///     limit         the time limit and the recovery period have passed
 extension RunReport {
     /// The rounds, the reach of the values, and the protocol's own results, where they apply.
     var epidemicFacts: [Fact] {
@@ -133,8 +133,8 @@ extension RunReport {
     /// Returns the rounds of a run that has not converged, and the reason: `the value died out
     /// after 9`, or `not converged at the limit of 10 rounds (10 s): raise '--time-limit'`.
     private func unconvergedText(interval: TimeSpan) -> String {
-        // Count the rounds that began before the end of the run. With rounds of 1 s and a limit of
-        // 10 s, these are 9: the tenth would begin at the limit itself.
+        // Count the rounds that began before the end of the run. With rounds of 1 s in a run of
+        // 10 s, these are 9: the tenth would begin at the end itself.
         let lastMicrosecond = max(0, duration.microseconds - 1)
         let roundCount = lastMicrosecond / interval.microseconds
         let notConverged = "not converged after \(roundCount)"
