@@ -95,7 +95,7 @@ extension TestCommand {
         _ plan: TestPlan, titled title: String, to addedRuns: inout [AddedRun],
         verdict: (TestPool.Outcome) -> String
     ) throws -> TestResult {
-        // Nodes that keep data on disk get a fresh folder, without the values of earlier runs.
+        // Our own node gets a fresh `--data-dir`, without the values of earlier runs.
         let plan = plan.usingDataSubfolder(title.replacing(" ", with: "-"))
         let progress = ProgressLine()
         let pool = TestPool(storingIn: store, mustPass: true)

@@ -23,7 +23,7 @@ extension TestCommand {
     ///
     /// Between changes, it shrinks the failure at a low priority. After a change it runs the
     /// minimal run, then the failed seeds, and then the whole test. It stops at the first stage
-    /// that shows a failure, and ends each run as soon as the run cannot be valid.
+    /// whose failure counts, and ends each run as soon as the run cannot be valid.
     func runWatchMode() throws {
         let plan = try plan
         let program = WatchedProgram(
@@ -66,7 +66,7 @@ extension TestCommand {
     // MARK: Between changes
 
     /// Shrinks `minimal` further, or else `failure`, and prints the new minimal run. Returns nil if
-    /// there is nothing to shrink, or if the search fails, which it reports.
+    /// there is nothing to shrink, or if the search finds no minimal run.
     private func shrink(
         _ minimal: MinimalRun?, or failure: TestPool.Outcome?, untilChangeOf program: WatchedProgram
     ) throws -> MinimalRun? {
@@ -151,7 +151,7 @@ extension TestCommand {
 
         // 2. Repeat the failed seeds, unless the program is already proven wrong.
         let isProvenWrong = repetition?.isProof ?? false
-        var seeds = RepeatedSeeds(outcomes: failures)  // Seeds that are not repeated stay failed.
+        var seeds = RepeatedSeeds(outcomes: failures)  // Without a repetition, all stay failed.
         if !isProvenWrong { seeds = try repeatSeeds(of: failures) }
         if ProgressLine.isInterrupted { return }
         failures = seeds.outcomes.filter { $0.failure != nil }

@@ -73,8 +73,8 @@ struct TestSeries {
             if !isVirtualTime { load.concurrency = max(load.concurrency, group.count) }
             load.lateness = max(load.lateness, lateness)
 
-            // A program that does not start with the seeds of the first group will not start with
-            // others.
+            // A program that does not start with the seeds of the first group is unlikely to start
+            // with others.
             let hasEverStarted = outcomes.contains(where: \.hasStarted)
             guard hasEverStarted else { break }
             if endsWithFailure && outcomes.contains(where: { $0.failure != nil }) { break }

@@ -9,8 +9,8 @@ import Text
 ///
 ///     fails in 7 of 50 runs (7 to 26 %): 6 times lost values, once a node ended by itself
 ///     6 times      lost values
-///                  repeat   gossip-lab test --seed 103 --test-count 20 -w echo …
-///                  shrink   gossip-lab shrink store/3
+///                  repeat   gossip-lab test --seed 103 --test-count 20 -w broadcast …
+///                  shrink   gossip-lab shrink store/broadcast/…
 ///
 /// A run is *valid* if the test tool Maelstrom would accept it. It may still have an *objection*: a
 /// proven mistake, or a missed limit of its *challenge* (an exercise, such as 3d). It is then
