@@ -124,7 +124,7 @@ extension Scenario {
     /// nil. A fraction of a millisecond then decides whether a node forwards a value with this tick
     /// or with the next.
     fileprivate var timingOfArrivalsAtTicks: BatchTiming? {
-        // No node forwards a value if its origin sends it to all nodes, or has only one peer.
+        // No node forwards a value if its origin sends it to all, or if there are only two nodes.
         let forwardsValues = !broadcastProtocol.rule.sendsToAll && nodeCount > 2
         guard forwardsValues else { return nil }
 

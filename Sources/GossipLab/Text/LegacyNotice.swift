@@ -43,6 +43,6 @@ struct LegacyNotice {
         return lines
     }
 
-    /// Prints the notice on standard error, for a command that prints no report.
+    /// Prints the notice on standard error, for a command that prints no text report.
     func printWarnings() { Scenario.printWarnings(facts.map { "\($0.name): \($0.text)" }) }
 }

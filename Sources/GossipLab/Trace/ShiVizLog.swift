@@ -26,8 +26,8 @@ struct ShiVizLog: TraceEncoder {
     /// the events. The second would separate several runs, and is empty.
     static let header = #"(?<host>\S+) (?<clock>{.*})\n(?<event>.*)"# + "\n\n"
 
-    /// Recognizes a log that we have written, which `--output` may overwrite. Other programs, such
-    /// as GoVector, write the same header, but not our time before each event.
+    /// Recognizes a log that we have written, which `--output` may overwrite. Other programs may
+    /// write the same header, so our time before the first event is checked too.
     static let kind = FileKind(prefix: header) { text in
         let events = Substring(text.utf8.dropFirst(header.utf8.count))
         // Matches `n4 {"n4":2,"n3":3}`, a line break, and `0.167 s  `.

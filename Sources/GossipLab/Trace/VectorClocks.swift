@@ -47,8 +47,8 @@ struct VectorClocks {
         removeCopy(of: message)
     }
 
-    /// Adds a copy of the message; this is not an event at any node. Does nothing if the network
-    /// has dropped the original, because it then drops the duplicate too.
+    /// Adds a copy of the message; this is not an event at any node. Does nothing if no copy is
+    /// in flight.
     mutating func duplicate(_ message: Message) {
         inFlight[message.number]?.copyCount += 1
     }
