@@ -89,7 +89,7 @@ struct LatencyMatrix {
             row.cells.prefix(nameColumnCount).contains(header.cells[0])
         }
         // A blank corner is no sender, although a unit row such as `,s,s` begins with it too.
-        if beginsWithSender && header.cells[0].isNameCell { return 0 }
+        if beginsWithSender && !header.cells[0].isEmpty { return 0 }
 
         // The cells that a short header lacks are those at its start.
         let bodyWidth = body.filter(\.hasLatency).map(\.cells.countToLastFilledCell).max() ?? 0
