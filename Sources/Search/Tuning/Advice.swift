@@ -18,7 +18,7 @@ package struct Advice: Sendable {
     package var keepsCurrent = false
     /// The number of runs that were made.
     package let runCount: Int
-    /// Other settings that meet the goals, with their costs, the cheapest first.
+    /// Other settings that meet the goals, with their costs, roughly the cheapest first.
     package var alternatives: [(settings: [SearchSpace.SettingChoice], cost: Double)] = []
 
     /// The recommended trial; nil if no trial meets all goals.

@@ -1,16 +1,16 @@
 /// The state of a branch-and-bound search for the longest period that meets the goals, for each
 /// choice of the other settings. It is the first phase of a `SettingSearch`.
 ///
-/// The *period* is the interval between a node's messages. A longer period makes every protocol
-/// slower and cheaper. A *goal* is a limit such as `p99 <= 1s`. A *candidate* is one choice of the
-/// other settings, such as a fan-out of 3, and a *trial* simulates a candidate at one period.
+/// The *period* is the interval between a node's messages. A longer period is taken to be slower
+/// and cheaper. A *goal* is a limit such as `p99 <= 1s`. A *candidate* is one choice of the other
+/// settings, such as a fan-out of 3, and a *trial* simulates a candidate at one period.
 ///
 /// For each candidate, an exponential search goes from slow to fast until a period meets the goals,
 /// and a binary search then finds the longest such period. With 20 periods, of which those up to
 /// index 14 meet the goals, it tries 19 (missed), 17 (missed), 13 (met), 15 (missed) and 14 (met).
 ///
 /// A candidate *dominates* another if its nodes send more, as with a fan-out of 4 against 3. If a
-/// candidate misses the goals at a period, the candidates that it dominates would miss them too.
+/// candidate misses the goals at a period, those that it dominates are taken to miss them too.
 ///
 /// The search makes no runs itself. Its owner runs the candidates at `indicesToTry()` and calls
 /// `record` for each, until none are left.

@@ -206,7 +206,7 @@ package struct SearchSpace: Hashable, Sendable {
         return scenario.workload.valueSize > 0 ? ["retransmit-mult"] : []
     }
 
-    /// Round numbers from 10 ms to a minute, about a fifth apart: …, `800ms`, `1s`, `1200ms`, …
+    /// Round numbers from 10 ms to a minute, ten per power of ten: …, `800ms`, `1s`, `1200ms`, …
     private static let periodValues: [String] = {
         let steps = [10, 12, 15, 20, 25, 30, 40, 50, 60, 80]
         let maxMilliseconds = 60_000

@@ -3,8 +3,8 @@ package import Engine
 /// A search for the cheapest settings with which a cluster meets all goals. It answers questions
 /// such as: which settings send the fewest messages, and still meet `p99 <= 1s`?
 ///
-/// The *period* is the interval between a node's messages; a longer period makes every protocol
-/// slower and cheaper. The *others* are the remaining settings, such as the topology.
+/// The *period* is the interval between a node's messages; a longer period is taken to be slower
+/// and cheaper. The *others* are the remaining settings, such as the topology.
 ///
 /// A *trial* is a choice of settings with the results of its simulated runs, and the *baseline* is
 /// the trial of the user's current settings. The goals must be met under each *condition*, such as
@@ -85,7 +85,7 @@ package struct SettingSearch: Sendable {
 
     /// Runs the search, using and extending `cache`. The first rule that applies decides:
     ///
-    /// 1. The current settings are to be kept, and they meet the goals: they are the answer.
+    /// 1. The current settings are to be kept, are in the space and meet the goals: they win.
     /// 2. The cluster stays partitioned, and may get a *rejoin interval*, at which nodes try to
     ///    reach those that they consider dead: search with that interval.
     /// 3. Otherwise, search the space as it is.

@@ -31,7 +31,7 @@ extension Scenario {
         return smallest
     }
 
-    /// Shrinks this scenario in the simulator, where a scenario fails if the nodes lose a value
+    /// Shrinks this scenario in the simulator, where a scenario fails if its run is invalid
     /// with one of ten seeds. Returns nil if this scenario does not fail, or if the search was
     /// stopped before a failure was found.
     ///

@@ -30,8 +30,8 @@ package struct Trial: Sendable {
 
     /// The highest ratio of a metric to its limit; the goals are met at 1 or less.
     ///
-    /// It uses the worse end of the 95 % confidence interval, so that a few favourable seeds cannot
-    /// decide.
+    /// It uses the worse end of the 95 % confidence interval, if there is one, to guard against a
+    /// few favourable seeds.
     package var worstRatioToGoalLimit: Double { highestLimitRatio(of: goals, under: runs.indices) }
 
     /// The highest limit ratio if the better end of each confidence interval is used.

@@ -193,8 +193,8 @@ struct TrialRunner: Sendable {
 
     /// Returns run `number` of a scenario, which has a seed of its own.
     ///
-    /// For failure detection without other faults, a different node crashes in each run, at a
-    /// different time. The upper half of the nodes take turns, from the last node down. Of 10
+    /// For failure detection without other faults, one node crashes in each run, each time a
+    /// little later. The upper half of the nodes take turns, from the last node down. Of 10
     /// nodes, n9 crashes at 10 s in run 0, n8 at 10.217 s in run 1, and n9 again in run 5.
     func scenarioForRun(_ number: Int, of scenario: Scenario) -> Scenario {
         var run = scenario.seeded(scenario.seed &+ UInt64(number))
