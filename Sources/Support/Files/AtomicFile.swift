@@ -98,7 +98,7 @@ package struct AtomicFile: ~Copyable {
     /// Renames the file into place, replacing any earlier file.
     ///
     /// If a file of another kind has appeared meanwhile, both files remain, and the error contains
-    /// the new file's path.
+    /// the path of the `.part` file.
     package consuming func finish() throws(SystemFailure) {
         try partFile.synchronize()
 

@@ -14,9 +14,9 @@ package struct FileKind: Sendable {
     /// Every file, whatever it contains.
     package static let anything = FileKind(prefix: "")
 
-    /// The number of bytes that are read to look for the prefix.
+    /// The number of bytes that suffice to look for the prefix.
     private static var prefixSearchLength: Int { 4 << 10 }
-    /// The number of bytes that are read for `matchesText`.
+    /// The number of bytes after which reading for `matchesText` stops.
     private static var textSearchLength: Int { 16 << 20 }
     private static var numberPlaceholder: UInt8 { UInt8(ascii: "%") }
 

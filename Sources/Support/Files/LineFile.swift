@@ -13,8 +13,8 @@ package struct LineFile: ~Copyable, Sendable {
         case reading
         /// Reads the lines without a lock, even while another program appends.
         case observing
-        /// Reads the lines and appends others. No other program can use the file. A missing file is
-        /// created.
+        /// Reads the lines and appends others. Other programs can only observe the file. A missing
+        /// file is created.
         case appending
     }
 
@@ -91,7 +91,7 @@ package struct LineFile: ~Copyable, Sendable {
         reader.lastEnd = .lineBreak
     }
 
-    /// Throws if another program has moved, deleted, replaced or changed the file, which must have
+    /// Throws if another program has moved, deleted, replaced or resized the file, which must have
     /// been opened for appending.
     package func checkUnmodified() throws(SystemFailure) {
         try reader.file.checkUnmodified()

@@ -81,7 +81,7 @@ package struct LockedFile: ~Copyable, Sendable {
         (try? descriptor.stat().identity) == FileIdentity(path: path)
     }
 
-    /// Throws if another program has moved, deleted, replaced or changed the file.
+    /// Throws if another program has moved, deleted, replaced or resized the file.
     func checkUnmodified() throws(SystemFailure) {
         let status: Stat
         do {
@@ -115,7 +115,7 @@ package struct LockedFile: ~Copyable, Sendable {
         do {
             try descriptor.writeAll(bytes)
         } catch {
-            // Remove whatever was written. Truncation works even on a full disk.
+            // Remove whatever was written. Truncation usually works even on a full disk.
             try? descriptor.resize(to: length)
             throw SystemFailure(error)
         }

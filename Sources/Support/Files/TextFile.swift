@@ -5,7 +5,7 @@ import SystemPackage
 ///
 /// This is the entry to the module `Files`, which knows nothing of gossip. For reading, a path goes
 /// in, and text in UTF-8 comes out. Editors add byte-order marks and blank lines, and no format
-/// should need its own rules for them. So all input passes through `UTF8Transcoder`, and
+/// should need its own rules for them. So text input passes through `UTF8Transcoder`, and
 /// `LineReader` skips blank lines. Read `UTF8Transcoder.swift` next. The main parts are:
 ///
 /// - `LineReader`: a file or a pipe, read one line at a time.

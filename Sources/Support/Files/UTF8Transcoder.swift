@@ -4,8 +4,8 @@ import SystemPackage
 ///
 ///     file ─▶ decompression, if needed ─▶ `pending` ─▶ whole characters in UTF-8
 ///
-/// Everything that the programs read passes through here. A byte-order mark is dropped. UTF-16
-/// without a mark is recognized by the zero byte in its first character, which must be ASCII.
+/// `TextFile` and `LineReader` read through this type. A byte-order mark is dropped. UTF-16
+/// without a mark is recognized if its first character has a zero byte, as ASCII characters do.
 /// Invalid UTF-8 is decoded as Windows-1252, which spreadsheets write.
 struct UTF8Transcoder: ~Copyable {
     private enum Encoding {

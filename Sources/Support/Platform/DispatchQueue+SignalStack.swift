@@ -29,7 +29,7 @@ private func withSignalStack(_ work: () -> Void) {
         return
     }
 
-    // The minimum that macOS recommends. Pages that are never touched cost nothing.
+    // The size that macOS recommends. Pages that are never touched cost nothing.
     let size = 128 * 1_024
     let memory = UnsafeMutableRawPointer.allocate(byteCount: size, alignment: 16)
     unsafe stack.ss_sp = memory

@@ -17,7 +17,7 @@ extension String {
     /// The text with escapes for the characters that a terminal would interpret: control characters
     /// other than tabs and line feeds, and invisible formatting such as bidirectional overrides.
     ///
-    /// All untrusted text, such as the names and the output of nodes, passes through here.
+    /// Use it for untrusted text, such as the names and the output of nodes.
     package var terminalEscaped: String {
         escapingControls { "\\u{\(String($0.value, radix: 16))}" }
     }
