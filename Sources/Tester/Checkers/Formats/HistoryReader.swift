@@ -23,7 +23,7 @@ package struct HistoryReader {
         case table
         /// Entries in EDN or JSON, inside the enclosing list if there is one.
         case entries(in: EnclosingList?)
-        /// Only whitespace; anything else is reported as `mistake`.
+        /// Only whitespace and comments; anything else is reported as `mistake`.
         case end(mistake: String)
         case done
     }
@@ -59,8 +59,7 @@ package struct HistoryReader {
     /// The line and the column at which `text` begins.
     private var origin = HistoryError.Location.startOfFile
     /// The length that `text` must reach before it is parsed: twice what the last parse left over,
-    /// so that a long entry is not parsed again for each piece. The initial length suffices to
-    /// detect the format.
+    /// so that a long entry is not parsed again for each piece.
     private var wantedLength = 1 << 12
     /// True if the text ends with `unfinishedMark`; known after `finish`.
     package private(set) var isUnfinished = false

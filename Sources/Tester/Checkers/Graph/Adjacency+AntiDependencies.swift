@@ -16,7 +16,7 @@ extension Adjacency {
     struct NonadjacentComponents {
         fileprivate let components: Components
 
-        /// Returns true if the anti-dependency `edge` lies on a cycle without adjacent
+        /// Returns true if the anti-dependency `edge` lies on a closed walk without adjacent
         /// anti-dependencies. The edge leads from a plain to a restricted vertex, so a path leads
         /// back exactly if these two are in one component.
         func hasCycleThrough(_ edge: Edge) -> Bool {

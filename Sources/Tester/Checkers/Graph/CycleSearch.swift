@@ -33,9 +33,9 @@ struct CycleSearch {
         let ordering: Cycle.OrderingLevel
         /// The name in Maelstrom, such as `G-single-item-realtime`.
         let type: String
-        /// The number of strongly connected components with such cycles.
+        /// The number of components with an example, or of self-loops; 1 if there is no example.
         let componentCount: Int
-        /// A short example; nil if the search ran out of budget.
+        /// A short example; nil if the search found none, as when it ran out of budget.
         let example: Cycle?
     }
 
@@ -92,8 +92,8 @@ struct CycleSearch {
 
     // MARK: The forms
 
-    /// Searches for cycles of all forms. For each component, records only the most severe form with
-    /// anti-dependencies and the most severe form without.
+    /// Searches for cycles of all forms. As a rule, a component counts only for its most severe
+    /// form with anti-dependencies and its most severe form without.
     ///
     /// `selfLoops` are the edges from a transaction to itself, where it read its own later write.
     private mutating func findAll(selfLoops: [Edge]) {
