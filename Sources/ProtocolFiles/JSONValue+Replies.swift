@@ -64,7 +64,7 @@ extension ProtocolFile.Declarations {
         // The hash of the code as release 0.8.0 computed it.
         legacyHash = json.text(at: "legacy_hash")
 
-        // A verb is a type of message. The network never loses the reliable ones, and those for
+        // A verb is a type of message. Random loss spares the reliable ones, and those for
         // repair bring values that a node has missed. Records are the nodes' own measurements.
         handlers = json.texts(at: "handlers")
         reliableVerbs = json.texts(at: "reliable_verbs")

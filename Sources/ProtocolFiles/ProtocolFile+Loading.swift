@@ -15,7 +15,7 @@ import Text
 /// `FileVersion`, which changes whenever it is saved. The file is loaded again only if one of those
 /// versions has changed.
 ///
-/// Python is a child process, not a library. The programs thus stay one static binary, use the
+/// Python is a child process, not a library. The programs thus need not link to it, use the
 /// packages of the user's environment, and survive a handler that crashes or never returns.
 extension ProtocolFile {
     private struct LoadedFile {

@@ -68,8 +68,8 @@ final class PythonRunner: ProtocolRunner {
             return nil
         }
 
-        // Give the node a slot although this event needs none: `expect` and `prefetch` ignore nodes
-        // without one.
+        // Give the node a slot although this event needs none: `expect` and `prefetch`, which an
+        // unobserved copy of the run may call, ignore nodes without one.
         if node.slot == nil { node.slot = try? newSlot(seed: node.runSeed) }
 
         // Python does not see this event, so the live copy falls behind. `skip` lets it catch up

@@ -1,7 +1,7 @@
 /// A cache of what the handlers of a user's Python protocol have returned for recent events.
 ///
-/// When the user steps back in a run on the interactive dashboard, a second of the run is replayed
-/// several times. With this cache, those replays need no Python.
+/// When the user steps back in a run on the interactive dashboard, the run is replayed from an
+/// earlier state. Events whose results are still in this cache then need no Python.
 ///
 /// The key of a result is the node's *version* after the event: a hash of all events that have led
 /// to that state. The cache keeps two generations, about 32 MB in all, and drops the older one when

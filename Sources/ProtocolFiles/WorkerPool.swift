@@ -5,15 +5,14 @@ import Synchronization
 /// The Python processes (`Worker`s) that run the simulated nodes of users' protocol files. The pool
 /// decides in which process a new node gets its place, a `Worker.Slot`.
 ///
-/// Any process of a file can take any node, and serves many nodes: a process for each node would
-/// limit a cluster to hundreds. Each thread keeps to one process, so that parallel runs do not wait
-/// for each other.
+/// A process serves many nodes: a process for each node would limit a cluster to hundreds. Each
+/// thread prefers a process of its own, so that parallel runs seldom wait for each other.
 enum WorkerPool {
     /// Identifies the code that a process has loaded. A node can use any process with its key.
     struct Key: Equatable {
         /// The ID of the `PythonRunner` that has loaded the file. An edited file gets a new runner.
         let runnerID: Int
-        /// The seed of the random numbers while the file was loading.
+        /// The seed of the random numbers that the file drew while loading; 0 if it drew none.
         let seed: UInt64
     }
 

@@ -41,7 +41,7 @@ extension Array {
 
     /// Returns the quantile for `share` in 0...1, without interpolation; nil for an empty array.
     ///
-    /// A share of 0.5 gives the median. The rank is rounded down, so for `[1, 2, 3, 4]` it is 2.
+    /// A share of 0.5 gives the median. The rank is rounded down, so `[1, 2, 3, 4]` gives 2.
     package func quantile(_ share: Double) -> Element? where Element: Comparable {
         guard !isEmpty else { return nil }
         let rank = Int(Double(count - 1) * share)

@@ -47,7 +47,7 @@ package final class BackgroundRuns: Sendable {
         }
     }
 
-    /// Cancels all runs within about a millisecond, and waits until their threads have stopped.
+    /// Cancels each run at its next check, and waits until the threads have stopped.
     package func stop() {
         state.entries.withLock { $0.shouldContinue = false }
         work.wait()

@@ -16,7 +16,7 @@ struct TimelineNarrator: Sendable {
         let messageID: Int
     }
 
-    /// The phrase for the start of the recovery period, after which only the final reads follow.
+    /// The phrase for the start of the recovery period, after which clients only do final reads.
     static let clientsStopPhrase = "clients stop"
 
     /// The value whose spread is told; nil to tell all requests and their replies.
