@@ -17,7 +17,7 @@ extension ListAnalysis {
     /// The version order of one key.
     private struct ElementOrder {
         let elements: ArraySlice<Int32>
-        /// The index of each element in the slice `elements`, which does not count from 0; the last
+        /// The index of each element in the slice `elements`, which need not count from 0; the last
         /// index if it occurs twice.
         let positions: [Int32: Int]
         /// The appends of elements that are not in `elements`, and so come after all of them.

@@ -32,7 +32,7 @@ extension RegisterAnalysis {
 
     // MARK: Interleaved writes
 
-    /// In a long transaction, checking the first reads is enough.
+    /// Only this many reads of a transaction are checked, from its start.
     private static var maxCheckedReadCount: Int { 8 }
 
     /// Notes the first two transactions whose writes were interleaved (the anomaly G0).

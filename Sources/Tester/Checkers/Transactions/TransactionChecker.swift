@@ -10,7 +10,7 @@ import Text
 /// transaction's write. A history is invalid if one of the consistency models, such as
 /// `serializable`, forbids one of its anomalies.
 ///
-/// Elle is Jepsen's checker of transactions. The verdict is always Maelstrom's. A mistake that
+/// Elle is Jepsen's checker of transactions. By default, the verdict is Maelstrom's. A mistake that
 /// Maelstrom overlooks becomes a *note*, and also the findings' *defect* if the history proves it.
 package struct TransactionChecker: HistoryChecker {
     /// The type of the keys' values.

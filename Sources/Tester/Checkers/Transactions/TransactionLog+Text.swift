@@ -36,7 +36,7 @@ extension TransactionLog {
     /// Returns a line on a contradiction within one transaction: a read, and the step on its key
     /// that it contradicts, as in `wrote 4, then read 3 in key 1`.
     func contradictionEvidence(_ read: Step, in transaction: Int32) -> Evidence {
-        /// Returns true if `step` has the same value, or the same list, as `read`.
+        /// Returns true if `step` has the same value as `read`. Lists are compared by their ranges.
         func hasValueOfRead(_ step: Step) -> Bool {
             step.version == read.version && step.listRange == read.listRange
         }
