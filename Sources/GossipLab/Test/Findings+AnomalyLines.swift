@@ -17,7 +17,7 @@ extension Findings {
         in workload: any MaelstromWorkload, _ options: WorkloadOptions, modelSource source: String?
     ) -> [String] {
         // List only the anomalies that have a name of their own in the test tool Maelstrom. The
-        // others have the workload's name, such as `broadcast`, as their type.
+        // others have the workload's name, such as `echo`, as their type.
         let named = anomalies.filter { $0.type != workload.name }
         var facts = [
             Fact("found", Self.list(of: named.filter(\.isForbidden))),
