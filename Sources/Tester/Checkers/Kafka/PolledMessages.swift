@@ -8,7 +8,7 @@ package struct PolledMessages: Sendable {
     /// The highest offset of each key that has messages.
     package private(set) var highestOffsets: [String: Int] = [:]
 
-    /// Parses the field `msgs` of a reply; nil if it is malformed. Null counts as an empty list.
+    /// Parses the field `msgs` of a reply; nil if it is malformed. A null list counts as empty.
     ///
     ///     {"7": [[12, 3], [13, 8]], "9": null}
     package init?(_ value: JSONValue) {

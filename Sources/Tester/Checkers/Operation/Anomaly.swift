@@ -11,7 +11,7 @@ package import JSON
 package struct Anomaly: Sendable {
     private static var maxEvidenceCount: Int { 6 }
 
-    /// The name in the test tool Maelstrom, such as `lost-write`.
+    /// The name, such as `lost-write`; that of the test tool Maelstrom if it has one.
     package let type: String
     /// True if the anomaly makes the history invalid.
     package var isForbidden = true
@@ -19,7 +19,7 @@ package struct Anomaly: Sendable {
     package var count: Int
     /// The first or clearest instance in a few words, such as `a message was lost: key 7`.
     package let summary: String
-    /// The shortest counterexample for the instance, in reading order. At most six lines; a longer
+    /// A short counterexample for the instance, in reading order. At most six lines; a longer
     /// counterexample is abridged.
     package let evidence: [Evidence]
     /// The conclusion and the suggested fix; empty if the history alone suggests none.

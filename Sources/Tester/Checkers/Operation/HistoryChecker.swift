@@ -20,14 +20,14 @@ package protocol HistoryChecker: Sendable {
     mutating func add(_ operation: HistoryOperation) -> ReplyMistake?
 
     /// Lets the checker free what it keeps only while operations overlap. Every operation that
-    /// began before the position `index` in the history must have completed.
+    /// began before the position `index` in the history must have been added.
     mutating func settle(before index: Int)
 
     /// Returns the findings on all operations so far.
     func findings() -> Findings
 
     /// Returns all operations on a key in chronological order; nil if no operation uses the key, or
-    /// if the workload has no keys. The number 7 and the string "7" are the same key.
+    /// if the workload has no keys. The text `7` finds the number 7 or the string "7".
     func keyHistory(ofKey key: String) -> [Evidence]?
 
     /// Returns the findings under each of several consistency models, such as serializability, from

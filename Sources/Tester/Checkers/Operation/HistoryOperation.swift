@@ -62,8 +62,8 @@ package struct HistoryOperation: Sendable {
     package var error = JSONValue.null
     /// The index of the node that received the request; nil if the history does not say.
     package var node: Int?
-    /// The values that a read of a set returned, in a compact type that only the set's checker
-    /// knows. It replaces `result`, because the set grows, and so full lists would make each read
+    /// The values that a read of a set returned, in a compact type that this module does not
+    /// know. It replaces `result`, because the set grows, and so full lists would make each read
     /// slower than the last.
     package var compactReadValues: (any Sendable)?
 

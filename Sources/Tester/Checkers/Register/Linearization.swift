@@ -19,7 +19,7 @@
 /// value, because a read changes nothing and so rules nothing out.
 ///
 /// An open operation takes effect only when its value is needed, and equal open operations take
-/// effect in order. Time-outs therefore do not multiply the states.
+/// effect in order. This limits the states that time-outs add.
 struct Linearization {
     enum Outcome: Hashable {
         case possible
