@@ -99,8 +99,8 @@ struct CycleSearch {
     private mutating func findAll(selfLoops: [Edge]) {
         let componentsWithG0 = findG0()
 
-        // With registers, a transaction is known to have overwritten a value only because it read
-        // that value first. So each G0 cycle is a G1c cycle too, and both are reported.
+        // With registers and the default `KeyOrder`, an overwrite is known only if the transaction
+        // read the value first. So each G0 cycle is a G1c cycle too, and both are reported.
         let g1cComponents = graph.components(kinds(for: .g1c))
         findG1c(g1cComponents, skipping: hasRegisters ? [] : componentsWithG0)
         recordReadsOfOwnLaterWrites(selfLoops)

@@ -25,7 +25,7 @@ extension TestOptions {
         let challenge = try chosenChallenge()
 
         // The cluster. A graph in a file dictates the number of nodes, whereas a topology such as
-        // `grid` does not. The file was parsed before its format was known, so it is read again.
+        // `grid` does not. With `--topology-format`, the file is read again in that format.
         let topologyInGivenFormat = try topology?.rereadingTopology(as: topologyFormat)
         let graphNodeCount = topologyInGivenFormat?.requiredNodeCount
         let names = try nodeNames(defaultCount: graphNodeCount ?? challenge?.nodeCount)

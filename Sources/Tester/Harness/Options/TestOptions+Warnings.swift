@@ -65,7 +65,7 @@ extension TestOptions {
 
     /// A warning for each given option that the workload does not use, as in
     /// `-w kafka --max-txn-length 3`. Only the options for transactions and logs, which `history`
-    /// groups, depend on the workload.
+    /// groups, are checked.
     private var unsupportedOptionWarnings: [String] {
         let workload = try? chosenWorkload(chosenChallenge())
         let supported = workload?.supportedOptions ?? []
