@@ -14,9 +14,9 @@ import Text
 /// - `PushDesign`: nodes that send new values on, alone or in batches.
 /// - `RoundDesign`: nodes that send a message to each neighbour periodically.
 ///
-/// All candidates are fault-tolerant and fast enough. The advisor takes the one with the fewest
-/// steps among those that are also cheap enough. If there is none, it advises to replace all
-/// messages by *anti-entropy* (sending all values periodically) over a star.
+/// All candidates are predicted to be fault-tolerant and fast enough. The advisor takes the one
+/// with the fewest steps among those that are also cheap enough. If there is none, it advises to
+/// replace all messages by *anti-entropy* (sending all values periodically) over a star.
 ///
 /// `CostAdviceTests` applies the advice sentence by sentence, so a new wording needs a new edit in
 /// `CostlyNode+Advice.swift`.

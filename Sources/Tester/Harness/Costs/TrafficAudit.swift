@@ -14,7 +14,7 @@ import Engine
 ///
 /// A real message does not declare its purpose, so the purpose is inferred from what the two nodes
 /// have exchanged before. The audit runs during the test, because the costliest nodes send too many
-/// messages to keep for later. It keeps only those in flight, so it suits runs of any length.
+/// messages to keep for later. It keeps only those in flight, and each link's latest requests.
 struct TrafficAudit: Sendable {
     /// A sender and a receiver, each a node or a service.
     struct Link: Hashable, Sendable {
@@ -75,7 +75,7 @@ struct TrafficAudit: Sendable {
         private var arrivals: [Arrival] = []
         /// The first value that the node has sent, and the time.
         var firstSent: (value: ValueID, at: Instant)?
-        /// The times at which clients gave the node its own values.
+        /// The times at which the node got its own values: from clients, or from its disk.
         var requestTimes: [Instant] = []
 
         subscript(arrivalOf value: ValueID) -> Arrival {

@@ -10,9 +10,9 @@ import Synchronization
 /// `takeUpdates`. These calls only touch the shared state. In each turn of its event loop, the
 /// run's thread takes the commands and the speed from that state, and publishes a new `Status`.
 ///
-/// The nodes run in *virtual time*: while all of them sleep, their clock can be paused, slowed down
-/// or sped up. A *mistake* is a node's misbehaviour, such as an exit. An *anomaly* is a violation
-/// of the workload's guarantees, such as a lost write.
+/// If possible, the nodes run in *virtual time*: while all of them sleep, their clock can be
+/// paused, slowed down or sped up. A *mistake* is a node's misbehaviour, such as an exit. An
+/// *anomaly* is a violation of the workload's guarantees, such as a lost write.
 ///
 /// The nodes are killed when this object is deinitialized.
 package final class BackgroundTest: Sendable {
@@ -197,7 +197,7 @@ package final class BackgroundTest: Sendable {
 
     /// Starts the nodes of `plan`. Their results go to a folder inside `root`.
     package init(_ plan: TestPlan, storingIn root: String) {
-        // A separate queue keeps the run on one thread. The nodes die when that thread exits.
+        // A separate queue keeps the run on one thread. On Linux, the nodes die when it exits.
         let queue = DispatchQueue(label: "nodes", qos: .userInteractive)
         queue.asyncWithSignalStack(group: work) { [shared] in
             do {

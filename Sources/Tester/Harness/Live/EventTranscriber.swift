@@ -118,12 +118,12 @@ package struct EventTranscriber: Sendable {
 
         switch change {
         case .restarted:
-            // A restart affects all nodes, also those that have exited.
+            // A restart also affects nodes that have exited.
             for node in nodes { exitedNodes.remove(node) }
             return RecordedEvent(.nodes(nodes, change), at: instant)
         case .killed:
-            // From now on, even an exited node counts as killed. A killed node loses its values, so
-            // all values in its next reply are new.
+            // From now on, even an exited node counts as killed. A killed node may lose its values,
+            // so all values in its next reply count as new.
             for node in nodes {
                 exitedNodes.remove(node)
                 answers.forgetValues(shownBy: node)
