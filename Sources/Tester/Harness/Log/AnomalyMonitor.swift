@@ -46,7 +46,7 @@ final class AnomalyMonitor: Sendable {
     private let judgesEachReply: Bool
 
     /// Creates the monitor for a new run, with checks at least `checkInterval` apart. Returns nil
-    /// for a set or a counter, which is judged only by the *final reads* at the end of the run.
+    /// for a set or a counter, whose anomalies are not certain until the run has ended.
     init?(
         _ plan: TestPlan, checkInterval: TimeSpan = .milliseconds(5),
         clock: @escaping @Sendable () -> UInt64 = { DispatchTime.now().uptimeNanoseconds }

@@ -20,7 +20,7 @@ package struct Judgement: Hashable, Sendable {
     package internal(set) var reason: String
     /// True if the run is valid, and false if it is not; nil if there is no verdict.
     package internal(set) var isValid: Bool?
-    /// The checker's finding if `reason` names a mistake; nil otherwise.
+    /// The checker's finding if the run is judged and `reason` names a mistake; nil otherwise.
     package internal(set) var checkerFinding: String?
     /// The proof that the nodes are broken, even if the run is valid; nil if there is none.
     package internal(set) var defect: String?

@@ -13,7 +13,7 @@ import Workloads
 /// waits for the nodes' replies to `init` and `topology`.
 extension ProcessRun {
     /// Returns the observations that explain the result in `record`, in report order. A passing run
-    /// has none, except about endless retransmissions.
+    /// in which all clients got replies has none, except about endless retransmissions.
     func observe(_ diagnosis: Diagnosis, in record: TestRecord) -> [Observation] {
         let stalls = isPastSetup ? diagnosis.stalls(among: runningNodes) : []
         let symptoms = observeSymptoms(diagnosis, stalls: stalls, isJudged: record.isJudged)

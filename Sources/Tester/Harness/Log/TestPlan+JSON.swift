@@ -32,7 +32,7 @@ extension TestPlan {
             members.append(("consistency-models", .array(names)))
         }
 
-        // The other options matter only for repeating the run, so default values are omitted.
+        // The other options are omitted if they have their default values.
         members += options.nonDefaultNumericOptions.map { ($0.name, JSONValue($0.value)) }
         if let topologyFormat { members.append(("topology-format", .string(topologyFormat))) }
         if isStressed { members.append(("stress", true)) }

@@ -7,9 +7,9 @@ import Formats
 /// and `cpuWait` is the longest total time for which a node has waited for a CPU.
 extension TestRecord {
     /// A warning that a busy machine may have caused the run's failure. It is given if the run has
-    /// a verdict (`isJudged`), and the lost time is at least 10 % of the run and at least 1 s. A
-    /// proven anomaly, such as a stale read, rules the warning out, because no delay can cause an
-    /// anomaly.
+    /// a verdict (`isJudged`), and the lost time is at least 10 % of the time limit and at least
+    /// 1 s. A proven anomaly, such as a stale read, rules the warning out, because no delay makes
+    /// correct nodes show one.
     var busyMachineWarning: String? {
         guard isJudged, let lateness else { return nil }
 

@@ -81,7 +81,7 @@ extension TestRecord {
     /// partition counts if:
     ///
     /// - It is random (from the `nemesis`), and the run has no scheduled `faults`.
-    /// - It lasts as long as the default recovery period, or for half of the time limit if that is
+    /// - It lasts at least the default recovery period, or half of the time limit if that is
     ///   shorter. The recovery period is the time within which even slow batches must be sent.
     /// - It lasts until the clients stop. After an earlier end, the next request could prompt the
     ///   repair that a node otherwise lacks.

@@ -61,8 +61,8 @@ extension TestRun {
     /// The longest wait of a node for a CPU that is no excuse for a failure.
     ///
     /// It is 0.1 s, because time-outs are seldom shorter. It is 0.5 s under *stress*, when the
-    /// tester stalls nodes for 0.2 s on purpose. The nodes must tolerate these stalls, and a rerun
-    /// in real time would have none.
+    /// tester stalls nodes for up to 0.2 s on purpose. The nodes must tolerate these stalls, and a
+    /// rerun in real time would have none.
     private var toleratedCPUWait: TimeSpan { .milliseconds(record.plan.isStressed ? 500 : 100) }
 
     /// The rerun that replaces this finished run; nil if the result stands.
@@ -128,7 +128,7 @@ extension TestRun {
     /// True if a node has not replied to a setup request, such as `init` or `topology`.
     private var isSetupUnanswered: Bool { !processRun.clientTracker.pendingSetupCalls.isEmpty }
 
-    /// True if a node exited after the tracer refused an operation, which guarantees a rerun.
+    /// True if a node exited after the tracer refused an operation, which calls for a rerun.
     var failedDueToTracing: Bool {
         !processRun.monitor.exitsByNode.isEmpty && processRun.machine.tracingRefusal != nil
     }

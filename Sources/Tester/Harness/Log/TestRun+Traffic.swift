@@ -11,7 +11,7 @@ import Engine
 /// reads* if messages have values in them, and at most one value is hidden.
 extension TestRun {
     /// Returns where the messages went; nil if the nodes sent no messages or the clients no values.
-    /// If no fields explain the reads, the findings have neither roles nor advice.
+    /// If no fields explain the reads, the findings lack roles and advice, or are nil after Ctrl-C.
     func trafficFindings(_ diagnosis: Diagnosis) -> TrafficFindings? {
         let traffic = record.measurements.traffic
         guard traffic.serverSendCount > 0, traffic.broadcastCount > 0 else { return nil }

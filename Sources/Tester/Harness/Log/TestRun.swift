@@ -294,7 +294,7 @@ package final class TestRun {
         processRun.killAllPrograms()
 
         // A full disk is not a node's fault, so check the disk before any node is blamed. A valid
-        // run keeps its verdict, with a note that its log is incomplete.
+        // run without mistakes keeps its verdict, with a note that its log is incomplete.
         let areNodesBlamed = !record.mistakes.isEmpty || record.hasEndedInFailure
         if areNodesBlamed, discardIfDiskIsFull() { news.removeAll(where: \.blamesNode) }
 
