@@ -48,8 +48,7 @@ extension ProcessRun {
     }
 
     private func receiveRemainingOutput(of program: RunningProgram, at nodeIndex: Int) {
-        // Read at most one full pipe, 16 times 64 KB, because the program's children may keep
-        // printing.
+        // Read at most 16 times 64 KB, because the program's children may keep printing.
         var buffer = [UInt8](repeating: 0, count: 64 << 10)
         for _ in 0..<16 {
             if program.read(into: &buffer) { receiveLines(from: nodeIndex) }

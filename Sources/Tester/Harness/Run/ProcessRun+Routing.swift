@@ -60,7 +60,7 @@ extension ProcessRun {
     /// operation so far, because a read may list a value for each operation.
     ///
     /// The limit is generous, because Maelstrom accepts a list that repeats values. 16 bytes hold a
-    /// value twice, as in `1234567,1234567,`. In a typical run, the 1 MiB holds 25 more copies.
+    /// value twice, as in `1234567,1234567,`. The 1 MiB leaves room for more copies.
     var maxReplyLength: Int {
         let bytesPerOperation = 16
         return PrintedLines.outlineThresholdBytes + bytesPerOperation * operationCount

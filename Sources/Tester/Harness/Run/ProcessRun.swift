@@ -19,8 +19,8 @@ package import Workloads
 /// collect the results with `takeUpdates`.
 ///
 /// Time zero follows the *setup*, in which all nodes get ready. Messages between nodes during the
-/// setup arrive at once and are not counted. The run ends with a *recovery period* without faults,
-/// in which the nodes can catch up before the clients' final reads.
+/// setup arrive at once and are not counted. If the clients make final reads, a *recovery period*
+/// without faults precedes them, in which the nodes can catch up.
 ///
 /// This file has the loop, the clock and the programs' input. It also declares the state of the
 /// extensions, which handle messages, clients and mistakes.

@@ -1,4 +1,4 @@
-/// Gives each run of a test its own data folder.
+/// Gives a run that the tester adds to a test its own data folder.
 ///
 /// This package's own node, `maelstrom-broadcast`, stores the broadcast values in its `--data-dir`.
 /// A second run in that folder would start with values that none of its clients has sent, and fail.
