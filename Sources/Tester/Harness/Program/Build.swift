@@ -118,7 +118,7 @@ private struct BuildOutput {
     private let pipe: Int32
     private var isAtEnd = false
     private var bytes: [UInt8] = []
-    /// At least as large as a pipe's capacity, so that one read empties the pipe.
+    /// As large as a pipe's usual capacity, so that one read empties the pipe.
     private var buffer = [UInt8](repeating: 0, count: 1 << 16)
 
     init(pipe: Int32) { self.pipe = pipe }

@@ -83,8 +83,8 @@ struct BuildAdvice: CustomStringConvertible {
     }
 
     /// Returns the advice for a file such as `src/main.rs`, by its extension; nil if the file is
-    /// missing, or has an extension such as `.py`. A file that belongs to a Go module or a Cargo
-    /// project is built with that whole package.
+    /// missing, or has an extension such as `.py`. If a `go.mod` or `Cargo.toml` is found for the
+    /// file, its whole package is built.
     private static func ofFile(at path: String) -> BuildAdvice? {
         let name = lastComponent(of: path)
         guard exists(path), let dot = name.lastIndex(of: ".") else { return nil }

@@ -2,8 +2,8 @@ import Engine
 
 /// The operating system as a test sees it: a clock, and the programs that run as a cluster's nodes.
 ///
-/// Programs are identified by node index. No call blocks, except for `wait`, `takeStacks`, and
-/// `reap(at:waits: true)`. `LocalMachine` runs real processes; other machines only simulate them.
+/// Programs are identified by node index. Only `start`, `wait`, `takeStacks` and
+/// `reap(at:waits: true)` block. `LocalMachine` runs real processes; other machines simulate them.
 ///
 /// In *virtual time*, the clock skips ahead while all programs sleep. That requires *tracing* them
 /// with ptrace. If a program gets in the way of virtual time, the clock falls back to real time.
@@ -52,7 +52,7 @@ protocol Machine: AnyObject {
     func starvedCPUWait(of nodeIndex: Int) -> TimeSpan
 
     /// Collects stack dumps from running programs, appends them to their standard error, and kills
-    /// the programs. Takes at most a second. Returns nothing on systems without `/proc`.
+    /// the programs. Takes up to about a second. Returns nothing on systems without `/proc`.
     func takeStacks(of nodeIndices: [Int]) -> [Int: StackDump]
 
     // MARK: Programs

@@ -2,7 +2,7 @@ import Maelstrom
 
 /// Splits the output of a node's program into lines, each of which should be a JSON message.
 ///
-/// A long line also gets an *outline*: the message without the contents of the body's fields.
+/// A long line also gets an *outline*: the message with the lists and objects in its body emptied.
 ///
 ///     line      {"dest":"n2","body":{"type":"gossip","messages":[1,2,3,…]}}
 ///     outline   {"dest":"n2","body":{"type":"gossip","messages":[]}}

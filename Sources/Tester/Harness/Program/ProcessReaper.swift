@@ -31,6 +31,6 @@ struct ProcessReaper: ~Copyable {
     /// Records that the program at `nodeIndex` now has this process group; 0 for none.
     func setGroup(_ group: pid_t, at nodeIndex: Int) { guard_tell(pipe, Int32(nodeIndex), group) }
 
-    /// Kills every program and its descendants, and waits for them.
+    /// Has the reaper kill the programs and their descendants, and waits for the reaper to exit.
     deinit { guard_end(process, pipe) }
 }

@@ -8,9 +8,9 @@ import Platform
 /// Python's own `faulthandler` is not enough: it does not know about tasks, so a stuck asyncio
 /// node shows only an idle event loop.
 ///
-/// At its start, Python imports any module called `sitecustomize`, unless it has the option `-E`,
-/// `-I` or `-S`. Our module has that name, and lies in a ZIP archive in memory that `PYTHONPATH`
-/// names.
+/// At its start, Python imports any module called `sitecustomize`. Our module has that name, and
+/// lies in a ZIP archive in memory that `PYTHONPATH` names. It is not loaded if Python has the
+/// option `-E`, `-I` or `-S`.
 enum PythonHook {
     /// The environment variable that loads the module, such as `PYTHONPATH=/proc/4711/fd/5`; nil on
     /// systems without in-memory files.

@@ -6,7 +6,7 @@ struct StackDump: Sendable {
     var text: [UInt8] = []
     /// False if `text` is truncated.
     var isComplete = true
-    /// The kernel's view of the threads, except for the runtime's own threads.
+    /// The kernel's view of the threads, without a runtime's helpers; none for Go and the JVM.
     var threads: [ThreadState] = []
 }
 
