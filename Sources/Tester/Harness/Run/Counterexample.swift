@@ -2,7 +2,7 @@ package import Checkers
 package import Engine
 import Text
 
-/// A minimal sequence of operations that proves an anomaly, as text.
+/// The operations that prove an anomaly, as text.
 ///
 /// An *anomaly* is a result that a checker has found to be wrong, such as a lost message. Its
 /// evidence is a list of the clients' steps that show it, each an `Evidence`. A *process* is a

@@ -40,8 +40,8 @@ extension Diagnosis {
             return roughEstimate
         }
 
-        // 2. Subtract the messages for which the batches have too few values. Their number is
-        // scaled like `serverSendCount`, the number of messages from which `measured` comes.
+        // 2. Subtract the messages for which the batches have too few values. To get their number
+        // per operation, use that `serverSendCount` messages make `measured` per operation.
         let impossibleCount = impossibleMessageCount(in: flow, growthFactor: growthFactor)
         let impossiblePerOperation = measured * impossibleCount / Double(traffic.serverSendCount)
         return max(0, roughEstimate - impossiblePerOperation)

@@ -71,7 +71,7 @@ struct EventLoopDelays {
         let suspended = delays.filter { $0.suspension > .zero }
 
         // Sample periods whose starts are spread evenly over the run. Their number is prime, so
-        // that they do not fall in step with regular delays.
+        // that they are unlikely to fall in step with regular delays.
         let sampleCount: Int64 = 997
         let spacing = max(.zero, duration - period) / sampleCount
         let samples = (0..<sampleCount).map { index in

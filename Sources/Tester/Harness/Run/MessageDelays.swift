@@ -11,8 +11,7 @@ struct MessageDelays {
     private static let messagesPerHold = 5
     /// The minimum time from the start of a hold to the sender's next hold of the same class, as a
     /// multiple of the hold's duration: 80 ms for a hold of 10 ms. So each class takes at most an
-    /// eighth of the sender's time, and a long chain of messages still ends before its client times
-    /// out.
+    /// eighth of the sender's time, which limits the delay of a long chain of messages.
     private static let spacingFactor: Int64 = 8
 
     private struct Sender {

@@ -29,7 +29,7 @@ extension ProcessRun {
     }
 
     /// Returns the latest time at which a node was killed, restarted, paused or resumed, or a
-    /// message was dropped; nil if none of that has happened.
+    /// dropped message was sent; nil if none of that has happened.
     private func timeOfLastFault(until end: Instant) -> Instant? {
         var times = Array(monitor.latestFaultTimes.values)
         // A pause that has not ended lasts to the end of the run.

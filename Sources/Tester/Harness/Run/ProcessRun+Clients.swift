@@ -82,7 +82,7 @@ extension ProcessRun {
 
     // MARK: Replies
 
-    /// Handles a message to a client. Anything but the reply to its pending request is a mistake.
+    /// Handles a message to a client. Anything but the reply to its pending request is dropped.
     func handleReply(_ reply: NodeReply) {
         record(reply)
 
@@ -165,8 +165,8 @@ extension ProcessRun {
         }
     }
 
-    /// Ends a request that belongs to no operation: `init` or `topology`, as sent before the
-    /// first operation and after a restart.
+    /// Ends a request that belongs to no operation: `init` or `topology`. Both come before the
+    /// first operation, `init` also after a restart, and `topology` after a change of topology.
     private func receive(_ reply: NodeReply, toSetupCall call: ClientTracker.PendingCall) {
         let request = call.request
         let isInitialization = request.type == "init"
