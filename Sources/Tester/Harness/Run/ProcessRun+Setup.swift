@@ -105,8 +105,7 @@ extension ProcessRun {
 
     private func startSimulation() {
         var scenario = plan.scenario
-        // Some workloads give each operation to a random idle client. With fixed turns and fast
-        // nodes, the first client of a large group would do nearly everything.
+        // In `lin-kv`, each operation goes to a random idle client. Otherwise clients take turns.
         scenario.workload.hasRandomTurns = clients.picksClientsAtRandom
 
         simulation = LiveSimulation(scenario, serviceCount: Services.addresses.count)
