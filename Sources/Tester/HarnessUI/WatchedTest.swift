@@ -12,7 +12,7 @@ import Workloads
 ///
 /// A running test is a growing recording of the same events as a simulation. `RecordedCluster`
 /// plays it, so rewinding, stepping and slow motion work for both. The screen controls the nodes'
-/// clocks (*virtual time*), and the nodes wait while the screen shows their past.
+/// clocks (*virtual time*), and paced nodes wait while the screen shows their past.
 ///
 /// A live test runs on the thread of a `BackgroundTest`. `takeUpdates()` polls its `status`, and
 /// appends the new events to `recording`. A recorded test is read from its log at once.
@@ -48,7 +48,7 @@ struct WatchedTest: RealRun {
     private(set) var recording: Recording
     /// The state of the nodes at the latest poll.
     private var status = BackgroundTest.Status()
-    /// True if the run was ended early.
+    /// True if a recorded run was ended early; always false for a live one.
     private var isPartial = false
     /// True if the run replaces an attempt in virtual time.
     private var isRerun = false
@@ -137,7 +137,7 @@ struct WatchedTest: RealRun {
 
     /// The reason why the nodes need real time; nil if their speed can be chosen.
     private var realTimeReason: String? {
-        // A run that began paced may lose its tracing on the way.
+        // A run that began paced may fall back to real time on the way.
         if plan.isPaced { return status.realTimeReason }
         if let tracingProblem = plan.reasonForRealTime { return tracingProblem }
         return isRerun ? "the machine was busy" : "--real-time asks for it"
@@ -328,7 +328,7 @@ struct WatchedTest: RealRun {
 
     /// Returns the mistakes up to `now`. At the latest moment, returns all of them.
     private func shownMistakes(at now: Instant, isLatest: Bool) -> [RealNodes.Mistake] {
-        // The screen has room for only one mistake, so the cause of the verdict comes first.
+        // The verdict pane shows only the first mistake, so the cause of the verdict comes first.
         let cause = isLatest ? status.judgement?.cause : nil
         var mistakes = status.mistakes.filter { ($0.at <= now || isLatest) && $0 != cause }
         if let cause { mistakes.insert(cause, at: 0) }

@@ -7,7 +7,7 @@ import Maelstrom
 /// A `Machine` runs the nodes' programs for the tester, and carries their input and output. This
 /// one starts no process, and only simulates time.
 ///
-/// One `SequentialModel` answers the requests to all nodes. A run that these nodes do not pass has
+/// One `SequentialModel` answers the requests to all nodes. Even these nodes do not pass a run with
 /// too few requests to be judged, such as a broadcast run without a broadcast, or a run in which no
 /// compare-and-set expects the right value.
 final class ReferenceMachine: Machine {

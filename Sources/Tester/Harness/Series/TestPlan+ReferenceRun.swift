@@ -7,7 +7,7 @@ import Workloads
 /// They show whether a test can be passed at all. For example, the search for a smaller failing
 /// test must not arrive at a run so short that every program fails it.
 extension TestPlan {
-    /// The number of requests above which a run has enough of them to be judged, with any seed.
+    /// The number of requests above which correct nodes are assumed to pass, with any seed.
     private static let ampleRequestCount = 500.0
 
     /// The reason why even correct nodes do not pass this run; nil if they do.

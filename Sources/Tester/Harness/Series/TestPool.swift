@@ -18,8 +18,8 @@ import Synchronization
 /// * If a traced run fails and tracing may be to blame, an untraced *rerun* replaces it. If the
 ///   nodes get ready in that rerun, later runs start untraced (`reasonForRealTime`).
 ///
-/// A run that a busy machine has spoiled gets a rerun too, unless it is a *low-priority* run, whose
-/// nodes have a low scheduling priority. Such a run is discarded.
+/// A run that a busy machine has spoiled may get a rerun too, unless it is a *low-priority* run,
+/// whose nodes have a low scheduling priority. Such a run is discarded.
 package final class TestPool: Sendable {
     /// The state that the threads share.
     private struct SharedState {
@@ -97,7 +97,8 @@ package final class TestPool: Sendable {
     /// threads, returns false.
     ///
     /// Returns the outcomes in the order of the plans, with nil for unfinished runs. `lateness`
-    /// shows how busy the machine was: it is the 99th percentile of the delay of its timers.
+    /// shows how busy the machine was: the 99th percentile of the delay of its timers, or zero in
+    /// virtual time.
     package func run(
         _ plans: [TestPlan], while shouldContinue: @escaping @Sendable () -> Bool
     ) -> (outcomes: [Outcome?], lateness: Duration) {

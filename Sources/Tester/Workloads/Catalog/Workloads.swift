@@ -3,7 +3,7 @@
 /// As in the Maelstrom test suite, a *workload*, such as `broadcast`, defines the requests that
 /// clients send to the nodes, and the rules by which the replies are checked.
 package enum Workloads {
-    /// All workloads, in the order of the Gossip Glomers challenges that use them.
+    /// All workloads. Those that the Gossip Glomers challenges use are in the challenges' order.
     package static let all: [any MaelstromWorkload] = [
         EchoWorkload(), UniqueIDsWorkload(), BroadcastWorkload(), GSetWorkload(),
         CounterWorkload.growOnly, CounterWorkload.positiveNegative, KafkaWorkload(),
