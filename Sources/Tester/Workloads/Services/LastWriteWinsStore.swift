@@ -37,7 +37,7 @@ struct LastWriteWinsStore: Service {
     }
 
     mutating func reply(to request: JSONObject, from client: String) -> JSONObject {
-        // Before half of the requests, one replica is merged into the other.
+        // Before about half of the requests, one replica is merged into the other.
         let source = random.integer(below: replicas.count)
         let destination = random.integer(below: replicas.count)
         if source != destination { merge(source, into: destination) }

@@ -25,7 +25,7 @@ package struct Services: Sendable {
     /// Creates the services without any data.
     ///
     /// If `isSequential` is true, clients of `seq-kv` never see it go back in time. In Maelstrom
-    /// they do if they are more than 32 changes behind.
+    /// they may if they are 32 or more changes behind.
     package init(seed: UInt64, isSequential: Bool) {
         // The two random stores get separate streams of random numbers, told apart by `index`.
         services = [

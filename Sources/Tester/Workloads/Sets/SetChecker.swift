@@ -325,7 +325,7 @@ struct SetChecker: HistoryChecker {
             "lost": .array(values.lost.map(value(of:))),
             "never-read-count": JSONValue(values.neverRead.count),
             "never-read": .array(values.neverRead.map(value(of:))),
-            // A stable value is stale if a read lacked it after it was known.
+            // A stable value is stale if a read lacked it 1 ms or more after it was known.
             "stale-count": JSONValue(values.stableLatencies.count { $0 > 0 }),
             // Maelstrom does not notice duplicates, so they get only a note.
             "duplicated-count": 0,

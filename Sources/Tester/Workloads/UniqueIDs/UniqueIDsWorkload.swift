@@ -53,7 +53,7 @@ private struct IdentifierChecker: HistoryChecker {
     private var occurrencesByID: [JSONValue: Occurrences] = [:]
     /// The lowest and the highest identifier; nil before the first.
     private var range: (lowest: JSONValue, highest: JSONValue)?
-    /// The first two identifiers that could not be ordered; nil if there are none.
+    /// The first identifier that could not be ordered, after the lowest until then; nil if none.
     private var incomparable: (JSONValue, JSONValue)?
 
     /// Counts an operation. It returns no mistake, because one reply alone cannot be wrong.

@@ -10,7 +10,7 @@ package enum ClientMessage: Sendable {
     /// of the client; nil if a command such as `broadcast n4` made the request.
     case request(JSONObject, client: Int?)
     /// The reply, or the result of an operation with several requests. `from` is the node that
-    /// replied, if it is known and is not the node that was asked.
+    /// replied, if known. It need not be the node that was asked.
     case reply(JSONObject, from: NodeID? = nil)
     /// The reply to a read, with its list of numbers kept apart as a compact set. For
     /// `{"type": "read_ok", "messages": [0, 1]}`, the set has 0 and 1, and `key` is `messages`. The

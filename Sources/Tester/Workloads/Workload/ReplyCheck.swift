@@ -8,7 +8,7 @@ package import JSON
 package enum ReplyCheck: Sendable {
     /// The reply is well-formed.
     case ok
-    /// The node replied with an error. `isDefinite` is true if the operation did not take effect.
+    /// The node replied with an error. `isDefinite` is true if its code rules out any effect.
     case error(isDefinite: Bool)
     /// The reply has the wrong type or the wrong fields, so the client cannot use it.
     case malformed(ReplyMistake)

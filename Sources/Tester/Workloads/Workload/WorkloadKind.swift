@@ -19,8 +19,7 @@ package enum WorkloadKind: Sendable {
 extension MaelstromWorkload {
     /// True if the run ends with final reads.
     package var hasFinalReads: Bool { kind == .set || kind == .counter || kind == .log }
-    /// True if the final reads may be repeated: each returns its node's whole state, and a client's
-    /// latest read counts.
+    /// True if the final reads may be repeated: each returns its node's whole state.
     package var canRepeatFinalReads: Bool { kind == .set || kind == .counter }
     /// True if each log, register or list has a key, by which requests name it.
     package var hasKeys: Bool { kind == .log || kind == .register }
