@@ -18,3 +18,11 @@ def test_a_tie_goes_to_the_default():
         "advise", "--node-count", "12", "--latency", "1", "--goal", "detect <= 5s", "--seeds", "6",
         "--probe-interval", "200ms,500ms")
     assert "probe_interval 500ms, suspicion_mult 4" in text
+
+
+def test_the_order_of_the_given_periods_does_not_change_the_answer():
+    question = ["advise", "--protocol", "flood", "--topology", "total", "--node-count", "5",
+                "--goal", "p99 <= 2s", "--batch-interval"]
+    text = output(*question, "200ms,100ms,50ms")
+    assert "ANSWER       batch-interval 200ms" in text
+    assert text == output(*question, "50ms,100ms,200ms")

@@ -80,8 +80,10 @@ struct AdviceQuestion {
             SearchSpace.isSearchable(
                 axis.name, for: baseline, isAboutFailureDetection: isAboutFailureDetection)
         }
+        let unrestricted = SearchSpace(
+            for: baseline, given: [], isAboutFailureDetection: isAboutFailureDetection)
         restrictedAxes = try axes.filter(isSearchable).map {
-            try Self.restriction($0, of: baseline)
+            try Self.restriction($0, of: baseline, isPeriod: $0.name == unrestricted.period.name)
         }
 
         // 3. The other axes give the conditions: one for each combination of their values.
@@ -171,14 +173,20 @@ struct AdviceQuestion {
         }
     }
 
-    /// Returns the values that the user allows for a setting, in their canonical spelling.
+    /// Returns the values that the user allows for a setting, in their canonical spelling. The
+    /// values of the period, the interval between messages, ascend, as the search requires.
     private static func restriction(
-        _ axis: SweepAxis, of scenario: Scenario
+        _ axis: SweepAxis, of scenario: Scenario, isPeriod: Bool
     ) throws -> SearchSpace.Axis {
         // An option with its value is a pair, such as `["--gossip-nodes", "3"]`; a flag is not.
         let optionsWithValue = axis.argumentsPerValue.filter { $0.count == 2 }
-        let values = try optionsWithValue.map { arguments in
+        var values = try optionsWithValue.map { arguments in
             try GivenSettings.parsing([arguments]).scenario(base: scenario).text(of: axis.name)
+        }
+
+        if isPeriod {
+            func duration(_ text: String) -> TimeSpan { TimeSpan(parsing: text[...]) ?? .zero }
+            values.sort { duration($0) < duration($1) }
         }
         return SearchSpace.Axis(name: axis.name, values: values)
     }
