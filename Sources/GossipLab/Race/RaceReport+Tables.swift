@@ -53,12 +53,12 @@ extension RaceReport {
             rows.insert(protocols, at: index)
         }
 
-        // Contenders always differ. If all their settings are equal, they differ in something that
-        // settings do not show, such as the contents of a file. This row assumes a latency map.
-        if rows.isEmpty {
-            return [DifferenceRow(title: "latency-map", a: "the file's contents differ", b: "")]
+        guard rows.isEmpty else { return rows }
+
+        // Contenders with equal settings may have read different versions of a file.
+        return [a.scenario, b.scenario].filesWithSeveralVersions.map { file, _ in
+            DifferenceRow(title: file.option, a: "the file's contents differ", b: "")
         }
-        return rows
     }
 
     // MARK: Metrics
