@@ -158,10 +158,11 @@ extension SweepReport {
         // On chosen axes, each set of conditions has its own front.
         guard chosenAxes == nil else { return nil }
 
-        // *Conditions* are the varied options that make the task harder or easier. A sweep over the
-        // node count has no front, so that option needs no caution.
-        var conditions = names.conditionOptions
-        if names.isNodeCountSweep { conditions.removeAll { $0 == "node-count" } }
+        // A sweep over the node count has no front.
+        guard !names.isNodeCountSweep else { return nil }
+
+        // *Conditions* are the varied options that make the task harder or easier.
+        let conditions = names.conditionOptions
         guard !conditions.isEmpty else { return nil }
 
         let list = conditions.joined(separator: ", ")
