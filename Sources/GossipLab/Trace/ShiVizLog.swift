@@ -38,6 +38,9 @@ struct ShiVizLog: TraceEncoder {
     private var clocks: VectorClocks
     /// The values that each node holds.
     private var heldValues: [ValueSet]
+    /// The values of each node's own clients, which it keeps on disk; empty unless it is durable.
+    private var storedValues: [ValueSet]
+    private let areNodesDurable: Bool
     /// The names that the topology gives its nodes, such as `New York`.
     private let names: NodeNames
     /// The names as ShiViz takes them: one word each, which needs no escaping in JSON.
@@ -48,6 +51,8 @@ struct ShiVizLog: TraceEncoder {
         hosts = Self.hostNames(for: names, nodeCount: scenario.nodeCount)
         clocks = VectorClocks(nodeCount: scenario.nodeCount)
         heldValues = Array(repeating: ValueSet(), count: scenario.nodeCount)
+        storedValues = heldValues
+        areNodesDurable = scenario.hasDurableNodes
     }
 
     /// Returns each name as one word, such as `New_York`. If two of these words would be equal, all
@@ -101,6 +106,12 @@ struct ShiVizLog: TraceEncoder {
             // A value from another node is shown with the receipt of its message.
             let isFromNode = source != nil
             if isFromNode { return [] }
+
+            // After a crash, a durable node learns its clients' values again, without a source.
+            if storedValues[node.index].contains(value) {
+                return recordLocalEvent(at: [node], "recovers \(value) from its disk")
+            }
+            if areNodesDurable { _ = storedValues[node.index].insert(value) }
             return recordLocalEvent(at: [node], "a client broadcasts \(value)")
         case .believed(let node, _, _):
             // The node has changed its view of a peer, for example to "suspect" or "dead".
