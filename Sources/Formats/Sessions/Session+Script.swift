@@ -47,11 +47,12 @@ extension Session {
     }
 
     /// Returns the time from which a replay stops waiting for faults to end, as the stored run did;
-    /// nil if it keeps waiting.
+    /// nil if it keeps waiting. A script's `faultsPermanentAfter` is the time of its last command.
     ///
-    /// After `--do 'kill n3@2s'`, no later command can restart n3. From 2 s on, a run with
-    /// `--until-converged` thus treats the fault as *permanent*, which `hasPermanentFaults`
-    /// records. A run in the dashboard keeps waiting, since the user may give another command.
+    /// - The scenario came with a script of its own: that script decides.
+    /// - The stored run stopped waiting (`hasPermanentFaults`): `newScript` decides. With
+    ///   `--do 'kill n3@2s'`, the time is 2 s, since no later command can restart n3.
+    /// - It kept waiting, as in the dashboard, where the user may give another command: nil.
     private func startOfPermanentFaults(whenReplaying newScript: Script) -> Instant? {
         if let ownScript = scenario.script { return ownScript.faultsPermanentAfter }
         return hasPermanentFaults ? newScript.faultsPermanentAfter : nil
@@ -72,8 +73,9 @@ extension Session {
     func recordedScript(endingAt end: Instant?, joinsNodes: Bool = true) -> Script? {
         var remaining = entries[...]
 
-        // A run without a time limit usually opens with an automatic broadcast. `ScriptWriter` adds
-        // that broadcast itself, and needs only its node, the `origin`, if that is not the default.
+        // A run without a time limit usually begins with an automatic broadcast, which is then the
+        // first entry. Drop that entry, because `ScriptWriter` adds the broadcast itself. Keep only
+        // its node, the `origin`, if that is not the default node.
         var origin: NodeID?
         if scenario.firstBroadcast != nil {
             // No script can repeat a run that lacks the broadcast, such as a run in a lesson.
@@ -157,6 +159,8 @@ extension Session {
     /// Without a version, `kill n3@2 end@20` may be taken for text that an earlier release has
     /// printed, and would run as in that release. The word is nil if that makes no difference.
     private var versionWordNeededWithEnd: String? {
+        // These are the words before the commands. Unless the run is endless, the version is the
+        // only such word.
         plannedRun.linePrefixWords(hasEnd: true, isEndless: false).first
     }
 }

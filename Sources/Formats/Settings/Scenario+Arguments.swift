@@ -46,8 +46,9 @@ extension Scenario {
         // Some rules bring their own defaults for batching and anti-entropy.
         guard broadcastProtocol.traits.tuning.hasOwnDefaults else { return defaults }
 
-        // The built-in rule of this name has the default parameters. A rule that is not built in,
-        // such as that of a protocol file, is taken as it is.
+        // This scenario's rule may have changed parameters, so take the unchanged rule of the same
+        // name. The rule of a *protocol file*, a user's own protocol, is not among the built-in
+        // rules, and is taken as it is.
         let builtInRule = DisseminationRule.all.first { $0.name == broadcastProtocol.rule.name }
         defaults.broadcastProtocol.switchRule(builtInRule ?? broadcastProtocol.rule)
 
@@ -55,8 +56,8 @@ extension Scenario {
         // too. A challenge keeps its own period.
         if challenge == nil { defaults.recovery = defaultRecovery }
 
-        // The rule of a protocol file may have brought `--legacy-copying` along. That flag is never
-        // a default, so it must show as a difference.
+        // The flag `--legacy-copying` is stored in the rule of a protocol file, so `switchRule` may
+        // have copied it into `defaults`. Clear it, or the flag would get no argument.
         defaults.hasLegacyCopying = false
         return defaults
     }
@@ -71,8 +72,8 @@ extension Scenario {
             names.formUnion(["dissemination", Setting.protocolFile.name, Setting.assignments.name])
         }
 
-        // A *leading* setting also sets others, as `--d 8` sets `--d-low`. If it gets an argument,
-        // those others need one too, or they would lose their own values.
+        // A *leading* setting also sets others: `--d 8` sets `--d-low` to 6. So in
+        // `--d 8 --d-low 5`, the second argument is needed, although 5 is the default.
         for setting in Setting.all {
             guard let leader = setting.leadingSettingName else { continue }
             if text(of: leader) != defaults.text(of: leader) { names.insert(setting.name) }

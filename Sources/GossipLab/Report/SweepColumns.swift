@@ -12,7 +12,8 @@ struct SweepColumn {
     let cells: [String]
     /// True if the column may be left out of a table that is too wide.
     fileprivate(set) var isOptional = false
-    /// The metric in the cells; nil if `shows(_:)` is not to recognize the column.
+    /// The metric in the cells, by which the column is found if the user chooses it as an axis, as
+    /// in `--x-axis messages`; nil for a column that never serves as an axis.
     fileprivate var metric: Metric?
 
     var width: Int {
@@ -44,7 +45,8 @@ struct SweepColumn {
 ///     grid      28.97 ± 2.39  445 ± 32  800 ± 32   807 ± 7     0/2     0/2
 ///
 /// Here, 3d and 3e are *challenges*, exercises with limits on messages and on the *stable* latency,
-/// which is estimated from the clients' reads.
+/// which is estimated from the clients' reads. The *true* latency is the time until all live nodes
+/// have a value.
 struct SweepColumns {
     private typealias Combination = SweepReport.Combination
 
@@ -129,8 +131,10 @@ struct SweepColumns {
 
     // MARK: Cost and latency
 
-    /// The columns for the chosen axes, y before x, and then the remaining standard columns. The
-    /// *axes* are the two quantities by which the user compares the rows, as in `--x-axis bytes`.
+    /// The columns for the cost and the latency, and for the metrics of a protocol file.
+    ///
+    /// The user may choose two *axes*, the quantities by which to compare the rows, as in
+    /// `--x-axis bytes`. Their columns then *lead*: they stand before the standard ones, y first.
     private var metricColumns: [SweepColumn] {
         let standard = costAndLatencyColumns + protocolFileColumns
         guard let axes = report.chosenAxes else { return standard }
@@ -139,12 +143,12 @@ struct SweepColumns {
             standard.first { $0.shows(axis) }
         }
 
-        // Both axes come first here. But in runs without clients, an axis that has a standard
-        // column, such as `messages`, stays where that column is.
+        // In runs without clients, an axis does not lead if it has a standard column, such as
+        // `messages`. That column stays in its place.
         var leadingAxes = [axes.y, axes.x]
         if !report.hasClients { leadingAxes.removeAll { standardColumn(for: $0) != nil } }
 
-        // A leading axis takes its standard column, or gets a new column, which is never left out.
+        // Move the standard column of each leading axis to the front, or make a column for it.
         var leading: [SweepColumn] = []
         for axis in leadingAxes {
             // An axis such as `--fanout` is not repeated if the option has a column already.

@@ -13,6 +13,9 @@ import Text
 ///     --scenario session.json       a stored session, which has a digest
 ///
 /// A *digest* is a hash of a run's events. It shows whether a repetition is exact.
+///
+/// A stored session may have stopped between two events of the same instant. Its file records that
+/// as a number of events, whereas `--do` can only give a time, as in `end@9s`.
 struct RunRequest {
     /// The scenario, with the commands of the session as its script.
     private(set) var scenario: Scenario
@@ -28,10 +31,10 @@ struct RunRequest {
     /// Reads the options. Throws a `ValidationError` about the first mistake.
     ///
     /// - Parameters:
-    ///   - replaysToLastEvent: True to replay a stored session up to its very last event, even if
-    ///     no text of `--do` can express that end.
-    ///   - isJob: True if the run is one job of a sweep. Commands that name a single message are
-    ///     then not checked against the run, because the sweep has done so with its first seed.
+    ///   - replaysToLastEvent: True to end a stored session after its recorded number of events.
+    ///   - isJob: True if the run is one of the many runs of a sweep. This skips the check that a
+    ///     command such as `drop message 17` names a message that is sent. The sweep has made that
+    ///     check with its first seed.
     init(
         _ sessionOptions: SessionOptions, _ options: ScenarioOptions,
         replaysToLastEvent: Bool = false,

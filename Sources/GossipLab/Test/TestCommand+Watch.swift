@@ -21,9 +21,8 @@ extension TestCommand {
 
     /// Runs the test, and again after each change to the program, until Ctrl-C.
     ///
-    /// Between changes, it shrinks the failure at a low priority. After a change it runs the
-    /// minimal run, then the failed seeds, and then the whole test. It stops at the first stage
-    /// whose failure counts, and ends each run as soon as the run cannot be valid.
+    /// After a change, it repeats the known failures. Only if they are fixed does it run the whole
+    /// test. Then it shrinks a failure, at a low priority, while it waits for the next change.
     func runWatchMode() throws {
         let plan = try plan
         let program = WatchedProgram(
@@ -146,12 +145,13 @@ extension TestCommand {
         if minimal != nil && repetition == nil {
             try StandardOutput.writeLine(Fact("minimal run", "valid now").line)
         }
-        // The old minimal run is outdated now. Step 3 keeps its repetition if that failure counts.
+        // The old minimal run is outdated. Step 3 stores the new one if its failure counts.
         minimal = nil
 
-        // 2. Repeat the failed seeds, unless the program is already proven wrong.
+        // 2. Repeat the failed seeds. If the program is already proven wrong, skip that, and keep
+        // their old outcomes.
         let isProvenWrong = repetition?.isProof ?? false
-        var seeds = RepeatedSeeds(outcomes: failures)  // Without a repetition, all stay failed.
+        var seeds = RepeatedSeeds(outcomes: failures)
         if !isProvenWrong { seeds = try repeatSeeds(of: failures) }
         if ProgressLine.isInterrupted { return }
         failures = seeds.outcomes.filter { $0.failure != nil }

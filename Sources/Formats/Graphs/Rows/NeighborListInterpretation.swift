@@ -19,11 +19,11 @@ struct NeighborListInterpretation {
     enum Evidence: Comparable {
         /// The rows are valid lists, and nothing more.
         case none
-        /// The rows fit, but an edge list fits as well.
+        /// The rows fit, but an edge list fits as well, and is preferred.
         case possible
-        /// An edge list would be a strange one.
+        /// An edge list would be a strange one. The rows are read as lists, with a warning.
         case likely
-        /// No warning is needed that the rows may be an edge list.
+        /// The rows are read as lists, without a warning.
         case conclusive
     }
 
@@ -66,9 +66,8 @@ struct NeighborListInterpretation {
         // 2. Next is the first layout with plausible nodes: each node has a list, or their names
         // are consecutive, such as `0` to `9`.
         //
-        // The plain layout is normally tried first. But in `0 2 1 2` and `1 1 2`, the second field
-        // counts the fields after it. In rows of unequal length, that is hardly chance, so the
-        // plain layout is then tried last.
+        // The plain layout is tried first, unless the rows differ in length and each has its
+        // degree, like `a 2 b c` and `b 1 c`. That is hardly chance, so it is then tried last.
         let hasDegrees =
             Self.haveUnequalLengths(lists) && !hasWeights && lists.withoutDegrees != nil
         let candidates = hasDegrees ? others + [plain] : [plain] + others
@@ -101,7 +100,8 @@ struct NeighborListInterpretation {
         if areAllPairs { best.evidence = .none }
         if best.evidence == .conclusive { return best }
 
-        // 2. The rows have only neighbours, for nodes that are numbered from 0 or from 1.
+        // 2. The rows have only neighbours. Put a node before each, counting from 0 or from 1.
+        // From 0, the rows `1 2`, `0`, `0` become `0 1 2`, `1 0`, `2 0`.
         for firstNumber in [0, 1] {
             // This is nil if some row does not begin with a number.
             guard let numbered = lists.numbered(from: firstNumber) else { break }

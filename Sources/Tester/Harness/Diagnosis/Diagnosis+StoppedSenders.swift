@@ -30,7 +30,8 @@ extension Diagnosis {
     /// Returns the nodes among `candidates` that stopped sending some type of message although
     /// clients kept sending updates; the earliest first.
     func stoppedSenders(among candidates: [String]) -> [StoppedSender] {
-        // In other workloads a correct node may stop, as a leader stops asking for votes.
+        // Only sets, counters and Kafka logs end with final reads. In the other workloads a correct
+        // node may stop sending, as a leader stops asking for votes.
         let isSetCounterOrKafkaLog = workload.hasFinalReads
         guard isSetCounterOrKafkaLog else { return [] }
 
@@ -54,8 +55,8 @@ extension Diagnosis {
                 continue
             }
 
-            // A node may run one sending loop per receiver. A single loop stops if it waits for a
-            // reply that never comes.
+            // The node still sends this type. But it may have a loop for each receiver, and the
+            // loop for one receiver may be stuck, waiting for a reply that never comes.
             for (receiver, messages) in Dictionary(grouping: requestsOfType, by: \.destination) {
                 guard let last = messages.last, isAwaitingReply(last),
                     let stopForOne = stop(of: messages, to: receiver, despite: updateTimes)
@@ -92,7 +93,8 @@ extension Diagnosis {
         guard latestUpdate - last.sentAt > toleratedSilence else { return nil }
 
         // In a Kafka log, only the updates of some keys may need a message. So there, the silence
-        // counts only if the messages were periodic.
+        // counts only if the messages were periodic. Of the three workloads that get here, the log
+        // is the only one that cannot repeat its final reads.
         let period = Self.period(of: pauses)
         let isSetOrCounter = workload.canRepeatFinalReads
         let isPeriodic = period != nil

@@ -11,12 +11,15 @@ import Synchronization
 /// there is one run per CPU. In real time, runs mostly sleep, so all run at once.
 ///
 /// Virtual time relies on *tracing* the nodes' system calls, which does not work for every program.
-/// The pool learns that from its runs:
+/// It can go wrong in two ways, and the pool remembers each for later runs:
 ///
-/// * Once a run has had to fall back to real time, later batches start all their runs at once
-///   (`hasFallenBack`). That alone does not stop the tracing.
-/// * If a traced run fails and tracing may be to blame, an untraced *rerun* replaces it. If the
-///   nodes get ready in that rerun, later runs start untraced (`reasonForRealTime`).
+/// * The clock cannot skip time, so the run *falls back*: it goes on in real time, and its result
+///   stands. Later batches then start all their runs at once (`hasFallenBack`).
+/// * Tracing makes the run fail, as when it denies an operation to a node. A *rerun* without
+///   tracing replaces the run. If the rerun gets going, later runs are not traced either.
+///
+/// `reasonForRealTime`, in the pool and in a plan, is only about the second case: it says what went
+/// wrong under tracing.
 ///
 /// A run that a busy machine has spoiled may get a rerun too, unless it is a *low-priority* run,
 /// whose nodes have a low scheduling priority. Such a run is discarded.
@@ -150,8 +153,8 @@ package final class TestPool: Sendable {
             return
         }
 
-        // If tracing is to blame, the rerun's plan gives the reason. Otherwise the machine was
-        // busy, and a low-priority run is discarded, not repeated.
+        // A rerun has one of two causes: tracing, which its plan then names, or a busy machine. In
+        // the second case, a low-priority run is discarded, not repeated.
         let isTracingBlamed = rerun.plan.reasonForRealTime != nil
         if plan.isLowPriority && !isTracingBlamed {
             shared.withLock { $0.wasBusy = true }
@@ -210,8 +213,8 @@ package final class TestPool: Sendable {
         let hasFallenBack = run.record.virtualTimeObstacle != nil
         if hasFallenBack { shared.withLock { $0.hasFallenBack = true } }
 
-        // A plan has a reason if tracing was blamed for an earlier failure. If the untraced nodes
-        // could start and continue, later runs skip the traced attempt.
+        // A plan with a reason ran untraced, because an earlier run failed under tracing. Stop
+        // tracing for good, unless this run was aborted even without tracing.
         let wasAborted = run.record.failure != nil
         if let reason = plan.reasonForRealTime, !wasAborted {
             shared.withLock { $0.reasonForRealTime = reason }

@@ -71,10 +71,12 @@ package struct TestShrinker: Sendable {
     /// Creates a shrinker for `record`; nil if that run has no failure to reproduce, or if its
     /// program is unknown. New runs are stored in the folder `store`.
     package init?(_ record: TestRecord, storingIn store: String, isLowPriority: Bool = false) {
-        // A run that Maelstrom calls valid is shrunk if it has a *defect*: a proven mistake. New
-        // runs are then judged as with `--must-pass`, and the kind of failure is the tester's own
-        // `objection`, such as `not passed (deadlock)`. A valid run that is only too slow or too
-        // costly is not shrunk, because those limits do not apply to smaller runs.
+        // The failure to reproduce depends on the verdict:
+        //
+        // - Not valid: the first kind of failure, such as `a wrong sum`.
+        // - Valid, but with a *defect*, a proven mistake: the tester's `objection` to it, such as
+        //   `not passed (deadlock)`. `mustPass`, below, makes new runs fail for such a defect.
+        // - Valid, but too slow or too costly: none, since those limits do not fit smaller runs.
         let isValid = record.exitStatus == 0
         let isValidWithDefect = isValid && record.defect != nil
         let failureKind = isValidWithDefect ? record.objection?.failure : record.failureKinds.first
@@ -105,7 +107,10 @@ package struct TestShrinker: Sendable {
     package mutating func addStress() { plan.isStressed = true }
 
     /// Returns the minimal run; nil if no new run failed. If the search is stopped, returns the
-    /// best run so far. Throws if only the recorded run fails, and a correct node would too.
+    /// best run so far.
+    ///
+    /// Throws if no new run failed and the recorded run proves nothing, because correct nodes would
+    /// fail it too.
     package func shrink(while shouldContinue: @escaping @Sendable () -> Bool) throws
         -> MinimalRun?
     {
@@ -170,7 +175,8 @@ package struct TestShrinker: Sendable {
         var latestFailure: TestPool.Outcome?
 
         for round in 0..<Self.maxRounds where isInTime() {
-            // A rare failure needs more seeds, so try further rounds while the run is still long.
+            // Later rounds bring new seeds, for a rare failure. They are skipped once the run is
+            // short enough to read.
             guard round == 0 || isLong(smallest) else { continue }
 
             // `shrunk` offers lists of candidates, and goes on from the one that is returned.
@@ -244,8 +250,8 @@ package struct TestShrinker: Sendable {
         return failuresByCandidate
     }
 
-    /// Returns the number of seeds to try for a candidate: 9 for a short run, and otherwise 3. A
-    /// run that ends with reads after the recovery period never counts as short.
+    /// Returns the number of seeds to try for a candidate: 9 if its run is short and has no final
+    /// reads (the last reads, after the recovery period), and otherwise 3.
     private static func seedCount(for scenario: Scenario) -> Int {
         let length = (scenario.workload.timeLimit ?? .zero) + scenario.recovery
         let maxShortLength = TimeSpan.seconds(12)

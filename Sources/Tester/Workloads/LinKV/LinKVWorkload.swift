@@ -82,8 +82,14 @@ package struct LinKVWorkload: MaelstromWorkload {
 /// Each *group*, of two clients per node, shares a key, and moves to a fresh key after
 /// `maxProcessesPerKey` processes have used it.
 ///
-/// As in a recorded Maelstrom run, each node's first client reads; the others write or cas. With 3
-/// nodes and 12 clients, the groups are clients 0 to 5 and 6 to 11, and only clients 0 to 2 read.
+/// As in a recorded Maelstrom run, only the first client of each node reads; all others write or
+/// cas. So only the first group has readers. With 3 nodes and 12 clients:
+///
+///                n0  n1  n2
+///     group 0     0   1   2    read
+///                 3   4   5    write or cas
+///     group 1     6   7   8    write or cas
+///                 9  10  11    write or cas
 private struct LinKVClients: WorkloadClients {
     /// The number of clients that a group has at each node.
     static let clientsPerNode = 2
