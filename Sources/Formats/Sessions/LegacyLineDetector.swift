@@ -16,11 +16,7 @@ import Engine
 ///     kill n3@2s end@9s     typed, because the times have units
 ///     kill n3@2             typed, because it has no `end`
 ///
-/// The order of options is not compared. These lines count as typed too:
-///
-/// - A line with a name in place of an option, such as `heap` for `--topology heap`.
-/// - A line that a report only copied from the user's input.
-/// - The line of a sweep or a race, which are series of runs.
+/// The order of options is not compared.
 struct LegacyLineDetector {
     /// A command of the session, with the text that would be printed for it.
     private struct PrintedCommand {
@@ -52,8 +48,8 @@ struct LegacyLineDetector {
         guard session.end != nil, hasPrintedValues, hasPrintedCommands else { return nil }
 
         return candidates.first { release in
-            // With the candidates 0.6.0 and 0.9.0, a line of 0.9.0 needs the mark `engine=4`.
-            // Without the mark, it would pass for a line of 0.6.0, which ran differently.
+            // A mark tells a later candidate from the oldest. With the candidates 0.6.0 and 0.9.0,
+            // `kill n3@2 end@9` is taken for 0.6.0, and `engine=4 kill n3@2 end@9` for 0.9.0.
             let needsEngineMark = candidates.contains { $0 < release }
             return hasLayout(of: release, needsEngineMark: needsEngineMark)
                 && neededWords(for: release).allSatisfy(release.couldPrint)
@@ -84,8 +80,7 @@ struct LegacyLineDetector {
             return mayBeShort && !needsEngineMark && !line.isEndless
         }
 
-        // A line that 0.7.0 printed with `engine=4` cannot be told from the same line of a later
-        // release. So only releases from 0.8.0 on are considered here.
+        // A line with `engine=4` is never taken for 0.7.0, because later releases printed the same.
         guard engine.number == 4, release >= ReleaseNumber(0, 8) else { return false }
 
         // Layout 2 or layout 3.

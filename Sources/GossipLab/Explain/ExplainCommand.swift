@@ -126,6 +126,7 @@ struct ExplainCommand: ParsableCommand {
         if isNumberOrSettingName { return false }
         if word.hasSuffix("/log.ndjson") { return true }
 
+        // `logPath` appends `/log.ndjson` only if that file exists.
         let isFolderWithLog = RunStore.logPath(in: word) != word
         return isFolderWithLog
     }
@@ -282,8 +283,8 @@ extension ExplainCommand {
 // MARK: - A test of real nodes
 
 extension ExplainCommand {
-    /// Returns the scenario with which a test of real nodes is explained. An `Explanation` needs a
-    /// protocol, but that of real nodes is not known, so plain anti-entropy stands in for it.
+    /// Returns the scenario with which `ExplainCommand+StoredRun` explains a test of real nodes. An
+    /// `Explanation` needs a protocol, but theirs is not known, so plain anti-entropy stands in.
     static func standInScenario(for plan: TestPlan) -> Scenario {
         var scenario = plan.scenario
         scenario.broadcastProtocol.rule = .antiEntropyOnly

@@ -39,7 +39,8 @@ struct LastReads {
 
     // MARK: Recording
 
-    /// Adds an event of the run. If the event completes a read, `message` is the node's reply.
+    /// Adds an event of the test whose plan is `run`. If the event completes a read, `message` is
+    /// the node's reply.
     mutating func record(_ entry: TimedEvent, _ message: ClientMessage?, in run: TestPlan) {
         switch entry.event {
         case .invoked(let operation) where operation.action == .read:

@@ -53,8 +53,8 @@ struct RunLine {
     /// The program that made the run.
     let origin: Provenance
     let scenario: Scenario
-    /// The scenario with the commands that its cluster got while it ran, in a line of `run --do`;
-    /// nil for any other line.
+    /// The scenario and the user's timed commands, as in `run --do 'kill n3@2 end@9'`; nil unless
+    /// the line has the member `commands`.
     let session: Session?
     private(set) var outcome: RunOutcome
     /// Metrics that the line lacks, but that follow from its message counts, by names such as
@@ -79,8 +79,10 @@ struct RunLine {
         let json = try Self.reportOfSingleRun(in: text)
         origin = try Self.origin(in: json)
 
-        // A *partial* run was stopped before its regular end. It is usable if it is a session, or
-        // if its script of commands has ended it. Any other partial run was interrupted.
+        // A *partial* run was stopped before its regular end. It is usable in two cases:
+        // - It is a session, which records its own end.
+        // - Its scenario has a *script* of timed commands, whose `end@9` stopped it, as in a sweep.
+        // Any other partial run was interrupted.
         let isSession = json.value(at: "commands") != nil
         let isPartial = json.value(at: "partial") != nil
         let wasEndedByScript = json.value(at: RunReport.earlyEndKey) != nil

@@ -18,15 +18,16 @@ import Text
 /// Otherwise the answer is the two ends of the *Pareto front*, the combinations that no other beats
 /// in both latency and cost. Each line is a `Fact`: a name, and a text beside it.
 extension SweepReport {
-    /// Returns the answer, in lines of about `columns` characters.
+    /// Returns the answer, in lines of about `columns` characters. For example:
     ///
-    /// Without challenges, it is the ends of the Pareto front. With challenges, it is the winner of
-    /// each, and the command that repeats the last winner's runs.
+    ///     no challenges                                   the ends of the Pareto front
+    ///     3d and 3e                                       the winner of each challenge
+    ///     3b, or runs that are too short to be judged     the ends, and then the winners
+    ///
+    /// The winners are followed by the command that repeats the last winner's runs.
     func answerLines(_ names: CombinationNames, columns: Int) -> [String] {
         guard !challenges.isEmpty else { return paretoExtremeFacts(names).map(\.line) }
 
-        // The winners are the whole answer only if the limits of 3d and 3e apply, and decide
-        // something. Otherwise, as with `--challenge 3b`, the ends of the front come first.
         var lines: [String] = []
         let areWinnersWholeAnswer = doChallengeLimitsApply && !areChallengesUndecided
         if !areWinnersWholeAnswer { lines = paretoExtremeFacts(names).map(\.line) }

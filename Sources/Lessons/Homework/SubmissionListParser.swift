@@ -142,8 +142,9 @@ struct SubmissionListParser {
             return
         }
 
-        // Any text before a solution is taken for its student. But if a heading such as `Ada`
-        // awaits the solution, the text must look like a name, and not like a sentence.
+        // The text before a solution names a new owner. Below a heading that awaits its solution,
+        // the text must also look like a name. So below `Ada`, `Bob: link n0 n6` counts for Bob,
+        // but `here is mine: link n0 n6` counts for Ada.
         let name = nameBeside(matches)
         let isBelowHeading = isSolutionAwaited && owner?.kind == .heading
         let namesNewOwner = isBelowHeading ? name.mayBeStudentName : !name.isEmpty
@@ -313,9 +314,10 @@ struct SubmissionListParser {
 
     /// Reads a line that is no solution, but may have moves among its words: `I added link n0 n6`.
     ///
-    /// A line that mentions a move, the program or a node (`n6`) becomes the owner's text in place
-    /// of a solution. If the owner has moves already, the line is dropped, with a warning if the
-    /// line has moves too.
+    /// If the line mentions a move, the program or a node (`n6`), it is kept as the owner's
+    /// `textInsteadOfSolution`. Should the owner end without a solution, `replaceOwner` takes the
+    /// moves from that text. An owner who has moves already keeps them, and later moves only cause
+    /// a warning.
     private mutating func readSentence(_ line: Line) {
         guard let owner else { return }
 
@@ -351,8 +353,8 @@ struct SubmissionListParser {
 
     private mutating func endOwner() { replaceOwner(with: nil) }
 
-    /// Makes `next` the owner. If the previous owner has no solution, adds a row for that student,
-    /// with the moves in the student's text if it has any: `I added link n0 n6`.
+    /// Makes `next` the owner. A previous owner without a solution still gets a row. If that
+    /// student wrote a sentence such as `I added link n0 n6`, its moves become the row's solution.
     private mutating func replaceOwner(with next: Owner?) {
         let previous = owner
         owner = next

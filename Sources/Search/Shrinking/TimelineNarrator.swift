@@ -58,9 +58,8 @@ struct TimelineNarrator: Sendable {
                 successfulOperations.insert(operation.number)
                 outcomes[operation.number] = step.body?.replySummary ?? "ok"
             case .failed(let operation, _):
-                // The summary is the error, such as `error 20`. The fallback `ok` is wrong for a
-                // failure, but rarely shows: steps lack a body in a simulated run, whose timeline
-                // is normally about a lost value, and so tells no outcomes.
+                // The summary is the error, such as `error 20`. A step without a body, as in a
+                // simulated run, gets `ok` even though its operation failed.
                 outcomes[operation.number] = step.body?.replySummary ?? "ok"
             case .timedOut(let operation): outcomes[operation.number] = "no answer"
             default: break

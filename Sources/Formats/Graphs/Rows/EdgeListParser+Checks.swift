@@ -4,9 +4,8 @@
 /// cases are errors, and doubtful ones get a warning. `row[i]` is field i, or empty if the row is
 /// shorter. A *neighbour list* is another format, with a node and all its neighbours in one row.
 ///
-/// `refuseOtherTables` and `checkLinkRows` run only if the user has not named the format, and after
-/// `RowFileParser` has found too little evidence for neighbour lists. A field `looksLikeNumber` if
-/// it begins like one: `5` and `8ms`, but also `2-3`.
+/// `refuseOtherTables` and `checkLinkRows` run only if the user has not named the format. A field
+/// `looksLikeNumber` if it begins like one: `5` and `8ms`, but also `2-3`.
 extension EdgeListParser {
     /// The number of rows on which a warning about the format is based.
     private static var sampleRowCount: Int { 1_000 }
@@ -54,8 +53,8 @@ extension EdgeListParser {
         }
     }
 
-    /// True if the rows seem to be lists, although the parsers of lists did not accept them. Either
-    /// most rows, or the last ten, begin like `a: b` or `- a`, or all rows begin like `[0, 1]`.
+    /// True if the rows look like malformed lists rather than links. Either most rows, or the last
+    /// ten, begin like `a: b` or `- a`, or all rows begin like `[0, 1]`.
     private var areBrokenLists: Bool {
         2 * rows.count(where: Self.beginsLikeList) > rows.count
             || rows.suffix(10).allSatisfy(Self.beginsLikeList)
@@ -122,12 +121,12 @@ extension EdgeListParser {
     }
 
     /// Throws if the rows have only digits, and their `widths`, the numbers of their fields, vary
-    /// more than an optional weight explains. Such rows suggest neighbour lists, but these would
-    /// have been accepted earlier if they *agreed*, by listing each link at both of its ends.
+    /// more than an optional weight explains. They may be neighbour lists that do not *agree*:
+    /// some link is listed at only one of its ends.
     private func refuseRaggedNumbers(widths: Set<Int>) throws(GraphFileError) {
-        // `0 1`, `5 2 7` and `9`
+        // The rows `9`, `0 1` and `5 2 7` have the widths 1, 2 and 3.
         let variesDownToOneField = widths.count > 2 && widths.contains(1)
-        // `0 1` and `1 2 3 4`
+        // The rows `0 1` and `1 2 3 4` have the widths 2 and 4. A link with a weight has only 3.
         let variesBeyondWeight = widths.count > 1 && widths.contains { $0 > 3 }
         guard variesDownToOneField || variesBeyondWeight, rows.allSatisfy(Self.hasOnlyDigits)
         else { return }

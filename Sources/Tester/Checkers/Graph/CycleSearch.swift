@@ -92,15 +92,16 @@ struct CycleSearch {
 
     // MARK: The forms
 
-    /// Searches for cycles of all forms. As a rule, a component counts only for its most severe
-    /// form with anti-dependencies and its most severe form without.
+    /// Searches for cycles of all forms. They make two families: G0 and G1c, and the three forms
+    /// with anti-dependencies. A component counts for its most severe form in each family. So a
+    /// component with G0, G-single and G2 cycles is reported for G0 and G-single.
     ///
     /// `selfLoops` are the edges from a transaction to itself, where it read its own later write.
     private mutating func findAll(selfLoops: [Edge]) {
         let componentsWithG0 = findG0()
 
-        // With registers and the default `KeyOrder`, an overwrite is known only if the transaction
-        // read the value first. So each G0 cycle is a G1c cycle too, and both are reported.
+        // Registers are an exception: both G0 and G1c are reported. By default, an overwrite of a
+        // register is known only if the transaction read it first, so a G0 cycle is G1c as well.
         let g1cComponents = graph.components(kinds(for: .g1c))
         findG1c(g1cComponents, skipping: hasRegisters ? [] : componentsWithG0)
         recordReadsOfOwnLaterWrites(selfLoops)
@@ -147,7 +148,8 @@ struct CycleSearch {
     ///
     ///     A -rw→ B -ww→ D -ww→ B -rw→ C -ww→ A
     ///
-    /// So G-nonadjacent and G2 count as certain only in a graph without G0 and G1c cycles.
+    /// A form `isCertain` if the components alone prove it, so that it needs no example. Because of
+    /// detours, G-nonadjacent and G2 are certain only in a graph without G0 and G1c cycles.
     private mutating func findAntiDependencyCycles(_ g1cComponents: Components) {
         let nonadjacent = graph.nonadjacentComponents(ordering.kinds)
         let candidates = edges(.readWrite) { nonadjacent.hasCycleThrough($0) }
@@ -184,9 +186,9 @@ struct CycleSearch {
             return GSingleOutcome(exists: hasFinding(of: .gSingle), componentsWithExample: [])
         }
 
-        // The search ran out of budget. Find the edges that do lie on such cycles: those with a
-        // path back that has no other anti-dependency. `g1cComponents` gives the topological order
-        // for that test. Then search again, from those edges only.
+        // The search ran out of budget. A test without a budget finds the `starts` that do lie on
+        // G-single cycles, by visiting `g1cComponents` in topological order. Search again, from
+        // those edges only.
         let certainStarts = graph.antiDependenciesOnCycles(
             among: starts, kinds: kinds(for: .gSingle), order: g1cComponents)
         return GSingleOutcome(

@@ -23,9 +23,13 @@ package protocol MaelstromWorkload: Sendable {
     var operationNames: Set<String> { get }
     /// The names that the steps of a transaction may have in a history, such as `r` and `w`.
     var transactionStepNames: Set<String> { get }
-    /// The kinds of requests from which the simulation draws uniformly: `read`, `broadcast` for a
-    /// request that adds the next of the values 0, 1, 2 …, and `call` for any other request, with
-    /// the range of its random argument. If the clients choose their own requests, one is enough.
+    /// The list from which the kind of each request is drawn at random. The kinds are:
+    ///
+    /// - `.read`, which asks for what a node holds;
+    /// - `.broadcast`, which adds the next of the values 0, 1, 2 …;
+    /// - `.call(0...4)`, any other request, here with a random argument from 0 to 4.
+    ///
+    /// With `[.read, .read, .call(0...4)]`, two thirds of the requests are reads.
     var requestKinds: [RequestKind] { get }
     /// The types of operations that change nothing, for which a time-out counts as a failure.
     var readOnlyTypes: Set<String> { get }
