@@ -19,18 +19,6 @@ import Files
 /// A round trip costs more than most handlers, so events go to Python in *batches*, before the
 /// simulation asks for them. If a batch takes a node from v1 through v2 to v3 while the simulation
 /// is still at v1, the slot has version v3, and two results wait in its `resultsAhead`.
-///
-/// - `result` sends the event that is due. It takes along the *expected* events: the next events of
-///   nodes, as far as the simulation has announced them with `expect`.
-/// - `prefetch` sends a *sequence*: the simulation's next events in order. Python stops early after
-///   an event that makes that order uncertain, as by setting a timer that fires before the rest.
-///
-/// ## Lagging behind
-///
-/// If a rewound run repeats an event, its result may still be in a cache (`RecentResults`). Python
-/// then does not see the event, and `skip` notes it. After two skipped events from v1 on, the slot
-/// has version v3, but the Python object is still at v1. `lagBytes` records that gap, and `prepare`
-/// closes it when the object is needed again.
 struct LiveNodes {
     /// The outcome of a request. A batch that fails midway has both a reply and a failure.
     struct Answer {
@@ -45,7 +33,8 @@ struct LiveNodes {
     private struct SlotState {
         /// The version that the node has once it has caught up on `lagBytes`.
         var version = LiveNodes.initialVersion
-        /// The number of bytes at the end of the history whose events Python has yet to run.
+        /// The size of the events at the end of the history that Python has yet to run, because
+        /// the simulation knew their results already. `skip` adds to it, and `prepare` catches up.
         var lagBytes = 0
         /// The results that are ahead of the simulation, as a stack: the next one is at the end.
         var resultsAhead: [WaitingResult] = []
@@ -72,7 +61,7 @@ struct LiveNodes {
     private var slots: [SlotState] = []
     /// The requests that get no reply. They are sent in front of the next request that gets one.
     private var unsentRequests: [UInt8] = []
-    /// The events that join the next batch.
+    /// The events that the simulation has announced with `expect`. They join the next batch.
     private var expectedEvents: [SlotEvent] = []
     /// The failure that has ended the process, and the version to which its event would have led.
     /// The event may have run ahead, so the failure is thrown only when the simulation reaches it.
@@ -97,8 +86,11 @@ struct LiveNodes {
 
     // MARK: Events
 
-    /// Returns the result of an event, which may be waiting already. Returns nil if the failure of
-    /// another event has ended the process. Throws if this event has failed.
+    /// Returns the result of the event that is due. Unless the result is waiting already, sends the
+    /// event to Python, in one batch with the `expectedEvents`.
+    ///
+    /// Throws if this event has failed. Returns nil if the failure of another event has ended the
+    /// process; the caller then gives the node a new slot, and tries again.
     mutating func result(of transition: Transition, at node: NodeContext, in slot: Int)
         throws(ProtocolFailure) -> EventResult?
     {
@@ -128,8 +120,11 @@ struct LiveNodes {
         expectedEvents.append(SlotEvent(slot: slot, transition: transition))
     }
 
-    /// Runs a sequence of events ahead of the simulation: `events[i]` in the slot `slotNumbers[i]`.
-    /// Returns the number of events that have run.
+    /// Runs a *sequence*, the simulation's next events in order, ahead of the simulation:
+    /// `events[i]` in the slot `slotNumbers[i]`. Returns the number of events that have run.
+    ///
+    /// Python stops early after an event that makes the order uncertain, as by setting a timer that
+    /// fires before the remaining events.
     mutating func prefetch(_ events: [ExpectedEvent], in slotNumbers: [Int]) -> Int {
         guard isRunning else { return 0 }
 
@@ -149,9 +144,12 @@ struct LiveNodes {
         return batch.isEmpty ? 0 : run(batch, isSequence: true)
     }
 
-    /// Notes an event whose result the simulation knows already, so that `prepare` can run it
-    /// later. A node that is new, or whose slot has another version, needs no note: `prepare` will
-    /// rebuild it from its checkpoint.
+    /// Notes an event that Python need not run now, because a rewound run has found its result in a
+    /// cache. After two skipped events from v1 on, the slot has version v3, but the Python object
+    /// stays at v1 until `prepare` catches up.
+    ///
+    /// A node that is new, or whose slot has another version, needs no note: `prepare` will rebuild
+    /// it from its checkpoint.
     mutating func skip(_ transition: Transition, in slot: Int) {
         let isNewNode = transition.versionBefore == Self.initialVersion
         guard slot < slots.count, !isNewNode else { return }

@@ -7,8 +7,8 @@ package import Engine
 /// Both directions need the *scenario*, the set of all settings, that is in force at that moment,
 /// because the text of a change names only some settings, and leaves the others as they are.
 ///
-/// A *change* (`LiveChange`) replaces a whole group of settings: it carries the loss too, even if
-/// only the latency is new. An `overlay` is a topology.
+/// A *change* (`LiveChange`) replaces a whole *group* of settings. The text `latency 50ms` gives a
+/// change of the group "network", with the new latency, and with the scenario's loss as it was.
 extension LiveCommand {
     private typealias SettingWithValue = (setting: Setting, value: SettingValue)
 
@@ -46,8 +46,8 @@ extension LiveCommand {
 
     /// Returns the text of a change, such as `latency 50ms`.
     ///
-    /// The text need not name the change's whole group of settings. It names the first of these
-    /// choices that is read back as the same change:
+    /// The text should be short, but must be read back as the same change. These choices of
+    /// settings are tried in order:
     ///
     /// 1. The settings that the user typed.
     /// 2. `gossip-mode` alone, if it is the first setting that differs from `scenario`. A command
@@ -58,7 +58,7 @@ extension LiveCommand {
     private static func line(
         of change: LiveChange, over scenario: Scenario, naming typedSettings: [String]
     ) -> String {
-        // The text of a topology is a name such as `heap`, or an edit such as `link n0 n5`.
+        // An overlay is a topology. Its text is a name such as `heap`, or an edit: `link n0 n5`.
         if let overlay = change.overlay { return scenario.commandText(changingTo: overlay) }
 
         let group = change.settings

@@ -108,8 +108,9 @@ extension Explanation {
         // Commands may have changed the topology between the start of the run and the broadcast.
         let scenario = journey.scenarioAtBroadcast ?? scenario
 
-        // The topology is blamed only if the value spreads no further. `disconnection` is nil if
-        // the topology is connected, or if the protocol does not send along its links.
+        // The topology is blamed only if the value spreads no further, and the protocol sends along
+        // links that do not connect all nodes. `unreachableNodesWarning` then has a text such as
+        // "… has 2 parts that are not connected".
         guard journey.state.hasStopped, let disconnection = scenario.unreachableNodesWarning,
             let origin = journey.learnings.first?.node
         else { return causesInState(of: absences) }
@@ -132,7 +133,8 @@ extension Explanation {
         case .complete: return []
         case .unknown: return observedDrops(before: absences)
         // The state `.lost` means that nobody will send the value again. Its payload is the fault
-        // to blame: a cut link, a message that the network lost, or a node that was down.
+        // to blame: `.cut` for a cut link, `.lost` for a message that the network lost, and `.down`
+        // for a node that was down. `heldCount` is the number of nodes that have the value now.
         case .lost where journey.heldCount == 0: return ["Every node that had it has crashed"]
         case .lost(.cut):
             return ["A cut stopped it\(cutText(for: absences))\(lackOfRepair)"]
@@ -165,8 +167,8 @@ extension Explanation {
         let drops = absences.flatMap(\.mishaps).filter { $0.reason == .cut }
         guard let drop = drops.earliest else { return "" }
 
-        // With `.fromAll`, `cut.node` is the end of the link that was cut off from all other nodes.
-        // If there is no such node, the clause names the link instead.
+        // If one end of the link was cut off from all other nodes, the text is about that node:
+        // "n24 was cut off …". Otherwise `cut.node` is nil, and the text is "n1>n2 was cut …".
         let cutsOfLink = journey.faults.blockedPeriods(
             from: drop.carrier.source, to: drop.carrier.destination, isolation: .fromAll)
         guard let cut = cutsOfLink.last(where: { $0.period.start <= drop.at }) else { return "" }

@@ -75,23 +75,22 @@ struct StoredRunMatcher {
         return combinationIndices[corrected]
     }
 
-    /// Returns `stored`, the scenario of `run`, with the legacy flags that the plan would give it,
-    /// and notes in `plan` that the file needed such a correction. There are two cases:
+    /// Returns `stored`, the scenario of `run`, with the legacy flags that the plan would give it.
+    /// There are two cases:
     ///
-    /// - A flag has no effect on the run, like `--legacy-memberlist` without a failure detector.
-    ///   Some releases stored it anyway. The flag is cleared, and the run behaves the same.
-    /// - An old release began the sweep with a flawed model. The run's release had corrected the
-    ///   flaw, but had no flag for it yet, and so continued the sweep without the model. The flag
-    ///   is set, although the run would behave differently with it.
+    /// - A flag is cleared if it has no effect on the run, like `--legacy-memberlist` without a
+    ///   failure detector. Some releases stored it anyway.
+    /// - A flag is set if the run's release did not have it yet. For example, a sweep from 0.8 is
+    ///   planned with `--legacy-copying`. If 0.9 has continued that sweep, its runs have neither
+    ///   the flag nor the old behaviour. They are accepted, and the user gets a warning.
     private mutating func correctLegacyFlags(of stored: Scenario, in run: RunLine) -> Scenario {
         let (corrected, behavesDifferently) = plan.legacyModels.counterpart(
             of: stored, by: run.origin.release)
 
-        // A report finds missing runs by the number of combinations. It cannot do that if stored
-        // runs have other flags than the combinations, so the plan must know.
+        // Record that the file has runs with other flags than the plan's combinations.
         plan.hasRunsInLegacyForm = true
 
-        // In the second case, a warning names the version that has continued the sweep.
+        // The second case: keep the version for the warning.
         if behavesDifferently { plan.versionWithoutLegacyModels = run.origin.version }
         return corrected
     }

@@ -25,12 +25,12 @@ struct SweepWork {
     let jobForRun: @Sendable (Int) -> SweepJob
     /// `origins[i]` is the version of the program that has made, or will make, run i of `sweep`.
     private let origins: [Provenance]
-    /// True if the user must be warned that this command's *criteria*, its goals and the chart's
-    /// axes, differ from those of some stored runs. That matters only if `gossip-lab report` will
-    /// give the answer, because it takes the criteria from the stored runs.
+    /// True if this command is a shard or lists jobs, and some stored run has other *criteria*:
+    /// other goals, or other axes of the chart. The user is then warned, because
+    /// `gossip-lab report` will take the criteria from the stored runs.
     private let hasOtherCriteria: Bool
-    /// The path of `--output` if that file is the source of the plan's legacy models; nil if there
-    /// are no such models, or if the files of `--skip` have brought some.
+    /// The file that the warning on legacy models names: that of `--output`. Nil if the plan has no
+    /// legacy models, or if the warning names the files of `--skip` instead.
     private let outputPathWithModels: String?
 
     /// Opens the files that `command` names, and finds their runs of `typedPlan`, the plan of the
@@ -65,7 +65,8 @@ struct SweepWork {
         let storedRuns = zip(planIndices, runs).map { planIndex, run -> StoredRun? in
             if let inOutput = file?.storedRuns[planIndex] { return inOutput }
 
-            // The plan runs every combination of options with one seed before it takes the next.
+            // The plan begins with the first run of each combination. `SkippedRuns` has a stricter
+            // rule for these runs.
             let hasFirstSeed = planIndex < plan.combinations.count
             return skippedRuns.result(of: run, hasFirstSeed: hasFirstSeed)
         }

@@ -21,19 +21,17 @@ extension TestRecord {
 ///     …
 ///     seed         7
 ///
-/// Each labelled line is a `Fact`. `verdict` has the findings of the *checker*, which sees only the
-/// clients' operations. `judgement` puts them into words, and adds what the nodes' messages show.
+/// Each labelled line is a `Fact`, and the text after `VALID` or `INVALID` is the *reason*.
+/// `verdict` has the findings of the *checker*, which sees only the clients' operations.
+/// `judgement` puts them into words, and adds the *mistakes* that the nodes have made.
 ///
-/// - An *anomaly* is a violation that the checker has found, such as a lost value.
-/// - An *observation* is something that was seen in the run, such as requests without a reply.
-/// - A *mistake* is an error of the nodes. It is either proven, or a *hypothesis* that a rule has
-///   inferred.
-/// - A *missed limit* is the hypothesis on why correct nodes are too slow or too costly for their
-///   *challenge*, an exercise such as 3d.
+/// The report gives facts before guesses. A mistake that was seen directly, such as a malformed
+/// reply, may stand at the top. A *hypothesis*, a mistake that a rule has inferred, is usually
+/// *postponed*:
 ///
-/// The *reason* is the text after `VALID` or `INVALID`. The *main mistake* is the mistake that the
-/// verdict is about. If it is proven, it is in the `headline`. A hypothesis is usually *postponed*,
-/// so that the facts come first: it is printed as the `cause`, after the observations.
+///     INVALID      the checker's finding, such as lost values
+///     observed     what was seen in the run, such as requests without a reply
+///     cause        the hypothesis, such as a node that never retries
 private struct ResultText {
     private static let maxOtherMistakes = 3
     private static let maxListedNodes = 5
@@ -73,8 +71,8 @@ private struct ResultText {
     /// False if the run is invalid, or has no verdict.
     private var isValid: Bool { judgement.isValid ?? false }
 
-    /// The judgement's cause, or else the first mistake that the reason states; nil if there is
-    /// neither.
+    /// The mistake that the verdict is about: the judgement's cause, or else the first mistake that
+    /// the reason states; nil if there is neither.
     private var mainMistake: Mistake? {
         judgement.cause ?? judgement.mistakes.first(where: isInReason)
     }
@@ -124,8 +122,8 @@ private struct ResultText {
 
     /// The whole headline if the main mistake is postponed.
     ///
-    /// The reason of an invalid run would state the hypothesis too early, so the checker's finding
-    /// takes its place. Any run without such a finding, and any valid run, keeps its reason.
+    /// The reason of an invalid run may state the hypothesis, which is to come later. So the
+    /// checker's finding, if there is one, is printed in place of the reason.
     private var verdictLinesBeforeHypothesis: [String] {
         guard !isValid, let finding = judgement.checkerFinding else { return verdictLines }
         return Fact(judgement.verdictWord, finding).lines()
@@ -138,7 +136,8 @@ private struct ResultText {
 
     // MARK: Evidence and causes
 
-    /// The counterexample of the worst anomaly, and the rule that it breaks.
+    /// The counterexample of the worst anomaly, and the rule that it breaks. An *anomaly* is a
+    /// violation that the checker has found, such as a lost value.
     private var counterexample: [String] {
         // The observations explain lost values better than the clients' history does.
         if run.observations.contains(where: { $0.kind == .missingValues }) { return [] }
@@ -166,6 +165,9 @@ private struct ResultText {
     }
 
     /// The main mistake with its evidence and advice, if the headline has left it out.
+    ///
+    /// A *missed limit* is a hypothesis on why correct nodes are too slow or too costly for their
+    /// *challenge*, an exercise such as 3d.
     private var postponedCause: [String] {
         guard let mistake = mainMistake, isPostponed(mistake) else { return [] }
         guard mistake.kind.isMissedLimit else {

@@ -70,7 +70,7 @@ struct RowFileParser {
     /// 2. A table that is evidently a matrix.
     /// 3. A table of links or of neighbour lists, perhaps with a table of nodes.
     private mutating func read() throws(GraphFileError) -> GraphFormat {
-        // Keyed lines that may be lists or links. Step 1 leaves them for step 3 to decide.
+        // Step 1 sets this for a line such as 'a -> b c', so that step 3 decides what 'c' is.
         var undecidedLists: NeighborListInterpretation?
 
         // 1. Keyed lines. They may also be the rows of a matrix, with labels: 'a: 0 1 1'.
@@ -151,9 +151,14 @@ struct RowFileParser {
         }
     }
 
-    /// Reads the rows as an edge list, unless the evidence is for `lists` or for a matrix. If that
-    /// evidence is not conclusive and no format is given, a warning names both formats. `lists` are
-    /// the same rows read as neighbour lists; nil if that is ruled out.
+    /// Reads the rows as neighbour lists, a matrix or an edge list, and returns the format. `lists`
+    /// are the same rows read as neighbour lists; nil if that is ruled out. Unless the format is
+    /// given, their evidence decides:
+    ///
+    ///     conclusive    lists
+    ///     likely        lists, with a warning
+    ///     possible      a matrix or an edge list; lists if the rows are no valid edge list
+    ///     none          a matrix or an edge list
     private mutating func readLinks(
         _ rows: [TableRow], or lists: NeighborListInterpretation?
     ) throws(GraphFileError) -> GraphFormat {
@@ -261,15 +266,20 @@ struct RowFileParser {
     }
 
     /// Adds rows such as `a -> b, 5` as links with weights, and returns true, unless the numbers
-    /// are better taken for neighbours.
+    /// are better taken for neighbours. With a slash for a line break:
+    ///
+    ///     a -> b, 5 / b -> c, 7                  weights
+    ///     0 -> 1, 2 / 0 -> 2, 1                  weights, because node 0 would have two lists
+    ///     0 -> 1, 2 / 1 -> 0, 2 / 2 -> 0, 1      neighbours, because each number has a list
     private mutating func addWeightedLinks(
         _ keyed: KeyedLists, evidenceForLists: NeighborListInterpretation.Evidence
     ) throws(GraphFileError) -> Bool {
         // Only an arrow states a direction. After a colon, as in 'a: b', it has to be inferred.
         let hasArrowAfterNodes = keyed.direction != .inferredFromConnectivity
 
-        // Each line must be a node, an arrow, and a list of one name and one number.
-        // `withAlternatingWeights` makes the number the weight of the name before it.
+        // Each line must be a node, an arrow, and a list of one name and one number. The list needs
+        // a comma or brackets (`hasListNotation`). `withAlternatingWeights` makes the number the
+        // weight of the name before it.
         guard hasArrowAfterNodes, keyed.hasListNotation,
             keyed.lists.allSatisfy({ $0.neighbors.count == 2 }),
             let weightedLists = keyed.lists.withAlternatingWeights

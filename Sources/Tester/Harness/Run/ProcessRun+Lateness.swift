@@ -7,12 +7,13 @@ import Engine
 ///
 /// The tester *loses time* when the machine keeps its event loop from running. Lost time can raise
 /// a measurement, so that a good node misses a limit. It can also lower a measurement, so that a
-/// slow or costly node passes:
+/// slow or costly node passes. Take a node that sends its new values in a batch every 50 ms:
 ///
-/// * The first 200 ms of each loss are a *stall*, in which the run's clock continues. The nodes'
-///   timers miss ticks, so more values share a message. That hides messages.
-/// * The rest is a *suspension*, which the run's clock leaves out. The nodes' clocks count it, so
-///   their timers seem to fire early. That hides latency.
+/// * The first 200 ms of each loss are a *stall*, in which the run's clock continues. The node's
+///   timer misses ticks, so one large batch replaces up to four small ones. That hides messages.
+/// * The rest is a *suspension*, which the run's clock leaves out, but the node's clock counts. A
+///   value may wait its 50 ms for the next batch while the run's clock stands still. That hides
+///   latency.
 ///
 /// A run passes only if it keeps the limits with these hidden amounts added.
 extension ProcessRun {
