@@ -12,7 +12,10 @@ import Synchronization
 /// For speed, the runner keeps a live copy of the node in a *slot* of a `Worker`, a Python process
 /// from the `WorkerPool`. If that copy is lost or has another version, it is rebuilt from the
 /// checkpoint and the history. That happens, for example, when the user *rewinds* a run on the
-/// interactive dashboard.
+/// interactive dashboard. Only a run that `isObserved`, which keeps detailed logs, can be rewound.
+///
+/// The engine may also announce coming events through `expect` and `prefetch`, so that Python can
+/// compute their results early.
 ///
 /// A process gets the file's text rather than reading its path. So all runs of one runner use the
 /// same code, even if the user saves the file meanwhile.
@@ -68,8 +71,8 @@ final class PythonRunner: ProtocolRunner {
             return nil
         }
 
-        // Give the node a slot although this event needs none: `expect` and `prefetch`, which an
-        // unobserved copy of the run may call, ignore nodes without one.
+        // This event needs no slot, but `expect` and `prefetch` ignore a node without a slot. Give
+        // the node a slot now, so that its later events can be computed early.
         if node.slot == nil { node.slot = try? newSlot(seed: node.runSeed) }
 
         // Python does not see this event, so the live copy falls behind. `skip` lets it catch up

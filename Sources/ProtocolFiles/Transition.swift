@@ -19,13 +19,14 @@ struct Transition {
 
         // All new nodes have version 0, which cannot tell them apart. So their hash starts from the
         // run's seed and from `restoreRequest`, the bytes that create the node in Python with its
-        // ID and settings. That request also names a place in the process, which is fixed at 0
-        // here, so that it does not affect the hash.
+        // ID and settings. `stableHash(after:)` continues a hash with further bytes.
         let isFirstEvent = version == 0
+
+        // A Python process keeps each node in a numbered *slot*, and `in: 0` means slot 0. Every
+        // node is hashed as if it were in that slot, so its real slot does not affect its version.
         let hashOfPast =
             isFirstEvent ? node.restoreRequest(in: 0).stableHash(after: node.runSeed) : version
 
-        // `stableHash(after:)` continues a hash with further bytes.
         versionAfter = eventFrame.bytes.stableHash(after: hashOfPast)
     }
 }

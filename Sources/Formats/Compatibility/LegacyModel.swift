@@ -8,8 +8,9 @@ import Engine
 /// the flag `--legacy-memberlist` selects that *model*, and a file of 0.6.0 *implies* it: the file
 /// is read as if it had the flag. Most models are such a flag; `Effect` lists the other kinds.
 ///
-/// A `PlannedRun` is a scenario with its commands, and a scenario's own commands are its *script*.
-/// A *sweep* runs several scenarios, each with a series of seeds.
+/// A `PlannedRun` is a scenario with its commands. Some are part of the scenario, and are called
+/// its *script*; the others come from the session in which the scenario runs. A *sweep* runs
+/// several scenarios, each with a series of seeds.
 ///
 /// `all` is the only list of models. A correction that changes runs is one more row there.
 package struct LegacyModel: Sendable, Equatable {
@@ -33,9 +34,9 @@ package struct LegacyModel: Sendable, Equatable {
     var effect: Effect
     /// The last release that behaved in this way.
     package let lastRelease: ReleaseNumber
-    /// The last release whose files may have the model without saying so. It is often later than
-    /// `lastRelease`, because files may lack the flag for some releases after the correction. For
-    /// example, a memberlist run of 0.10.0 that does not mention the flag gets the model of 0.6.0.
+    /// The last release whose files can imply the model. For memberlist, that is 0.10.0: a file up
+    /// to 0.10.0 gets the model unless it states `legacy-memberlist`, as on or as off. A later file
+    /// gets the model only if the flag is on.
     var lastImplyingRelease = ReleaseNumber(0, 10)
     /// True if the model may be assumed for a line that names no release. To prevent that, later
     /// releases put a mark such as `version=0.8.0` on the lines that the model would affect.
@@ -69,7 +70,8 @@ package struct LegacyModel: Sendable, Equatable {
             lastRelease: ReleaseNumber(0, 7), mayBeAssumedWithoutVersion: true,
             flaw: "the value may start at a node that is down, and such nodes count in the verdict",
             affects: { $0.hasFaults && $0.scenario.endsAtConvergence },
-            // Faults that only the scenario's script causes do not make a file imply the model.
+            // For a file, the faults in the script do not count. `withoutScript` keeps the
+            // scenario's other faults, and the commands of the session.
             affectsStoredRun: { $0.withoutScript.hasFaults && $0.scenario.endsAtConvergence }),
         LegacyModel(
             subject: "the first value", effect: .firstBroadcastInTheMiddle,
@@ -93,6 +95,8 @@ package struct LegacyModel: Sendable, Equatable {
             subject: "a hub without anti-entropy", effect: .noAntiEntropy,
             lastRelease: ReleaseNumber(0, 10),
             affects: { $0.scenario.broadcastProtocol.traits.recovery.hasBuiltInFullRepair }),
+        // Up to 0.10.0, `kill 30%@1` picked its nodes with seed 42 in all runs of a sweep. In
+        // 0.11.0, the next row, it picked them with the sweep's first seed.
         LegacyModel(
             subject: "the commands of seed 42 in every run", effect: .commandsOfOneSeed(42),
             lastRelease: ReleaseNumber(0, 10), affects: { $0.scenario.script != nil }),

@@ -11,7 +11,7 @@
 ///     nrt;;;1                 iad,nrt,78
 ///
 /// The *body* begins at the first row with a latency. The titles and headers above it are the *top
-/// rows*. A *unit row* gives the units of the columns, unless a top row names them:
+/// rows*. A *unit row*, also above the body, has the unit of each column, such as `s` for seconds:
 ///
 ///     Our regions             a top row: the title
 ///     site,fra,iad            a top row: the header

@@ -71,6 +71,9 @@ extension GivenSettings {
     ///
     /// Neither can be finished while its option is parsed: the graph depends on
     /// `--topology-format` too, and the protocol file on the `assignments` of `--set`.
+    ///
+    /// A protocol file is loaded for one seed, which `baseForLoadingProtocol` chooses: the seed of
+    /// the first run, or 0 if the settings are for a node under Maelstrom (`isForNode`).
     private func readingFiles(
         over base: Scenario, isForNode: Bool, skipsInactive: Bool
     ) throws -> [String: GivenSetting] {
@@ -121,15 +124,17 @@ extension GivenSettings {
 
     /// Sets the *recovery period*, the time between the end of the workload and the final reads.
     ///
-    /// A protocol that may miss nodes even without faults needs time for an anti-entropy exchange
-    /// there, which `defaultRecovery` includes. A period from the user or a challenge stays.
+    /// Some protocols, such as memberlist, may miss nodes even without faults. They get the longer
+    /// period `defaultRecovery`, which leaves time for an anti-entropy exchange. A period from the
+    /// user or a challenge stays.
     private func adjustRecovery(of scenario: inout Scenario, from base: Scenario) {
         let isPeriodGiven = contains("recovery") || challenge != nil
         if isPeriodGiven { return }
         guard scenario.broadcastProtocol.traits.sending.mayMissNodesWithoutFaults else { return }
 
-        // The period of `base` stays if it was meant for the same need. A preset replaces `base`,
-        // and with it that period.
+        // If `base` already has such a protocol, and the settings have not changed the default
+        // period, keep the period of `base`. With `--preset`, there is no such period to keep,
+        // because the preset has replaced `base`.
         let keepsPeriodOfBase =
             !contains("preset") && base.broadcastProtocol.traits.sending.mayMissNodesWithoutFaults
             && base.defaultRecovery == scenario.defaultRecovery

@@ -45,7 +45,8 @@ extension SweepCommand {
                 "'--output \(output ?? "")' cannot be written: \(failure). "
                     + advice(for: failure, after: work))
         }
-        // Warn of commands of `--do` about a message that no new run has sent.
+        // A command such as `--do 'drop next n1>n2@0s'` is unused if n1 sends nothing to n2. Warn
+        // of each command that was unused in all the runs just made.
         Scenario.warnAboutUnusedCommands(in: work.sweep.newOutcomes)
 
         let hasWholeSweep = work.sweep.isComplete && shard == nil
@@ -100,8 +101,10 @@ extension SweepCommand {
     private func printWarnings(about work: SweepWork, typedPlan: SweepPlan) {
         work.printWarnings()
 
-        // The user may have selected a legacy model, as with `--legacy-memberlist`. The summary
-        // warns of that, and `work` has just warned if stored runs brought legacy models.
+        // Warn of a legacy model that the user has selected, as with `--legacy-memberlist`, unless
+        // another warning about legacy models is printed:
+        // - The summary has its own warning.
+        // - If stored runs brought legacy models, `work.printWarnings()` has just named them.
         let hasModelsFromStoredRuns = !work.plan.legacyModels.isEmpty
         let warnsOfModelsElsewhere = printsSummary || hasModelsFromStoredRuns
         if !warnsOfModelsElsewhere { LegacyNotice(on: typedPlan.combinations).printWarnings() }

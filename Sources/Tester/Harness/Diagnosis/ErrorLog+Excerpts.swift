@@ -7,6 +7,9 @@
 ///       File "/home/me/node.py", line 9, in handle
 ///     KeyError: 'echo'
 ///
+/// `lineRoles` has a role for each of the log's `lines`: `.error`, `.warning`, `.trace` (part of a
+/// stack trace), `.message` (only logs a message, as `Received {…}` does), or `.other`.
+///
 /// Throughout, `shown` is text that the report already has, and that an excerpt does not repeat.
 extension ErrorLog {
     /// The maximum number of further lines that are shown of an error's text.
@@ -107,8 +110,8 @@ extension ErrorLog {
         var seen: Set<[UInt8]> = []
         var indices: [Int] = []
         for index in lines.indices.suffix(Self.lastLineReach).reversed() {
-            // A line that only logs a message, such as `Received {…}`, counts only if it is the
-            // very last: it then shows how far the program got.
+            // Plain text counts anywhere. Any other line, such as `Received {…}`, counts only if it
+            // is the very last: it then shows how far the program got.
             let isPlainText = lineRoles[index] == .other
             let isInformative = isPlainText || index == lines.count - 1
             guard isInformative, !inEntries.contains(index) else { continue }

@@ -19,8 +19,8 @@ import Maelstrom
 struct TrafficLog: Sendable {
     /// A message, and what became of it.
     struct Message: Sendable {
-        /// The program that really sent the message. For a reply to a client, a `src` that names a
-        /// node or a service is trusted.
+        /// The program that sent the message. There is one exception: if n0 replies to a client
+        /// with `"src":"n1"`, the name of another node or a service, the sender is logged as n1.
         let sender: String
         /// The message's `src`. It differs from `sender` if, for example, n0 forwards a request in
         /// the name of the client c1.
