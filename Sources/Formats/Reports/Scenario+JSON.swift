@@ -102,8 +102,11 @@ extension PlannedRun {
     }
 
     /// Writes the settings of a failure detector that is off at the start, and that a command
-    /// switches on later. A preset may have set them, but `optionsToStore` leaves them out while
-    /// the detector is off. Their values come from the run's first protocol that has the detector.
+    /// switches on later.
+    ///
+    /// For example, the scenario has a `probe-interval` of 2 s. While the detector is off, that
+    /// option has no value, so `optionsToStore` has left it out. It is therefore read from
+    /// `withDetector`, a copy of the scenario with the protocol that the command switches to.
     private func writeDormantFailureDetector(to object: inout JSONObject) {
         guard !scenario.detectsFailures else { return }
 

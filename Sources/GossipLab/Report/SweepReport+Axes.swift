@@ -21,7 +21,7 @@ extension SweepReport {
     private static let deliveryAxes = Axes(
         x: Quantity(.duplicatesPerNode), y: Quantity(.meanDeliveryLatency))
 
-    /// The largest number of tasks that each get an answer.
+    /// The most tasks for which the report names the best combination of each.
     static let maxAnsweredTasks = 8
 
     // MARK: Kinds of sweeps
@@ -60,8 +60,9 @@ extension SweepReport {
     ///     a protocol file records a mean      messages        the first such mean
     ///     otherwise                           messages        bytes
     var axesWithoutClients: Axes {
-        // For `--topology grid,heap --fanout 1..4`, the option is `fanout`. It is looked up in a
-        // new report, because the `chosenAxes` of this report would influence the answer.
+        // For `--topology grid,heap --fanout 1..4`, the option is `fanout`: the numeric one with
+        // the most values. `CombinationNames` would prefer an option that is on a chosen axis
+        // already, so it gets a report without chosen axes.
         let withoutChosenAxes = SweepReport(combinations)
         let variedNumericOption = CombinationNames(withoutChosenAxes).optionAlongChartLines
         if let name = variedNumericOption, let option = try? Quantity(parsing: "--\(name)") {
@@ -176,10 +177,11 @@ extension Scenario {
     /// limited.
     ///
     /// Under a bandwidth limit, the number of messages is a poor measure, because a message of 100
-    /// bytes and a message of 100 kB would count alike. But the cluster of the Gossip Glomers
-    /// challenges 3d and 3e is still compared by messages, unless its values have a size.
+    /// bytes and a message of 100 kB would count alike.
     fileprivate var callsForDeliveryMetrics: Bool {
         if workload.valueInterval != nil { return true }
+        // The exception is the cluster of a *challenge*, an exercise that limits the messages per
+        // operation. It is still compared by messages, unless its values have a size.
         let isChallenge = ChallengeLimits.areMeant(for: self) && workload.valueSize == 0
         return network.hasBandwidthLimit && !isChallenge
     }

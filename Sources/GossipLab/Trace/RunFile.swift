@@ -151,9 +151,9 @@ struct RunFile: ~Copyable {
 
         var scenario = try run.scenario.withProtocolCode(from: protocolFiles)
 
-        // A report has a `session` if the run had timed commands, such as `kill n3@2s`. A scripted
-        // run takes the faults that remain after its last command as permanent. The interactive
-        // dashboard keeps waiting, because the user may still heal them, and so must its replay.
+        // A report has a `session` if the run had timed commands, such as `kill n3@2s`. By default,
+        // a replay stops waiting for n3 after the last command: the fault counts as *permanent*.
+        // If the stored run kept waiting, as the dashboard does, the replay must keep waiting too.
         if let session = run.session, !session.hasPermanentFaults {
             scenario.script?.faultsPermanentAfter = nil
         }
@@ -168,8 +168,8 @@ struct RunFile: ~Copyable {
         // An indented report begins with a line that has only a brace.
         guard line.text == "{" else { return }
 
-        // At the start of the file, the brace would have come joined with the lines after it.
-        // So there are no such lines.
+        // A brace in line 1 arrives joined with the rest of the file. If it is alone, the file ends
+        // after it.
         if isFirstEntry { throw cutOffFailure }
 
         throw lines.failure(
@@ -236,13 +236,13 @@ struct RunFile: ~Copyable {
             of: report.scenario, includesGroups: stored.hasGroups,
             includesMembership: stored.hasMembership)
 
-        // A *job* is one run of `gossip-lab sweep`, whose line has further metrics that the sweep
-        // asked for. `{ true }` lets their measurement run to its end.
         let newJSON: JSONValue
         if let job = stored.job, let line = try? job.line(measuring: report, while: { true }) {
+            // The report is from `gossip-lab sweep`, so it also has the metrics that the sweep
+            // asked for. `{ true }` lets their measurement run to its end.
             newJSON = line
         } else {
-            // The report names the same challenge, or exercise, and has the same timed commands.
+            // Any other report gets the stored report's challenge (exercise) and timed commands.
             let session = stored.session?.recorded(by: report)
             newJSON = results.json(in: stored.challenge, as: session)
         }

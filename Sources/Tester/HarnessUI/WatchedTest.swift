@@ -11,15 +11,14 @@ import Workloads
 /// A test of real nodes (the user's programs) as the dashboard sees it, live or recorded.
 ///
 /// A running test is a growing recording of the same events as a simulation. `RecordedCluster`
-/// plays it, so rewinding, stepping and slow motion work for both. The screen controls the nodes'
-/// clocks (*virtual time*), and paced nodes wait while the screen shows their past.
+/// plays it, so rewinding, stepping and slow motion work for both.
 ///
 /// A live test runs on the thread of a `BackgroundTest`. `takeUpdates()` polls its `status`, and
 /// appends the new events to `recording`. A recorded test is read from its log at once.
 ///
-/// *Paced* nodes follow the playback speed. This needs *tracing* (`ptrace`), by which the tester
-/// controls their clocks. If a traced run fails in a way that tracing may have caused, a *rerun* in
-/// real time replaces it.
+/// By *tracing* the nodes (`ptrace`), the tester controls their clocks: they run in *virtual time*.
+/// *Paced* nodes follow the playback speed, and wait while the screen shows their past. If a traced
+/// run fails, and tracing or a busy machine may be to blame, a *rerun* in real time replaces it.
 ///
 /// A *mistake* is wrong behaviour that the tester has found in a node. A *counterexample* is a set
 /// of client operations that proves a result wrong.
@@ -139,6 +138,8 @@ struct WatchedTest: RealRun {
     private var realTimeReason: String? {
         // A run that began paced may fall back to real time on the way.
         if plan.isPaced { return status.realTimeReason }
+        // A rerun for which tracing is to blame has the reason in its plan. Any other rerun is due
+        // to a busy machine.
         if let tracingProblem = plan.reasonForRealTime { return tracingProblem }
         return isRerun ? "the machine was busy" : "--real-time asks for it"
     }
@@ -307,8 +308,8 @@ struct WatchedTest: RealRun {
         facts.isPaced = isPaced
         facts.isStarting = isRunning && recording.end == .zero
 
-        // The reason for a rerun may blame tracing. That is only a suspicion until the untraced
-        // nodes are ready, so it is not shown while they start.
+        // If a node did not get ready under tracing, the rerun's reason blames tracing. But the
+        // node may fail without tracing too, so the reason is hidden until all nodes are ready.
         let isRerunStarting = isRerun && facts.isStarting
         facts.realTimeReason = isRunning && !isRerunStarting ? realTimeReason : nil
 

@@ -52,10 +52,11 @@ struct KeyedEntry {
         while let line = scanner.nextLine() {
             let isNearTop = entries.count < RowFileParser.maximumTitleRowCount
 
-            // 1. A dictionary near the top is the whole graph if no line follows it.
+            // 1. A dictionary near the top, such as `graph = {a: [b]}`, may be the whole graph.
             if isNearTop, let members = members(ofDictionary: line[...]),
                 mayBeWholeGraph(line[...], below: entries)
             {
+                // If it ends the file, its members are the result.
                 var lookahead = scanner
                 guard let nextLine = lookahead.nextLine() else { return members }
 
@@ -138,7 +139,7 @@ struct KeyedEntry {
         let entry = entry(ofLine: line)
         let listsAbove = above.filter { $0.sign == entry.sign }
         let neighborsAbove = listsAbove.flatMap(\.bracketedNames)
-        // The list of a node needs a key, and earlier lists with the same sign.
+        // Without a key, or without lists of neighbours above it, `line` is no node's list.
         guard let key = entry.key, !neighborsAbove.isEmpty else { return true }
 
         let isKeyNumber = Int(key) != nil
@@ -229,8 +230,9 @@ struct KeyedEntry {
         let isNeighbor = rest.contains { entry in entry.items.contains { $0.text == key } }
         if isNeighbor { return false }
 
-        // Rule 3, as for `peers:` above an indented `a: b`. The first line below needs a key, and
-        // all must be indented by two or more, because a bullet alone adds 1 to `indent`.
+        // Rule 3, as for `peers:` above an indented `a: b`. It does not apply to the node `a:`
+        // above `- b`, whose next line has no key. Nor does it apply above an unindented `- b: 3`,
+        // whose bullet alone adds 1 to `indent`.
         let enclosesRest =
             items.isEmpty && rest.first?.key != nil && rest.allSatisfy { $0.indent > indent + 1 }
         if enclosesRest { return true }

@@ -28,11 +28,11 @@ extension Diagnosis {
     ) -> Observation {
         let calls = calls.sorted { $0.start < $1.start }
 
-        // Select requests that nodes sent during the calls.
+        // First, select the requests that nodes sent while they handled the calls.
         var selection = selectMessages(during: calls, mentioning: terms)
 
-        // The nodes involved may have exchanged other messages in that time. Add a few that mention
-        // the terms.
+        // Then look at all that the nodes involved sent to each other in that time, such as gossip,
+        // and add up to three of these messages that mention the terms.
         let exchanged = messagesBetweenNodes(of: calls, and: selection)
         selection.add(furtherMessages(among: exchanged, besides: selection, mentioning: terms))
 
@@ -59,9 +59,8 @@ extension Diagnosis {
 
     // MARK: Sentences
 
-    /// Returns a sentence about the nodes that answered on their own, and one about the nodes that
-    /// were killed during the calls. The first is left out if, in the whole run, nodes send only to
-    /// clients.
+    /// Returns up to two sentences: `n0 answered without a reply from another node or a service`,
+    /// and `n1 got killed in that time`.
     private func circumstances(of calls: [CompletedCall]) -> [String] {
         var sentences: [String] = []
 
@@ -69,6 +68,7 @@ extension Diagnosis {
             let ownCalls = calls.filter { $0.node == node }
             return !ownCalls.isEmpty && !ownCalls.contains(where: hasCoordinated)
         }
+        // The sentence is left out if nodes talk to nobody but clients in the whole run.
         var doesAnyNodeMessagePeerOrService: Bool { !nonClientMessages.isEmpty }
         if !uncoordinated.isEmpty, doesAnyNodeMessagePeerOrService {
             sentences.append(
@@ -197,9 +197,10 @@ extension Diagnosis {
         }
     }
 
-    /// Returns true if no other request of a client, among the node's last 200 before the reply,
-    /// was open at the same time as `request`. A request is open from its sending until its reply,
-    /// if any.
+    /// Returns true if no other request of a client to the same node overlapped with `request`.
+    ///
+    /// A request is open from its sending until its reply, or for ever if it gets none. Only the
+    /// node's last 200 requests before the reply are checked.
     func isOnlyOpenRequest(_ request: Message) -> Bool {
         func end(of request: Message) -> Int { trafficLog.answer(to: request)?.sendOrder ?? .max }
 

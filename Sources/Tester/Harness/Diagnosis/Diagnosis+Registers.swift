@@ -23,8 +23,8 @@ extension Diagnosis {
     /// Finds a node that compares and writes in two steps: `n0 handled two cas of key 7 at the same
     /// time, and both replaced 3`.
     ///
-    /// - Symptom: a single node, which sends only to clients, is right whenever requests do not
-    ///   overlap.
+    /// - Symptom: the cluster is a single node that uses no service, and its results are wrong only
+    ///   where requests overlap.
     /// - Evidence: two overlapping `cas` operations replaced the same value.
     /// - Ruled out: if another change may have restored the value between them.
     func findNonAtomicCAS() -> Mistake? {
@@ -138,8 +138,7 @@ extension Diagnosis {
     /// - Symptom: clients saw changes in different orders, or too late, although the nodes send
     ///   messages to each other or to a service.
     /// - Evidence: a read that was not coordinated missed a completed change.
-    /// - Ruled out: if a coordinated read was stale too, if a node with a stale read also makes
-    ///   changes on its own, or if the missed change may have been lost.
+    /// - Ruled out: in the three numbered cases below.
     func findStaleLocalRead() -> Mistake? {
         guard isOrderingAnomaly, !nonClientMessages.isEmpty else { return nil }
 
@@ -149,17 +148,18 @@ extension Diagnosis {
             outdated.append(OutdatedRead(read: read, missedChange: change))
         }
 
-        // A read is known to be coordinated only if the node handled no other request meanwhile.
-        // Otherwise, the messages during the read may belong to the other requests.
+        // 1. A coordinated read was stale too, so local copies do not explain it. The read must be
+        // the node's only open request, or else the messages during it may serve another request.
         let isCoordinatedReadStale = outdated.contains {
             hasCoordinated(during: $0.read.call) && isOnlyOpenRequest($0.read.call.request)
         }
         if isCoordinatedReadStale { return nil }
 
+        // 2. A node with a stale read does not coordinate all its changes either.
         let localWriters = nodesWithUncoordinatedChanges
         if outdated.contains(where: { localWriters.contains($0.read.node) }) { return nil }
 
-        // A change that no read ever shows may have been lost, which is another mistake.
+        // 3. No read ever shows the missed change. It may have been lost, which is another mistake.
         let example = outdated.first {
             !hasCoordinated(during: $0.read.call) && isShownByAnyRead($0.missedChange)
         }
@@ -185,7 +185,8 @@ extension Diagnosis {
     ///
     /// If `write 3`, `write 4` and a read of 3 follow each other, the read has missed `write 4`.
     private func change(missedBy read: KeyOperation) -> KeyOperation? {
-        // `changes(of:before:)` is coarse and may include later changes, so filter them out.
+        // Take the changes that began before the read ended. `changes(of:before:)` may also return
+        // a few that began just after that, hence the filter.
         let past = keyOperations.changes(of: read.key, before: read.end)
             .filter { $0.start < read.end }
         if isListAppendWorkload {

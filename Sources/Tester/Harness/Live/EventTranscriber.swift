@@ -15,7 +15,8 @@ package struct EventTranscriber: Sendable {
     private let workload: any MaelstromWorkload
     private let nodeNames: [String]
     private var answers: AnswerTranscriber
-    /// The nodes that exited on their own, and that no fault has killed or restarted since.
+    /// The nodes that have exited. The simulated network takes them for running, so its events
+    /// about them must be filtered. A node leaves the set when a fault kills or restarts it.
     private var exitedNodes = NodeSet()
     /// Finds the values in each message between nodes, and decides its outcome.
     private var reader: MessageReader
@@ -50,9 +51,9 @@ package struct EventTranscriber: Sendable {
             event.body = MessageBody(entry.event, text: text, message)
             event.outcome = outcome
 
-            // A value is *hidden* if a node proves to have it, although no client or message seemed
-            // to bring it. With several hidden values, the messages are *opaque*: their values
-            // cannot be read.
+            // The value 3 is *hidden* if n1 shows that it has 3, but no request or message to n1
+            // was seen to carry 3. If several values are hidden, the reader evidently cannot find
+            // the values in these messages (they are *opaque*), so it cannot tell their outcomes.
             event.hasHiddenValues = !reader.hiddenValues.isEmpty
             event.areOutcomesKnown = !reader.areValuesOpaque
             return event
@@ -122,8 +123,8 @@ package struct EventTranscriber: Sendable {
             for node in nodes { exitedNodes.remove(node) }
             return RecordedEvent(.nodes(nodes, change), at: instant)
         case .killed:
-            // From now on, even an exited node counts as killed. A killed node may lose its values,
-            // so all values in its next reply count as new.
+            // The network now knows that these nodes are down, so they leave `exitedNodes`.
+            // A killed node may lose its values, so all values in its next reply count as new.
             for node in nodes {
                 exitedNodes.remove(node)
                 answers.forgetValues(shownBy: node)

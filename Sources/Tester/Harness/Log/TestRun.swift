@@ -23,15 +23,15 @@ import Workloads
 /// mistake that explains a failure. In *virtual time*, the nodes are traced with ptrace, so that
 /// the time in which all are idle can be skipped.
 ///
-/// This is the entry to the module `Harness`. A `TestPlan` goes in, usually from `TestOptions`. A
-/// `TestRecord` comes out, and a `RunStore` keeps the run on disk. Read `ProcessRun.swift` next: it
-/// passes messages between the programs and a `LiveSimulation`. The `Machine` protocol hides the
-/// clock and the processes. The code above it therefore knows nothing about virtual time, and tests
-/// can use closures as programs.
+/// This is the entry to the module `Harness`: a `TestPlan` goes in, and a `TestRecord` comes out.
+/// The other parts are:
 ///
-/// `Diagnosis` explains a failure, and `TestShrinker` shrinks it. `TrafficAudit` and `CostAdvisor`
-/// explain the number of messages, and how to lower it. `TestPool` runs several tests at once, and
-/// `BackgroundTest` runs a test on its own thread.
+/// - `ProcessRun`, to be read next: passes messages between the programs and a `LiveSimulation`.
+/// - `Machine`: hides the clock and the processes, so that tests can use closures as programs.
+/// - `RunStore`: keeps the run on disk.
+/// - `Diagnosis` and `TestShrinker`: explain a failure, and shrink it.
+/// - `TrafficAudit` and `CostAdvisor`: explain the number of messages, and how to lower it.
+/// - `TestPool` and `BackgroundTest`: run several tests at once, or one on its own thread.
 package final class TestRun {
     let processRun: ProcessRun
     package let store: RunStore
@@ -268,8 +268,8 @@ package final class TestRun {
 
     /// Adds a notification that is not an event to the record and the log.
     private func recordAndLog(_ notification: ProcessRun.Notification) {
-        // A shrunk run, which repeats a failure on a smaller scale, has less evidence against a
-        // wrong diagnosis. So its plan allows only the inferred mistakes that the full run had.
+        // A *shrunk* run repeats a failure on a smaller scale. It may be too small to rule out a
+        // wrongly guessed cause, so its plan allows only the guesses that the full run made too.
         if case .mistake(let mistake) = notification, !record.plan.mayReport(mistake.kind) {
             return
         }
@@ -304,8 +304,9 @@ package final class TestRun {
 
     /// The reason why the run used real time in place of virtual time; nil if there is none.
     private var virtualTimeObstacle: String? {
-        // If an earlier run failed under tracing, this run is untraced, and its plan says why. That
-        // reason blames tracing, so it holds only if the untraced nodes have completed the setup.
+        // This may be the untraced repetition of a run that failed under tracing. Its plan then has
+        // a reason that blames tracing. But if the nodes do not complete the setup without tracing
+        // either, tracing was not to blame, and that reason is dropped.
         let isSetupComplete = processRun.clientTracker.pendingSetupCalls.isEmpty
         if isSetupComplete, let reason = record.plan.reasonForRealTime { return reason }
         return processRun.machine.virtualTimeObstacle

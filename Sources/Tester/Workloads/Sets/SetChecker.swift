@@ -117,17 +117,17 @@ struct SetChecker: HistoryChecker {
     /// Records a successful read. Returns a mistake if it lists a value that nobody added, or else
     /// if it lists a value twice.
     ///
-    /// A read may show a value whose addition is still open, and so not yet in `addedValues`. Live
-    /// clients add 0, 1, 2 …, with an entry for each. So in a read that ends after 40 entries, the
-    /// numbers 0 to 39 are *plausible*, and count as added.
+    /// A read may show a value whose addition is still open, and so not yet in `addedValues`. To
+    /// avoid a false alarm, every *plausible* number counts as added. Live clients add 0, 1, 2 …,
+    /// with an entry for each, so after 40 entries, the numbers 0 to 39 are plausible.
     private mutating func recordRead(_ operation: HistoryOperation, _ step: Step) -> ReplyMistake? {
         // To save time, a read may come as a `ValueSet` of numbers, in place of a JSON list.
         guard let numbers = operation.compactReadValues as? ValueSet else {
             return recordRead(listing: operation.result.arrayOrEmpty, step)
         }
 
-        // Such a set has no duplicates. If all its numbers are plausible and are their own IDs, it
-        // is kept as it is.
+        // A set has no duplicates. If all its numbers are plausible and below `directIDLimit`, it
+        // shows no mistake and already consists of IDs, so it is kept as it is.
         if numbers.count(below: plausibleIDLimit(for: step)) == numbers.count {
             keep(Read(step: step, values: numbers))
             return nil
@@ -135,7 +135,7 @@ struct SetChecker: HistoryChecker {
         return recordRead(listing: numbers.map { JSONValue($0.index) }, step)
     }
 
-    /// Returns the limit below which a number is both plausible in `read` and its own ID.
+    /// Returns the end of the plausible numbers in `read`, but at most `directIDLimit`.
     private func plausibleIDLimit(for read: Step) -> Int { min(read.end.index, directIDLimit) }
 
     /// Does the work of `recordRead` by looking at each of the read's `elements`.
@@ -148,7 +148,8 @@ struct SetChecker: HistoryChecker {
         var firstUnexpected: JSONValue?
         for element in elements {
             let id = id(of: element)
-            // The first test is only a shortcut for the last, which needs the element's number.
+            // An element counts as added if it is in `addedValues`, or is a plausible number. A
+            // small ID is the number itself, so the first test usually spares the other two.
             let countsAsAdded =
                 id.index < plausibleIDLimit || addedValues.contains(id)
                 || plausibleNumbers.contains(element.integer ?? -1)
@@ -186,19 +187,19 @@ struct SetChecker: HistoryChecker {
 
     /// Folds old reads into the state of each value, and frees the reads.
     ///
-    /// A read is old if it ended before the entry `index`. Every operation invoked before that
-    /// entry has completed, so additions that are still to come cannot be missing from an old read.
+    /// A read is old if it ended before the entry `index`. The caller has already passed every
+    /// operation invoked before that entry to `add`. So all values that an old read could have
+    /// missed are in `addedValues`.
     mutating func settle(before index: Int) {
         let oldReads = unsettledReads.filter { $0.step.end.index < index }
         unsettledReads.removeAll { $0.step.end.index < index }
 
         // Each value needs only the last read without it and the last read with it. So visit the
-        // reads from last to first. A value leaves `seekingLastAbsent` at the first visited read
-        // that lacks it, and `seekingLastPresent` at the first that has it. A read that was settled
-        // earlier may have been invoked later, so `replace(ifOlderThan:)` compares the two.
+        // reads from last to first, with the sets of values that still seek each of the two.
         var seekingLastAbsent = addedValues
         var seekingLastPresent = knownValues
         for read in oldReads.sorted(by: { $0.step.begin.index > $1.step.begin.index }) {
+            // 1. The values for which this is the last read without them.
             let absent = seekingLastAbsent.subtracting(read.values).filter { id in
                 // A read that ended before the request to add the value does not miss it.
                 guard let addition = states[id]?.addition else { return false }
@@ -209,7 +210,8 @@ struct SetChecker: HistoryChecker {
                 seekingLastAbsent = seekingLastAbsent.subtracting(ValueSet(absent))
             }
 
-            // Subtracting twice leaves the intersection with the read.
+            // 2. The values for which this is the last read with them. Subtracting twice leaves the
+            // intersection with the read.
             let notInRead = seekingLastPresent.subtracting(read.values)
             let present = seekingLastPresent.subtracting(notInRead)
             for id in present { states[id]?.lastPresent.replace(ifOlderThan: read.step) }
@@ -373,7 +375,8 @@ struct SetChecker: HistoryChecker {
 }
 
 extension SetChecker.Step? {
-    /// Becomes `step`, if this is nil or was invoked before `step`.
+    /// Becomes `step`, if this is nil or was invoked before `step`. The comparison is needed
+    /// because a slow read may be settled after a read that was invoked later.
     fileprivate mutating func replace(ifOlderThan step: SetChecker.Step) {
         if (self?.begin.index ?? -1) < step.begin.index { self = step }
     }
