@@ -102,7 +102,8 @@ extension SessionLine {
             }
             let outcome = try writer.add(commandText, at: instant, with: models)
             // An `add-node` or `remove-node` at time 0 changes the cluster with which the run
-            // begins.
+            // begins. Any earlier commands have only changed the topology, and `resized` already
+            // has their effect, so the new writer starts without them.
             if case .beginAgain(let resized) = outcome {
                 writer = Self.makeWriter(for: resized, origin: origin, models: models)
             }
@@ -196,8 +197,8 @@ extension SessionLine {
             case .begin(let fault) = try command.resolvedChange(NodeResolver(scenario))
         else { return beginning }
 
-        // Nodes that were chosen at random cannot be named in a command. Then suggest the verb
-        // alone, such as `restart`.
+        // No command can restart or resume a target such as `minority`, and `scriptCommand` throws
+        // for it. Then suggest the verb alone, such as `restart`.
         let exactEnd = FaultEnd(of: fault)
         let canNameTarget = (try? FaultChange.end(exactEnd).scriptCommand(share: nil)) != nil
         let faultEnd = canNameTarget ? exactEnd : exactEnd.withoutTarget
@@ -237,8 +238,11 @@ extension ScriptWriter {
         }
 
         // Any other command is `.fixed`: the same in every run. It is read as if the user had typed
-        // the models' flags too. So a switch to memberlist may get `legacy-memberlist`, both in the
-        // command and among the `typedSettings`, from which the command's text is written.
+        // the models' flags too. For `protocol memberlist` under the model `--legacy-memberlist`:
+        //
+        //     typed           the switch to today's memberlist
+        //     command         the switch to the old memberlist
+        //     typedSettings   ["dissemination", "legacy-memberlist"], for writing `command` as text
         let typedSettings = models.settingNames(typedAs: effect.namedSettings.map(\.name))
         for typed in try LiveCommand.commands(with: effect, of: commandText, over: currentScenario)
         {

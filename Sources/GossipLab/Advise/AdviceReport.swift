@@ -265,7 +265,11 @@ struct AdviceReport {
     ///
     /// - the user has fixed the time-out,
     /// - `settings` have no probe interval, or
-    /// - `settings` are the `shownTrial`'s and keep the baseline's interval, so nothing changes.
+    /// - `settings` are the `shownTrial`'s and keep the baseline's interval, so that the user need
+    ///   not change the time-out.
+    ///
+    /// The lines `usual` and `also` list how their settings differ from the `shownTrial`'s. So
+    /// there, even the baseline's interval is followed by its time-out.
     private func probeTimeout(impliedBy settings: [SearchSpace.SettingChoice]) -> TimeSpan? {
         let hasUserGivenTimeout = question.givenValues["probe-timeout"] != nil
         if hasUserGivenTimeout { return nil }

@@ -10,9 +10,7 @@ import Search
 ///   settings, which are the *baseline*.
 /// - *Push-pull* is a periodic exchange of the whole state, which repairs what gossip has missed.
 ///
-/// The advice is simulated as printed, except for its `transportFlags`, with the program's defaults
-/// from `MemberlistProgram+Table.swift` for everything else. `PastedAdviceTests` parses the printed
-/// lines, and checks them with other seeds and its own copy of the defaults.
+/// A trial has the program's defaults for all settings that are neither given nor chosen.
 struct ProgramAdvice {
     let program: MemberlistProgram
     /// False if the program does not use gossip for values as large as those in the question.
@@ -29,8 +27,8 @@ struct ProgramAdvice {
     /// The settings that the user has given.
     private let given: MemberlistProgram.SettingValues
 
-    /// The highest cost, relative to the `baselineTrial`, at which the answer for memberlist
-    /// itself is reused. Above it, a program with larger packets may have cheaper settings.
+    /// The best settings for memberlist itself are reused for the program only if they cost at most
+    /// this many times as much as the `baselineTrial`.
     private static let maxCostFactorForReuse = 2.0
 
     /// Finds the settings with which `program` meets the goals of `question`. `best` holds the best
@@ -152,7 +150,8 @@ struct ProgramAdvice {
     var givenSettingsSuffice: Bool {
         guard let recommendedTrial else { return false }
 
-        // Slow connections may need further flags, such as a longer time-out for dialling.
+        // Slow connections may need further flags, such as a longer time-out for dialling. These
+        // are printed with the advice, but not simulated.
         let transportFlags = MemberlistProgram.transportFlags(for: recommendedTrial.scenarios)
         guard transportFlags.isEmpty else { return false }
 

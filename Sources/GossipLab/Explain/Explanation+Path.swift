@@ -131,9 +131,12 @@ extension Explanation {
     /// The end of the path, as an index in `journey.learnings`; nil if no path is shown.
     ///
     /// Usually it is the *completing* learning, with which every live node first had the value.
-    /// With a bandwidth limit or a validation time, the last first arrival at a node is taken
-    /// instead if it is later, or if no learning completed the value. So the table is shown even
-    /// for a value that never reached all nodes.
+    /// With a bandwidth limit or a validation time, two cases differ:
+    ///
+    /// - No learning completed the value, as when it never reached all nodes. The path then ends
+    ///   at the last node to get the value for the first time (`lastFirstArrival`).
+    /// - A node first got the value after the completing learning, as when it had been down until
+    ///   then. The path then ends at `lastFirstArrival` too.
     private var lastLearningIndex: Int? {
         let completing = journey.completion?.learning
         guard let lastFirstArrival = firstArrivalIndices.last,

@@ -34,7 +34,8 @@ extension TestCommand {
         try format.write(noTextReport, finalReport)
 
         // Some challenges can be passed without any partition. If the test has not failed, say how
-        // to test partitions too.
+        // to test partitions too. A text report contains this hint itself; beside a JSON report, it
+        // goes to standard error.
         let results = whole.exitStatus == 0 ? initial.outcomes.compactMap(\.challengeResult) : []
         for line in try plan.linesOnUntestedPartitions(after: results) {
             StandardError.writeLine(line)

@@ -59,30 +59,24 @@ extension EdgeListColumns {
         let isSplitAtSpaces = row.separator == nil
         if isSplitAtSpaces && row.fields.count > linkWidth + 2 { return false }
 
-        // The row `source target` may also be a link between two nodes with these names. Then one
-        // of the names should occur in another row:
-        //
-        //     a link           a link           a header
-        //
-        //     source a         source target    data source
-        //     target b         source a         source target
-        //     source target                     a b
+        // The row `source target` may also be a link between two nodes with these names. It is
+        // taken for a link if other rows use the names as nodes.
         let names = [row[ends.source], row[ends.target]]
 
-        // Above the row, one name may just be a word of a title, as in `data source`. So both names
-        // must occur there.
+        // Above the row, both names must occur, as in the rows `source a` and `target b`. One name
+        // alone may just be a word of a title, such as `data source`.
         let rowsAbove = rows[..<index]
         let areBothAbove = names.allSatisfy { name in
             rowsAbove.contains { $0.fields.contains(name) }
         }
         if areBothAbove && areNodes(names, in: rowsAbove) { return false }
 
-        // Below the row, one name is enough.
+        // Below the row, one name is enough, as in the row `source a`.
         return !areNodes(names, in: rows[(index + 1)...])
     }
 
-    /// Returns true if one of the two `names` occurs in a row without the other: it is a node then,
-    /// and not part of a repeated header.
+    /// Returns true if some row has exactly one of the two `names`, as `source a` has. A row with
+    /// both names does not count, because it may be a repeated header.
     private static func areNodes(_ names: [String], in rows: ArraySlice<TableRow>) -> Bool {
         rows.contains { $0.fields.contains(names[0]) != $0.fields.contains(names[1]) }
     }

@@ -66,8 +66,8 @@ extension NeighborListInterpretation {
         let header = titles.last.flatMap { isHeader($0) ? $0 : nil }
         guard !rows.isEmpty, var best = bestSplitting(of: rows, below: header) else { return nil }
 
-        // Even if no splitting gave any evidence, a header such as `node,neighbors` is conclusive,
-        // provided that some node has several neighbours (a degree above 1).
+        // A header such as `node,neighbors` is conclusive by itself if some node has several
+        // neighbours (a degree above 1). Otherwise the evidence stays as `bestSplitting` rated it.
         let hasHeader = header != nil
         if hasHeader && best.graph.maximumDegree > 1 && best.rowsBeginWithNodes {
             best.evidence = .conclusive
@@ -97,13 +97,15 @@ extension NeighborListInterpretation {
             let lists = zip(splitCells, rows).map { names, row in
                 NeighborList(names, line: row.line)
             }
-            // `bestLayout` finds out if the rows have weights or a count among their neighbours, or
-            // lack their nodes. It also rates the evidence.
+            // `bestLayout` decides which names are neighbours, and rates the evidence. The row
+            // `0 1 2` may be node 0 with two neighbours, or three neighbours of an unnamed node.
             var reading = bestLayout(of: lists)
 
-            // If the rows begin with their nodes, some evidence is enough for a table that is
-            // marked as lists: by a header, or by a split in one of the first two cells, as in
-            // `a,"b c"`. An edge list has a single node in each of those cells.
+            // Two marks make any evidence conclusive, if the rows begin with their nodes:
+            //
+            // - A header.
+            // - Several names in one of the first two cells, as in `a,"b c"`. An edge list has a
+            //   single node in each of those cells.
             let isMarkedAsLists =
                 hasHeader
                 || (splitting != .never && differInFirstTwoColumns(splitCells, wholeCells))

@@ -129,8 +129,11 @@ extension Diagnosis {
     /// Returns true if both changes are of a counter, and `second` added to the base instead of to
     /// the sum that `first` had stored. A *delta* is the number in a client's `add`.
     ///
-    /// For example, `first` has changed 5 to 8, and `second` writes 6 while its node has an open
-    /// add of 1. That write follows from the base 5, and no open add explains the step from 8 to 6.
+    /// A `write` does not say which sum it added to, so both are tried. For example, `first` has
+    /// changed 5 to 8, and `second` writes 6 while its node has an open add of 1:
+    ///
+    ///     from the base          5 + 1 = 6    fits the open add    `mayFollowBase` is true
+    ///     from the first's sum   8 - 2 = 6    fits no open add     `mayFollowFirst` is false
     private func losesDelta(of first: StoreAccess, by second: StoreAccess) -> Bool {
         // `storedCounter` and `counterFailure` exist only if a counter had a wrong final read.
         let isCounterKey = storedCounter?.values[second.storeKey] != nil
@@ -145,11 +148,11 @@ extension Diagnosis {
         // The step from the base to the sum of `second`: 1 in the example.
         let addedToBase = (second.attemptedValue?.integer ?? 0) - base
 
-        // A node may *batch*: store the deltas of several adds in one change. A node whose own
-        // changes overlap is assumed not to batch.
+        // A node may *batch*: store the deltas of several adds in one change.
         let mayFollowBase: Bool
         if first.node == second.node {
-            // `lostUpdate` has found that the two changes overlap, so the step is a single delta.
+            // `lostUpdate` has found that this node sent `second` before the reply to `first`. Such
+            // a node is assumed not to batch, so the step must be a single delta.
             mayFollowBase = openDeltas.contains(addedToBase)
         } else {
             // The step may be a batch, so any amount fits, except a negative amount in a counter

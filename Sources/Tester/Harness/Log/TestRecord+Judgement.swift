@@ -16,7 +16,7 @@ import Workloads
 /// * A *defect* is a proof that the nodes are broken, even in a valid run.
 /// * A *challenge*, such as 3d, is an exercise that may have *limits* on latency and messages.
 extension TestRecord {
-    /// The verdict in words. It is recomputed on each access until the run ends.
+    /// The verdict in words, with the mistakes and the results in the challenges.
     package var judgement: Judgement {
         let verdict = self.verdict
         let cause = likelyCause
@@ -138,13 +138,14 @@ extension TestRecord {
         return "\(share) nodes ended by themselves: \(cause.clause)"
     }
 
-    /// The text after `as in Maelstrom, but` for a valid run, by the first rule that applies; nil
-    /// if none does:
+    /// The text after `as in Maelstrom, but` for a valid run; nil if there is nothing to remark.
     ///
-    /// 1. The run has a defect: that defect.
-    /// 2. A mistake is no *consequence*, a kind that may merely follow from another mistake, as a
-    ///    missing reply may: the worst such mistake.
-    /// 3. There are consequences, and requests have timed out: `3 of 50 requests had no answer`.
+    /// A *consequence* is a mistake that may merely follow from another, such as a missing reply.
+    /// The remark is the first of these that exists:
+    ///
+    /// 1. The run's defect.
+    /// 2. The worst mistake other than a consequence.
+    /// 3. If there are consequences, the time-outs: `3 of 50 requests had no answer`.
     private var remarkOnSuccess: String? {
         if let defect { return defect }
 

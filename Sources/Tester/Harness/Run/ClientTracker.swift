@@ -81,8 +81,9 @@ struct ClientTracker {
     private var clients: [String: Client] = [:]
     /// The retired clients, each with the IDs of its requests that timed out.
     private var retiredClients: [String: Set<Int>] = [:]
-    /// The idle and the leaving clients of each slot, in the order of their turns. A slot has
-    /// several clients if its requests have overlapped.
+    /// The idle and the leaving clients of each slot, in the order of their turns. A slot gets a
+    /// further client if a request begins while all its clients wait, as when a setup request is
+    /// sent during a read.
     private var idleClients: [Int: [String]] = [:]
     /// The number of clients so far, including retired clients.
     private var clientCount = 0
@@ -127,8 +128,8 @@ struct ClientTracker {
         clients[call.clientName]?.isLeaving = isReplaced
 
         // The client joins its slot's queue even if it is leaving, and is then retired at its turn.
-        // After a setup request it goes to the front: the caller replaces the sender of `init`,
-        // and the slot's very next request must retire that client.
+        // After a setup request it goes to the front. So the client that has sent `init`, which the
+        // caller replaces, is retired by the slot's very next request, even if others are idle.
         let isSetupRequest = call.job == nil
         if isSetupRequest {
             idleClients[call.slot, default: []].insert(call.clientName, at: 0)

@@ -91,11 +91,13 @@ extension TestRecord {
         return "proven mistake"
     }
 
-    /// True if the replies have an anomaly that neither a short run nor a small cluster excuses.
+    /// True if an anomaly proves the program wrong, even if shrinking has made this run short and
+    /// its cluster small. A program that relies on the size of its challenge's cluster may crash or
+    /// time out in such a run, and still pass the full test.
     ///
-    /// A crash or a time-out is no proof: a node may rely on the size of its challenge's cluster.
-    /// An anomaly that later operations could disprove (not `isCertain`) counts only if the run
-    /// went smoothly: no request timed out, and any mistakes were only inferred, not observed.
+    /// An anomaly `isCertain` if no later operation could disprove it, and then always counts. Any
+    /// other counts only if no request timed out, and all mistakes are *hypotheses*: inferred by a
+    /// rule rather than observed.
     var hasConclusiveAnomaly: Bool {
         guard isJudged else { return false }
 
@@ -128,8 +130,9 @@ extension TestRecord {
     /// True if an attempt to reproduce this run must use real time, and not *virtual time*, which
     /// skips idle periods and may hide a race condition.
     ///
-    /// This holds for a run with a deliberately disturbed schedule (*stress*) that took real time,
-    /// unless it had only fallen back to real time, or was aborted.
+    /// This holds for a run with a deliberately disturbed schedule (*stress*) that took real time.
+    /// Two kinds of run do not count: an aborted run, and a run that was meant to use virtual time
+    /// but could not (`virtualTimeObstacle` has the reason).
     var isStressedInRealTime: Bool {
         let tookRealTime = skippedTime == .zero
         let wasForcedIntoRealTime = virtualTimeObstacle != nil
