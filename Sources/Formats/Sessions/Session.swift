@@ -28,9 +28,9 @@ package struct Session: Equatable {
     package var scriptAsTyped: Script?
     /// True if the run finished by itself at `end`; false if it was stopped there.
     var isFinished = false
-    /// True if the stored run treated its faults as *permanent* after its last command: with
-    /// `--until-converged --do 'kill n3@2s'`, it did not wait for n3. A run in the dashboard keeps
-    /// waiting, since another command may come. In JSON, this is `final-faults`.
+    /// True if the run treats its faults as *permanent* after its last command. For example, a run
+    /// with `--until-converged --do 'kill n3@2s'` ends without waiting for n3. It is false for a
+    /// run in the dashboard, whose user may still restart n3. In JSON, this is `final-faults`.
     package var hasPermanentFaults = false
     /// A behaviour of an earlier release that the run imitates, such as "memberlist as in 0.6.0".
     ///
@@ -112,10 +112,10 @@ extension Session {
             digest: report.digest)
 
         // Turn the entries back into a script, which needs an `end@…` only if the run was partial.
-        // The typed script is kept if it differs, as `kill 30%` does from the nodes that it chose,
-        // unless the run was interrupted.
         let scriptEnd = report.isPartial ? end.instant : nil
         let scriptOfEntries = session.recordedScript(endingAt: scriptEnd)
+        // The typed script may differ from the entries, as `kill 30%` does from `kill n3`. Keep it
+        // in that case, except for an interrupted run.
         if !report.isInterrupted, scriptAsTyped != scriptOfEntries {
             session.scriptAsTyped = scriptAsTyped
         }
@@ -128,7 +128,8 @@ extension Session {
         return session
     }
 
-    /// Returns the `entries` with the numbers of events that came before them in `report`.
+    /// Returns the `entries` with their exact moments: each keeps its time, and gets the number of
+    /// events that preceded its command in the run of `report`.
     private func recordedEntries(
         in report: RunReport, until end: WatchedRun.Moment
     ) -> [RunHistory.Entry] {

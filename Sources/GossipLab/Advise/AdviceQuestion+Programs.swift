@@ -31,17 +31,19 @@ extension AdviceQuestion {
     }
 
     /// True if all goals limit the latency of values, and bandwidth is unlimited. The search then
-    /// proposes no slower gossip than a program's default, even if that would meet the goals
-    /// because probes or push-pull also carry the values. The user's own intervals are still tried.
+    /// proposes no slower gossip than a program's default, unless the user lists the intervals.
     private var wantsSpeed: Bool {
         if isAboutFailureDetection { return false }
         if conditionScenarios.contains(where: \.network.hasBandwidthLimit) { return false }
         return search.goals.allSatisfy(\.metric.isTime)
     }
 
-    /// Returns a search over the settings that `program` exposes. A setting that is not
-    /// searched has the user's value in `given` if the program exposes it, or else the program's
-    /// default. `answer` has the best settings for memberlist itself.
+    /// Returns a search over the settings that `program` exposes.
+    ///
+    /// - Parameters:
+    ///   - answer: The best settings for memberlist itself; empty if there are none.
+    ///   - given: The user's settings. Those that the program exposes replace its defaults, and the
+    ///     values that the search chooses replace both.
     func search(
         for program: MemberlistProgram, near answer: [SearchSpace.SettingChoice],
         given: MemberlistProgram.SettingValues
@@ -78,7 +80,7 @@ extension AdviceQuestion {
         }
 
         // - `keepsCurrent`: the baseline wins if it meets the goals, even at a higher cost.
-        // - `isBrief`: the result has fewer intervals next to the best one.
+        // - `isBrief`: beside the best interval, the result shows only the next shorter one.
         return SettingSearch(
             space, current: baselineSettings, keepsCurrent: true, goals: search.goals,
             cost: search.cost, seedCount: search.seedCount, isBrief: true,

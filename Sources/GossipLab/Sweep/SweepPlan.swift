@@ -29,12 +29,12 @@ struct SweepPlan {
     let seeds: [UInt64]
     /// The legacy models with which the sweep's file was begun; empty for a new sweep.
     let legacyModels: [LegacyModel]
-    /// The version of the program that has continued the file without one of the `legacyModels`,
-    /// because it had no flag for that model yet; nil if none has. A warning names this version.
+    /// The version that has added runs to the file without one of the `legacyModels`, so that the
+    /// file mixes two models; nil if none has. A warning names this version.
     var versionWithoutLegacyModels: String?
-    /// True if the file has runs whose legacy flags had to be corrected to compare them with the
-    /// `combinations`. For example, some releases stored `--legacy-memberlist` even for runs on
-    /// which it had no effect. `StoredRunMatcher` sets this, and `versionWithoutLegacyModels`.
+    /// True if some runs in the file have other legacy flags than their `combinations`. For
+    /// example, a release stored `--legacy-memberlist` for a run on which the flag has no effect.
+    /// `StoredRunMatcher` sets this and `versionWithoutLegacyModels` while it reads the file.
     var hasRunsInLegacyForm = false
     /// The settings of all axes together, which tell whether the user gave an option at all.
     let givenSettings: GivenSettings
@@ -75,8 +75,8 @@ struct SweepPlan {
         try Self.checkRunCount(of: axes, seedCount: allSeeds.count)
 
         // 2. The combinations, each as its run with the first seed. Two combinations with the same
-        // scenario are usually an error. With legacy models, the second is only left out, since a
-        // model may have removed their difference.
+        // scenario are an error, unless the plan has legacy models, which may have removed their
+        // difference. The second combination is then left out.
         let space = try ParameterSpace(axes)
         let found = try space.combinations(mayRepeat: !models.isEmpty) { settings, skipsInactive in
             // `skipsInactive` leaves out options that have no effect in this combination, like a
@@ -228,8 +228,8 @@ struct SweepPlan {
             guard let firstIndex = sweep.combinationIndices.min() else { continue }
             let stored = collection.combinations[firstIndex]
 
-            // A combination does not tell its release. Some models are candidates only for runs of
-            // old releases; `.current` leaves those out, and tries the others.
+            // The release that ran a combination is unknown. With `.current`, the models that
+            // require a run of an old release are not tried.
             guard let older = withLegacyModelsOfRun(stored, writtenBy: .current) else { continue }
             if SweepOutline.id(of: older.combinations) == sweep.outline.id { return older }
         }

@@ -14,11 +14,6 @@ import Maelstrom
 ///   *engine*.
 ///
 /// The file is read during the run, so it may be a pipe and have any length.
-///
-/// Each line is a JSON object. Another version of the program may have written other members, so
-/// `comparableLine` first gives the new line the members of the stored line: if the file has
-/// `{"a":1}` and the new run gives `{"a":2,"b":3}`, the file is compared with `{"a":2}`. The
-/// members after `except:` keep their stored values, and so cannot differ.
 struct TraceFile: ~Copyable {
     /// The content of the first line.
     private struct Head {
@@ -33,14 +28,15 @@ struct TraceFile: ~Copyable {
     let scenario: Scenario
     /// The version and the engine that wrote the trace; `.current` if they are this program's.
     let origin: Provenance
-    /// The advice for a file that differs from the new run, if `mismatchCause` is not used:
+    /// The default advice for a file that differs from the new run:
     ///
-    ///     write the trace again with '…'      normally
     ///     version … repeats it exactly        if the file's engine gives other events than ours
+    ///     write the trace again with '…'      otherwise
     private let generalAdvice: String
     private var lines: NumberedLines
     private let python: String?
-    /// The likely cause of a difference from the new run, with advice; nil if none is known.
+    /// The likely cause of a line that differs, such as another version of Python; nil if none is
+    /// known. It has its own advice, which replaces `generalAdvice` in the error about that line.
     private var mismatchCause: MismatchCause?
 
     /// True if `verify` can be used, by the first rule that applies:
@@ -88,8 +84,9 @@ struct TraceFile: ~Copyable {
         let command = head.scenario.command("trace", extraOptions: outputOption)
         let rewriteAdvice = "write the trace again with '\(command)'"
 
-        // The head is verified like any other line: it must be what `trace` writes for the scenario
-        // that was parsed from it. The `ignoredKeys`, such as `version`, may differ.
+        // The head must be what `trace` writes for the scenario that was parsed from it. If another
+        // version wrote the file, `comparableLine` reduces the new head to the JSON members of the
+        // stored head, and copies the stored values of the `ignoredKeys`, such as `version`.
         let newHead = Array(NDJSONTrace(head.scenario, python: head.python).header.utf8)
         let expected = origin.comparableLine(from: newHead, like: first, except: origin.ignoredKeys)
         try lines.check(first, is: expected, advice: rewriteAdvice)
@@ -219,7 +216,8 @@ struct TraceFile: ~Copyable {
             throw missingEnd(advice: generalAdvice)
         }
 
-        // A line of another version is compared only in the members that it has.
+        // A line of another version is compared only in the members that it has: if the file has
+        // `{"a":1}` and the new run gives `{"a":2,"b":3}`, then `{"a":2}` is expected.
         let expected =
             isCurrent
             ? newLine : origin.comparableLine(from: newLine, like: line, except: exceptions)

@@ -51,12 +51,11 @@ extension Puzzle {
 
     /// Returns a command with positions, such as `link n0 n4`, as a move.
     private static func moveText(ofLinkCommand command: String, over scenario: Scenario) -> String {
-        // Names are necessary if a position would be misread: if the nodes are called `n1`, `n2` …,
-        // the command becomes `link n1 n5`.
+        // 1. The names that are necessary. If the topology calls its nodes `n1`, `n2` …, the first
+        // node has the position `n0` but the name `n1`, so `link n0 n4` must become `link n1 n5`.
         let unambiguous = scenario.disambiguatingNodeNames(command)
 
-        // Other names, such as `Zürich`, are only easier to read. This step leaves `link n1 n5` as
-        // it is, because it never returns a move that means other nodes.
+        // 2. The names that are only easier to read, such as `Zürich`.
         return usingNodeNames(unambiguous, in: scenario)
     }
 
@@ -108,6 +107,7 @@ extension Puzzle {
         // The protocols `push`, `pull` and `push-pull` (textbook gossip) each stand for several
         // settings, which the puzzle may not allow one by one. If the options so far do not give
         // the target's protocol, start again with an option such as `--protocol push`.
+        // `dissemination` is the internal name of the setting that `--protocol` changes.
         let settingBehindProtocolOption = "dissemination"
         let mayChangeProtocol = allowedChanges.contains(.setting(settingBehindProtocolOption))
         if mayChangeProtocol, let name = target.textbookGossipName {

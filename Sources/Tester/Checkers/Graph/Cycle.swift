@@ -42,8 +42,10 @@ struct Cycle {
 
         private var hasAntiDependencies: Bool { self >= .gSingle }
 
-        /// The kinds of edges to follow, besides ordering edges, from the first edge of such a
-        /// cycle back to its start. The one anti-dependency of G-single is that first edge.
+        /// The kinds of edges for finding a cycle of this form. A search takes one edge A → B, and
+        /// looks for a path from B back to A along these kinds and the ordering edges.
+        ///
+        /// For G-single, A → B is the only anti-dependency, so the path back has no `readWrite`.
         var kinds: DependencyGraph.Kinds {
             switch self {
             case .g0: [.writeWrite, .continuation]
@@ -53,8 +55,8 @@ struct Cycle {
         }
 
         /// Returns the name for a cycle that Maelstrom detects but cannot show in this form, such
-        /// as `PL-1-cycle-exists`. That happens if two transactions are joined by edges of several
-        /// kinds, and the edge that Maelstrom prefers makes the cycle look less severe.
+        /// as `PL-1-cycle-exists`. Maelstrom shows only one edge from a transaction to the next. If
+        /// A → B is both `writeWrite` and `writeRead`, a G0 cycle through it may look like G1c.
         ///
         /// The name begins with a consistency model that forbids the cycle. `PL-1` is Adya's name
         /// for read uncommitted, `PL-2` for read committed, and `PL-3` for serializable.

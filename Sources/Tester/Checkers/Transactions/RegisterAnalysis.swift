@@ -138,9 +138,10 @@ struct RegisterAnalysis {
     private struct KeyState {
         /// The version that the transaction must see next; nil if it may see any.
         private(set) var expected: Int32?
-        /// The version of the first read, even if it follows a write. Lost updates rest on it.
+        /// The version of the first read, even if it follows a write. It serves to find a *lost
+        /// update*: two transactions that both read one version, and then both write its key.
         private(set) var firstRead: Int32?
-        /// The version of the first read, unless it follows a write. Dependencies rest on it.
+        /// The version of the external read, from which the dependencies are derived.
         private(set) var externalRead: Int32?
         private var hasWritten = false
         /// True if a write has followed the first read.
@@ -170,7 +171,8 @@ struct RegisterAnalysis {
     private mutating func replayTransactions() {
         // The state of each key in the current transaction.
         var states: [Int32: KeyState] = [:]
-        // For each version, the latest transaction that read it and then overwrote it.
+        // For each version, the latest transaction that read it and then overwrote it. The nil
+        // version has an entry for each key, under a negative number.
         var updaters: [Int64: Int32] = [:]
         for (index, transaction) in log.transactions.enumerated() where transaction.outcome == .ok {
             let number = Int32(index)

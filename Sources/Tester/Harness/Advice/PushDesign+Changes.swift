@@ -10,18 +10,9 @@ import Engine
 /// *whole set* of values periodically. In a *star*, one hub is every other node's only neighbour.
 /// The *recovery period* is the time without faults at the end of a run, in which nodes catch up.
 ///
-/// `audit` has the messages of a measured run by purpose, and `advisor` its plan and limits. These
-/// present habits of the nodes are inferred from that run:
-///
-///     batchInterval           the time between batches; zero if each value is sent at once
-///     sendsEmptyBatches       a batch is sent even if it has no values
-///     echoesToSender          a value is sent back to the node that it came from
-///     retries                 how values were pushed again; `.needless` after too short a time-out
-///     arePushesComplete       pushes alone deliver nearly all values
-///     hasAntiEntropy          the nodes send whole sets
-///     hasLastingAntiEntropy   they still send whole sets in the recovery period
-///     antiEntropyInterval     the time between whole sets; nil unless the sets are lasting, and go
-///                             evenly to the nodes that get the pushes
+/// `audit` has the messages of a measured run by purpose, and `advisor` its plan and limits.
+/// Properties such as `echoesToSender` and `hasAntiEntropy` describe the nodes in that run, before
+/// any change. Their `batchInterval` is zero if they send each value at once.
 extension PushDesign {
     /// The changes, the easiest first.
     enum Change: CaseIterable {
@@ -39,8 +30,8 @@ extension PushDesign {
         case batches
     }
 
-    /// The interval of the recommended anti-entropy. Its values are forwarded, so one round in the
-    /// recovery period would suffice on paths of any length.
+    /// The interval of the recommended anti-entropy. A node forwards the new values of a whole set
+    /// without waiting for its own next round, so the interval need not shrink for longer paths.
     static let repairInterval = TimeSpan.seconds(2)
 
     /// The sets of changes that would keep the latency limits and survive partitions, the easiest
@@ -136,9 +127,10 @@ extension PushDesign {
 
     /// Returns true if the whole sets that the nodes send now would repair losses in time.
     private func isOwnAntiEntropySufficient(after changes: Set<Change>) -> Bool {
+        // The time between whole sets is known only if they go evenly to the neighbours, and
+        // are *lasting*: they continue in the recovery period.
         guard let antiEntropyInterval else {
-            // The whole sets do not go regularly to the neighbours, but to random peers, say. That
-            // suffices if it goes on after the last new value, unless a star takes the peers away.
+            // Lasting sets to random peers suffice too, unless a star takes those peers away.
             return hasLastingAntiEntropy && !changes.contains(.star)
         }
 
@@ -163,6 +155,7 @@ extension PushDesign {
     /// Returns true if there would be messages that the prediction does not count: needless
     /// retries, or new acknowledgements of empty batches.
     private func leavesUncountedMessages(_ changes: Set<Change>) -> Bool {
+        // Retries are `.needless` if, for example, their time-out is too short.
         let replacesRetries = changes.contains(.waitBeforeRetry) || changes.contains(.batches)
         if retries == .needless && !replacesRetries { return true }
         return changes.contains(.acknowledge) && keepsEmptyBatches(after: changes)
@@ -171,10 +164,9 @@ extension PushDesign {
     /// Returns true if a star would keep a batch interval that is clearly shorter than a hop, such
     /// as 50 ms with hops of 100 ms.
     ///
-    /// The number of batches on the star's links is predicted as if values came at random times.
-    /// But Maelstrom queues the messages to a node and releases them in bunches. The values of a
-    /// bunch share a batch, so a short interval may need only half as many batches as predicted.
-    /// Nodes that also send empty batches are exempt, because they send one in every interval.
+    /// The prediction may then count twice the real batches. It assumes that values come at random
+    /// times, but Maelstrom delivers queued messages in bunches, and a bunch fits in one batch.
+    /// Nodes that also send empty batches stay predictable: they send one batch in every interval.
     private func movesRapidBatchesToStar(_ changes: Set<Change>) -> Bool {
         let hasShortInterval = batchInterval > .zero && batchInterval < advisor.hopLatency * 3 / 4
         let keepsIntervalInStar = changes.contains(.star) && !changes.contains(.batches)
@@ -210,9 +202,10 @@ extension PushDesign {
             return advisor.longestInterval(along: paths(after: changes))
         }
 
-        // The interval stays. Without a star, so do the paths, and the measured latency decides.
-        // A star's latency is predicted from the interval. That works only if values have waited at
-        // nodes for the batch timer, and for nothing else.
+        // The nodes keep their interval, which must be fast enough:
+        // - In a new star, the latency is predicted from the interval. The prediction holds only
+        //   if the batch timer is all that has made values wait at nodes.
+        // - On the same links as before, the measured latency decides.
         let isFastEnough =
             if changes.contains(.star) {
                 advisor.timerExplainsWaits(batchInterval)

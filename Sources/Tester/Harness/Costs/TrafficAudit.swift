@@ -5,12 +5,13 @@ import Engine
 /// *Values* are the numbers that clients broadcast. A *role* says what a message achieved, such as
 /// "useful" or "retry". A *habit* says what its sender was doing, such as pushing values. A message
 /// gets its habit and an expected role when it is sent, and counts as undelivered. On arrival it
-/// takes the expected role, unless it brings a new value and so is useful.
+/// takes the expected role, unless it brings a new value and so is useful. The messages are:
 ///
-/// A *kind* is a type of message, such as `gossip` or `gossip_ok`. Values travel in a reply, in a
-/// *whole set*, which repeats most of its sender's values, or else in a *push*. An *empty batch*
-/// looks like a push, but lists no values. A *control message*, such as a heartbeat or an
-/// acknowledgement, spreads no values. A *request* is any message that is not a reply.
+///     push              values that the sender passes on unasked
+///     whole set         most of the sender's values, repeated
+///     reply             an answer, with or without values; any other message is a *request*
+///     empty batch       an empty list of values: `{"type":"gossip","messages":[]}`
+///     control message   no values to pass on, as in a heartbeat or an acknowledgement
 ///
 /// A real message does not declare its purpose, so the purpose is inferred from what the two nodes
 /// have exchanged before. The audit runs during the test, because the costliest nodes send too many
@@ -48,7 +49,7 @@ struct TrafficAudit: Sendable {
 
     private struct InFlight: Sendable {
         let transfer: Transfer
-        /// The index in `kinds`.
+        /// The index of the message's type, such as `gossip`, in `kinds`.
         let kindIndex: Int
         /// The role on arrival, unless the message proves useful.
         let expectedRole: MessageRole
@@ -75,7 +76,7 @@ struct TrafficAudit: Sendable {
         private var arrivals: [Arrival] = []
         /// The first value that the node has sent, and the time.
         var firstSent: (value: ValueID, at: Instant)?
-        /// The times at which the node got its own values: from clients, or from its disk.
+        /// The times at which clients gave the node a value, or the node read one from its disk.
         var requestTimes: [Instant] = []
 
         subscript(arrivalOf value: ValueID) -> Arrival {
@@ -94,7 +95,7 @@ struct TrafficAudit: Sendable {
     /// The history of each link, as its `source` sees it. The history of n1 → n2 has what n1 has
     /// sent to n2, and also the values and requests that n1 has received from n2.
     private(set) var links: [Link: LinkHistory] = [:]
-    /// The evidence on the purpose of each kind of message, in the order of first use.
+    /// The evidence on the purpose of each *kind* of message, such as `gossip` or `gossip_ok`.
     private(set) var kinds: [MessageKindUsage] = []
     private(set) var deliveries = Deliveries()
     /// The time at which a whole set was last sent; zero if never.
@@ -200,7 +201,7 @@ struct TrafficAudit: Sendable {
         // with any other value spreads it.
         let isSpreading = !transfer.values.allSatisfy(history.receivedValues.contains)
         if isSpreading {
-            // Its JSON keys make the kind's `spreadsValues` true, and identify its empty batches.
+            // Noting the JSON keys, such as `messages`, marks the kind as one that `spreadsValues`.
             kinds[kindIndex].keysOfSpreadingMessages.formUnion(transfer.heading.memberKeys)
         }
 
@@ -232,6 +233,9 @@ struct TrafficAudit: Sendable {
 
     /// Collects the evidence on whether the control messages of a kind are acknowledgements.
     /// `request` is the message that this control message answers; nil if none is known.
+    ///
+    ///     gossip, then gossip_ok    an *answer*, counted for the kind `gossip_ok`
+    ///     ping, then pong           a *control reply*, counted for the kind `ping`
     private mutating func countControlMessage(
         ofKindAt kindIndex: Int, answering request: LinkHistory.Request?
     ) {
@@ -244,7 +248,7 @@ struct TrafficAudit: Sendable {
             kinds[kindIndex].answerCount += 1
             kinds[kindIndex].answerCountsByHabit[habit, default: 0] += 1
         } else {
-            // The request was a control message too: a `pong` adds to the cost of the kind `ping`.
+            // The request was a control message too.
             kinds[request.kindIndex].controlReplyCount += 1
         }
     }

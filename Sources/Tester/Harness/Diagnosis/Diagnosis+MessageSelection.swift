@@ -5,12 +5,7 @@ import Maelstrom
 /// `arrivalOrder`, are positions in the order of all sends and arrivals.
 ///
 /// Messages do not say which call they serve, so they are chosen by their time, and by *terms*:
-/// numbers that the calls are about, such as key 7 and offset 12. Terms are sought first in a
-/// message's *subject*, which is its key or, without a key, its whole body. The key `"log-7-12"`
-/// contains both terms.
-///
-/// A report begins with `selectMessages`. It then passes the result of `messagesBetweenNodes` to
-/// `furtherMessages`, and adds the few messages that this returns.
+/// numbers that the calls are about, such as key 7 and offset 12.
 ///
 /// A `StoreAccess` is a node's request to a key-value service, with the reply. A read from a
 /// service is *stale* if it returns something other than the newest value.
@@ -59,6 +54,7 @@ extension Diagnosis {
             // 1. The first and the last requests.
             let firstAndLast = Self.firstAndLast(of: relevant, count: linesPerCall)
             selection.add(firstAndLast)
+            // The requests that were judged irrelevant count as left out too.
             let shownCount = min(relevant.count, linesPerCall)
             if shownCount < sent.count { selection.isPartial = true }
 
@@ -142,10 +138,14 @@ extension Diagnosis {
         return message.sendOrder < reply.sendOrder
     }
 
-    /// Returns the messages whose subject has the first term; nil if there are none.
+    /// Returns the messages that match `terms` best; nil if none matches. A message's *subject* is
+    /// its key or, without a key, its whole body. For the terms 7 and 12, the result is the first
+    /// of these groups that is not empty:
     ///
-    /// If possible, they are narrowed down to those with all `terms` in their subject, or else to
-    /// those with all `terms` anywhere in the message and its reply.
+    /// 1. The subject has all terms: the key `"log-7-12"`.
+    /// 2. The subject has the first term, and the others are in the message or its reply: the key
+    ///    `"log-7"` with the value 12.
+    /// 3. The subject has the first term: the key `"log-7"`.
     private func bestMessages(among messages: [Message], mentioning terms: [String]) -> [Message]? {
         guard let firstTerm = terms.first else { return nil }
         let matches = messages.prefix(Self.maxMessagesSearchedForTerms).filter {

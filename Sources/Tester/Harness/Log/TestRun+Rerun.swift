@@ -60,9 +60,8 @@ extension TestPlan {
 extension TestRun {
     /// The longest wait of a node for a CPU that is no excuse for a failure.
     ///
-    /// It is 0.1 s, because time-outs are seldom shorter. It is 0.5 s under *stress*, when the
-    /// tester stalls nodes for up to 0.2 s on purpose. The nodes must tolerate these stalls, and a
-    /// rerun in real time would have none.
+    /// It is 0.1 s, because time-outs are seldom shorter. Under *stress*, the tester itself stalls
+    /// nodes for up to 0.2 s, which they must tolerate, so the limit is 0.5 s.
     private var toleratedCPUWait: TimeSpan { .milliseconds(record.plan.isStressed ? 500 : 100) }
 
     /// The rerun that replaces this finished run; nil if the result stands.
@@ -135,9 +134,9 @@ extension TestRun {
 
     /// True if the run may have failed only because the machine was busy. There are two ways:
     ///
-    /// - A node waited long for a CPU in a run that skipped idle time, and a request timed out. A
-    ///   proven anomaly, such as a stale read, rules this out (`rulesOutLateness`).
-    /// - The nodes had a backlog.
+    /// - The nodes were late. All of these hold: the run skipped idle time, a node waited long for
+    ///   a CPU, a request timed out, and no anomaly is *proven*, that is, beyond repair by waiting.
+    /// - The nodes had a *backlog*: work that kept them busy after the clients had stopped.
     ///
     /// Load never explains a crash, a malformed message or a deadlock.
     private var mayBeDueToLoad: Bool {
@@ -145,6 +144,7 @@ extension TestRun {
 
         let hasSkippedIdleTime = record.skippedTime > .zero
         let wasStarved = hasSkippedIdleTime && longestCPUWait > toleratedCPUWait
+        // `rulesOutLateness` is true if no request timed out, or if an anomaly is proven.
         let mayHaveBeenLate = wasStarved && !record.rulesOutLateness
         guard mayHaveBeenLate || hasBacklog else { return false }
 
@@ -156,8 +156,8 @@ extension TestRun {
     }
 
     /// True if the nodes were busy for most of the *recovery period*, the quiet time before the
-    /// clients' final reads, and more time might repair every anomaly. This applies only after
-    /// stress, whose stalls slow traced nodes down on a busy machine.
+    /// clients' final reads, and no anomaly is proven. This applies only after stress, whose stalls
+    /// slow traced nodes down on a busy machine.
     private var hasBacklog: Bool {
         let stayedInVirtualTime = record.virtualTimeObstacle == nil
         let wasStoppedAsInvalid = provenInvalidAt != nil

@@ -11,9 +11,6 @@ import Workloads
 /// itself provides. The IDs of services follow those of the nodes. *Values* are the numbers that
 /// clients have broadcast (0 up to `valueCount`), which the simulation follows from node to node.
 /// `addresses` has the name for each ID, and `simulation` is nil until all nodes are ready.
-///
-/// A run may have *stress*: bursts of requests, held messages and stalled threads. Stress and
-/// faults end before the *recovery period*, in which the nodes may catch up undisturbed.
 extension ProcessRun {
     /// Returns the position of a service among the services; nil if `id` is that of a node.
     func serviceIndex(of id: NodeID) -> Int? { isNode(id) ? nil : id.index - plan.nodeNames.count }
@@ -29,7 +26,7 @@ extension ProcessRun {
         var values: [ValueID] = []
         collectValues(in: .object(body), into: &values)
 
-        // Under stress, the messages on a link are now and then held back for a random time.
+        // A run with *stress* now and then holds the messages on a link back for a random time.
         if let hold = stressDelays?.nextHold(of: source, at: timeOfRun) {
             simulation?.hold(from: source, to: destination, for: hold)
         }
@@ -91,10 +88,12 @@ extension ProcessRun {
         }
     }
 
-    /// Begins or ends the stress.
+    /// Begins or ends the stress: bursts of requests, held messages and stalled threads.
+    ///
+    /// The stress ends when the run enters the *recovery period*, in which the nodes may catch up.
     func setStress(_ isOn: Bool) {
-        // Stress may leave the nodes with a backlog, which keeps them busy in the recovery period.
-        // To detect that later, note how much idle time the virtual clock has skipped before it.
+        // The clock skips the time in which all nodes are idle. Note the total at the start of the
+        // recovery period: if it then hardly grows, the nodes were still busy with a backlog.
         let wasOn = stressDelays != nil
         let isStartOfRecovery = wasOn && simulation?.phase == .recovering
         if isStartOfRecovery { idleTimeSkippedUnderStress = machine.skippedTime }
