@@ -116,8 +116,9 @@ extension Scenario {
             let name = setting.name
             if isSettingNeedless(name, withTopology: topology) { continue }
 
-            // `--recovery` is the time before the final reads. If the protocol may miss nodes, a
-            // line without that option gets the `defaultRecovery`, and not the time of `base`.
+            // `--recovery` is the time before the final reads. A protocol such as memberlist may
+            // miss nodes even without faults, and needs extra time to repair that. So a line
+            // without the option implies the protocol's `defaultRecovery`, not the time of `base`.
             if name == "recovery", broadcastProtocol.traits.sending.mayMissNodesWithoutFaults {
                 implied.recovery = defaultRecovery
             }
@@ -141,8 +142,9 @@ extension Scenario {
 
     /// Applies the option that gives `value` to `setting`, which may change other settings too.
     ///
-    /// A protocol file is not loaded: it only turns off anti-entropy, the regular exchanges that
-    /// repair losses. The repeatable options, `--fault` and `--set`, are not applied.
+    /// For `--protocol mine.py`, this function does not load the file. It only turns off
+    /// anti-entropy, the regular exchanges that repair losses. It skips the repeatable options,
+    /// `--fault` and `--set`.
     private mutating func adoptImplications(of setting: Setting, _ value: SettingValue) {
         if setting.name == Setting.protocolFile.name {
             broadcastProtocol.antiEntropy = nil

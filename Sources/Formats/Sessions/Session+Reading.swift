@@ -72,8 +72,9 @@ extension Session {
         // (revision of the simulator) or changed protocol code may count them differently.
         let hasSameEvents = engine.hasSameEvents(as: .current) && !hasFileChanged
 
-        // A file of an earlier release keeps that release's behaviour, its *legacy models*. They
-        // apply both to the commands and to the scenario.
+        // A *legacy model* is a behaviour of an earlier release, which that release's files keep: a
+        // file of 0.6.0 is read as if it had `--legacy-memberlist`. The commands get their models
+        // here, and the scenario gets its own in `adoptingModels` below.
         let entries = try Self.entries(
             in: commands, startingFrom: loaded, models: LegacyModel.models(forCommandsIn: json),
             hasSameEvents: hasSameEvents)
@@ -115,9 +116,9 @@ extension Session {
     private mutating func readReportedDigest(in json: JSONValue) {
         reportedDigest = json.value(at: "digest")
 
-        // The first line of a trace file is read like a report, but has no digest that could show a
-        // difference later. So warn now if a correction since the file's version affects this run;
-        // `correctionWarning` is nil otherwise.
+        // Without a digest, nothing can show later that the run has changed. So warn now if it may
+        // have: "the protocol was corrected after version 0.12.0, so details may differ".
+        // `correctionWarning` is nil if no such correction affects the run.
         if reportedDigest == nil { protocolWarning = correctionWarning }
     }
 

@@ -80,8 +80,8 @@ struct TableReader {
     /// Makes white space separate the fields, unless the file names its separator.
     mutating func separateAtWhiteSpace() { if !isSeparatorDeclared { separator = nil } }
 
-    /// Returns the separator that the dialect prefers among those that the next row has outside
-    /// quotes, without advancing; nil if it has none. For `a,b;c`, that is `;` if it ranks higher.
+    /// Returns the first of `dialect.separators` that the next row has outside quotes; nil if it
+    /// has none. With the separators `[";", ","]`, the row `a,b;c` gives `;`. Does not advance.
     private func separatorOfRow() -> Unicode.Scalar? {
         var reader = self
         // The index of the best separator so far; beyond the last while there is none.
@@ -217,8 +217,8 @@ struct TableReader {
     /// Reads a field such as `a`, `"b c"` or `(0, 1)`, and stops at the separator, at a comment or
     /// at the end of the line.
     private mutating func readField() -> String {
-        // The result is `field`, the text up to the last closing quotation mark, and then the bytes
-        // from `plainStart` to `position`. Text without quotes is thus not copied byte by byte.
+        // The result has two parts, so that text without quotes is not copied byte by byte. For
+        // `"b c"d`, `field` collects `b c`, and the `d` is the bytes in `plainStart..<position`.
         var field: [UInt8] = []
         let mayBePython = dialect.hasPythonLiterals
         let isPythonString = mayBePython && peek() == "'" && isClosedInLine(by: "'")
@@ -308,7 +308,8 @@ struct TableReader {
 
         // The loop ends at a mark that is not doubled.
         while peek() != mark || peek(1) == mark {
-            // The quote stays open at the end of the file, of its only line, or before a comment.
+            // Three things leave the quote unclosed: the end of the file, the end of the line
+            // (unless `acrossLines`), and a comment that counts even in quotes.
             guard position < bytes.count, !isAtLineEnd || acrossLines, !isAtCommentAnywhere else {
                 return (text, isClosed: false)
             }

@@ -166,8 +166,9 @@ extension Explanation {
     /// queue behind a message from n0`. Such queues exist only in the network that imitates the
     /// test tool Maelstrom, where a slow message holds up all later ones to the same node.
     ///
-    /// The wait is certain only if the flight took longer than the link's longest latency, its
-    /// `clog` and the usual delay of delivery together. Otherwise the result is nil.
+    /// The wait is the flight minus the link's longest latency and its `clog`: 150 ms for a flight
+    /// of 250 ms with a latency of 100 ms. The result is nil for a wait of up to 5 ms, since
+    /// delivery may take that long even without a queue (`longestUsualDelay`).
     private func queueText(of hop: Hop, clog: TimeSpan) -> String? {
         let network = scenario.network
         let latency = network.latency(from: hop.carrier.source, to: hop.carrier.destination)

@@ -62,10 +62,11 @@ final class HistoryCheck {
 
     // MARK: Adding operations
 
-    /// Adds the next operations.
+    /// Adds the next operations, each a request with its outcome.
     ///
     /// `oldestIndex` is the position in the history of the oldest request that has no outcome yet.
-    /// All operations that began before that position must have been added by the end of this call.
+    /// Passing 70 promises that no later call adds an operation that began before position 70, so
+    /// the judge may settle that part of the history. The default, 0, lets it settle nothing.
     func add(_ operations: [HistoryOperation], oldestIndex: Int = 0) {
         for operation in operations { add(operation) }
 

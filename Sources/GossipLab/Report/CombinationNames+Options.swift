@@ -29,8 +29,9 @@ extension CombinationNames {
         let values = table.columns.map(Set.init)
         let differing = table.differingIndices
 
-        // An option with the values `[100ms, .absent]` differs only in being active. It counts as
-        // varied only if the options with several active values cannot tell all combinations apart.
+        // In a sweep with and without anti-entropy, the gossip interval may have the values
+        // `[100ms, .absent]`, of which only one is real. Leave such an option out if the options
+        // with several real values already tell all combinations apart.
         let withSeveralValues = differing.filter { values[$0].subtracting([.absent]).count > 1 }
         let doTheseSuffice = table.distinctRowCount(of: withSeveralValues) == combinationCount
         let indices = doTheseSuffice ? withSeveralValues : differing
@@ -131,8 +132,9 @@ extension CombinationNames {
         let scenarios = report.combinations.map(\.scenario)
         let protocolOptions = ["dissemination", "protocol"]
 
-        // `push`, `pull` and `push-pull` are the *textbook gossip* protocols. If the sweep has only
-        // variants of the preset `epidemic`, the option `gossip-mode` tells them apart instead.
+        // `push`, `pull` and `push-pull` are the *textbook gossip* protocols. Each sets further
+        // options, such as `gossip-mode`, and the shorthand stands for those too. The exception is
+        // a sweep of only variants of the preset `epidemic`, where `gossip-mode` itself is shown.
         if !report.isEpidemic, let gossip = scenarios.first(where: { $0.textbookGossipName != nil })
         {
             return protocolOptions + gossip.textbookGossipSettingNames

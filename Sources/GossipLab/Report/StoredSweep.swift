@@ -11,15 +11,6 @@ import Engine
 /// `--topology grid` there, keeps them, and runs only `heap`. The lines for `grid` still name the
 /// earlier sweep, or no sweep at all if an old release wrote them. So a run counts for this sweep
 /// if it has one of the sweep's seeds and one of its combinations, whatever its line says.
-///
-/// The outline does not list the combinations. It has only their number, and an `id` that is the
-/// hash of them all. So a combination is found to be the sweep's in one of three ways:
-///
-/// 1. Its line names the sweep, as for `heap` (`add`).
-/// 2. It is in a set of stored combinations, such as `grid` and `heap`, whose hash equals the `id`
-///    (`matchesID`).
-/// 3. It belongs to a smaller sweep in the same file, as `grid` does. This is only a guess, for a
-///    sweep of which some combination has not run yet (`addCombinationsOfSmallerSweeps`).
 struct StoredSweep {
     /// The outline in the sweep's last line, which has the latest *criteria*: the user's goals, and
     /// the axes on which combinations are compared.
@@ -89,13 +80,18 @@ struct StoredSweep {
     }
 
     /// Looks for further combinations of the sweep, and sets `storedCount` and `isCountExact`.
+    ///
+    /// If `--topology grid,heap` has continued `--topology grid`, `add` has seen only `heap`. The
+    /// outline does not list the combinations: it has only their number, and an `id` that is the
+    /// hash of them all. So `grid` is found by trying which stored combinations give that hash.
     fileprivate mutating func countRuns(in collection: RunCollection) {
         // The combinations in the files that have a line of this sweep.
         let inOwnFiles = Set(
             scannedFileIndices.flatMap { collection.scannedFiles[$0].combinationIndices })
 
         if !areAllCombinationsKnown {
-            // Try way 2 with the sweep's own files, then with all files, and else guess by way 3.
+            // Try the hash of the sweep's own files, and then of all files. Neither matches if some
+            // combination has not run yet, and then only a guess is left.
             let inAllFiles = Set(collection.combinations.indices)
             if matchesID(inOwnFiles, in: collection) {
                 combinationIndices = inOwnFiles

@@ -14,9 +14,10 @@ import Workloads
 /// A *run* starts the nodes once, with one seed. A *test* is a single run (`runOnce`) or a series
 /// with many seeds (`runSeries`), followed by the runs that `--must-pass` adds
 /// (`finishMustPassTest`). `--test-count` repeats the test, and `--watch` repeats it after each
-/// edit (`runWatchMode`). A *challenge* is a Gossip Glomers exercise, such as 3d. It may limit the
-/// messages and latencies of a run without faults, and may require a run with network partitions.
-/// A *gap* is a reason why a run cannot be judged in its challenge, such as a wrong node count.
+/// edit (`runWatchMode`).
+///
+/// A *challenge* is a Gossip Glomers exercise, such as 3d. It may limit the messages and latencies
+/// of a run without faults, and may require a run with network partitions.
 struct TestCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "test",
@@ -125,13 +126,13 @@ struct TestCommand: ParsableCommand {
         let exitStatus: Int32
         /// The runs that have failed. Watch mode tries their seeds first after the next edit.
         var failures: [TestPool.Outcome] = []
-        /// The runs, failed or not, that decide the challenge, apart from an added run with
-        /// partitions.
+        /// The runs, failed or not, that are judged against the challenge's limits.
         var outcomes: [TestPool.Outcome] = []
         /// The JSON report, if it waits for the runs that `--must-pass` adds.
         var pendingReport: JSONValue?
 
-        /// The gaps of the first run that has any. Missing partitions do not count, because
+        /// The *gaps* of the first run that has any: the reasons why it cannot be judged in its
+        /// challenge, such as a wrong node count. Missing partitions do not count, because
         /// `--must-pass` adds a run with them.
         var challengeGaps: [ChallengeVerdict.Gap] {
             for outcome in outcomes {

@@ -23,8 +23,8 @@ extension Provenance {
     /// Returns `new` reshaped to the members of `stored`, a JSON object of this origin. The result
     /// equals `stored` if the runs agree in everything that can be compared.
     func comparableJSON(from new: JSONValue, like stored: String) -> JSONValue {
-        // A report of this version needs no reshaping. The exception is a report from an early
-        // build with the same version number, which lacks these members.
+        // A report of this version needs no reshaping, provided that it has all `laterKeys`. They
+        // were added without a new version number, so a report from an early build lacks them.
         let laterKeys = ["duplicates-per-node", "until-95-percent-of-nodes", "by-outcome"]
         let hasCurrentShape =
             self == .current && laterKeys.allSatisfy { stored.contains("\"\($0)\":") }
@@ -37,8 +37,8 @@ extension Provenance {
         return storedJSON.updated(with: new, except: ignoredKeys.union(correctedKeys))
     }
 
-    /// Returns the trace line `new`, with its line break, reshaped to the members of `stored`. The
-    /// members named in `exceptions` keep their stored values, so that they cannot differ.
+    /// Returns `new`, a line of the replay's trace with its line break, reshaped to the members of
+    /// `stored`. The `exceptions`, such as `version`, keep their stored values and cannot differ.
     func comparableLine(
         from new: [UInt8], like stored: LineReader.Line, except exceptions: Set<String>
     ) -> [UInt8] {
@@ -73,6 +73,7 @@ extension Provenance {
     func mismatchCause(in scenario: Scenario, commands: [LiveCommand] = []) -> MismatchCause? {
         if let engineMismatchCause { return engineMismatchCause }
 
+        // `release` is the file's version. A notice begins like "the protocol was corrected after".
         if let notice = release.correctionNotice(for: PlannedRun(scenario, commands: commands)) {
             return MismatchCause(reason: notice, advice: originalVersionAdvice)
         }

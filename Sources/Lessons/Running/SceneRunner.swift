@@ -74,7 +74,8 @@ struct SceneRunner {
             firstCommand: scene.cues.first?.instant ?? .zero,
             recordsMessages: scene.refersToMessageByNumber)
 
-        // A run also does work other than events. The budget discounts that work by this factor.
+        // A run also estimates its other work, such as building links, in *steps*. They count less
+        // by this factor, so that the budget refuses only a very costly run for them.
         run.stepCostDivisor = budget.otherWorkFactor
     }
 
@@ -117,7 +118,7 @@ struct SceneRunner {
 
             try advance(to: next)
             try applyDueCues()
-            run.sampleMembers()
+            run.sampleMembers()  // Does nothing unless the metrics need samples.
         } while run.now < stop && !run.isFinished
     }
 

@@ -36,9 +36,11 @@ extension GraphJSONParser {
         return list
     }
 
-    /// Returns true if the keys of a graph's member `links` are nodes, as in
-    /// `{"a": ["b"], "b": ["a"]}`. Returns false if they are the ids of links, as in
-    /// `{"e1": ["a", "b"]}`, or if `links` has no keys.
+    /// Returns true if a graph's member `links` holds lists of neighbours, and not single links:
+    ///
+    ///     "links": {"a": ["b"], "b": ["a"]}    true: the keys are nodes
+    ///     "links": {"e1": ["a", "b"]}          false: the key is the id of a link
+    ///     "links": [["a", "b"]]                false: there are no keys
     static func isKeyedByNode(_ links: Element) -> Bool {
         guard let keys = links.keys, !keys.isEmpty else { return false }
 
@@ -196,13 +198,14 @@ extension GraphJSONParser {
     private func checkEntriesAreLists(in graph: Element) throws(GraphFileError) {
         let entries = graph.members
         let objects = entries.filter(\.element.isObject)
+        // True for {"a": ["b"], "b": []}, where a list names the key `b`. False for {"db": ["x"]}.
         let someListNamesNode = entries.contains { namesSomeNode($0.element) }
 
-        // The inner keys, such as `host`, must be neighbours.
+        // In {"db": {"host": "x"}}, `host` is an *inner* key. Such keys must be neighbours.
         try checkInnerKeysAreNeighbors(in: objects, someListNamesNode: someListNamesNode)
         try checkNoSettingIsShared(by: objects)
 
-        // The outer keys, such as `db`, must be nodes. That is in doubt if no list names any.
+        // The *outer* keys, such as `db`, must be nodes. If a list names one, all are trusted.
         if !someListNamesNode { try checkOuterKeysAreNodes(in: entries) }
     }
 

@@ -155,7 +155,8 @@ struct StrayTextDetector {
 
     // MARK: Names
 
-    /// Throws if `name` is the word before a nested list, as `map` is in `topology: map[n0:[n1]]`.
+    /// Throws if a nested list directly follows `name`. In `topology: map[n0:[n1]]`, `map` is no
+    /// node, but the start of a graph as Go prints it. The error blames the text before `map`.
     private func checkWrapsNoList(_ name: String) throws(GraphFileError) {
         let opening = name + "["
         guard let line = unquotedLine(with: opening), let range = line.text.firstRange(of: opening),

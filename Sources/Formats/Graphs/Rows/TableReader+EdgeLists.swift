@@ -29,7 +29,8 @@ extension TableReader {
         // 3. If the file begins with a list of nodes, one per line, step 1 has seen too few rows
         // with a mark. Choose the mark of the header below that list.
         if separator == nil, let mark = separatorBelowNames {
-            // Each row records the separator that it was split with, so only `mark` can pass.
+            // This call just sets the separator to `mark`: every row that was split at `mark`
+            // passes the test, and no other row does.
             detectSeparator { row in row.separator == mark }
         }
     }

@@ -6,18 +6,8 @@ import Engine
 /// This file infers their habits from a run without faults, such as "a batch every 100 ms,
 /// acknowledged, without anti-entropy". `PushDesign+Changes` predicts the effect of changes.
 ///
-/// The *load* of a one-way link is the number of different values that are pushed over it. A *tick*
-/// is one firing of a node's timer. A run has an *operating time*, in which clients send values,
-/// and then a *recovery period* without new values.
-///
-/// The evidence is the `audit`, which counts the run's messages:
-///
-/// * A *delivery* is the first arrival of a value at a node. It is *unpushed* if the value came in
-///   a reply or in a whole set.
-/// * A `directMessageCount` is the number of messages with one purpose, such as pushing, without
-///   their acknowledgements.
-/// * On a link, a *first push* has some value that was not pushed there before. A *mixed push* is a
-///   first push that also repeats an earlier value.
+/// The evidence is the `audit`, which counts the run's messages. A run has an *operating time*, in
+/// which clients send values, and then a *recovery period* without new values.
 struct PushDesign {
     /// The way in which a value is pushed over the same link again.
     enum Retries: Equatable {
@@ -31,7 +21,7 @@ struct PushDesign {
 
     /// The run's plan and timing, and the `audit` of its messages.
     let advisor: CostAdvisor
-    /// The links over which values are pushed.
+    /// The one-way links over which values are pushed.
     let links: [LinkHistory]
     /// True if values usually go back to the node that they came from.
     let echoesToSender: Bool
@@ -48,11 +38,14 @@ struct PushDesign {
     /// a service such as the store `seq-kv`.
     init?(_ advisor: CostAdvisor) {
         let audit = advisor.audit
+        // A *delivery* is the first arrival of a value at a node. It is *unpushed* if the value
+        // came in a reply or in a whole set.
         let deliveries = audit.deliveries
         let areMostValuesPushed = deliveries.unpushedCount * 2 < deliveries.count
         guard areMostValuesPushed, !advisor.usesServices else { return nil }
 
         self.advisor = advisor
+        // A *first push* has some value that was not pushed over its link before.
         links = audit.links.values.filter { $0.firstPushCount > 0 }
         guard !links.isEmpty else { return nil }
 
@@ -60,6 +53,7 @@ struct PushDesign {
         // per exchange means that 90 % of the pushes are acknowledged.
         hasAcknowledgements = audit.messagesPerExchange(of: .pushing) > 1.9
 
+        // A `directMessageCount` leaves out the acknowledgements of the messages.
         let emptyBatchCount = audit.directMessageCount(of: .sendingEmptyBatches)
         sendsEmptyBatches = emptyBatchCount * 10 > audit.directMessageCount(of: .pushing)
 
@@ -93,8 +87,9 @@ struct PushDesign {
     /// mean path is shorter than 1.1 hops.
     var sendsDirectly: Bool { audit.deliveries.totalHops * 10 < audit.deliveries.count * 11 }
 
-    /// Returns the expected number of batches that are not empty, on links with these `loads`. With
-    /// an `interval` of zero, each value is a batch of its own.
+    /// Returns the expected number of batches that are not empty. `loads` has, for each link, the
+    /// number of different values that are pushed over it. With an `interval` of zero, each value
+    /// is a batch of its own.
     ///
     /// `areOwnValues` is true if each link carries only the values that clients gave to its sender.
     func batchCount(of loads: [Int], areOwnValues: Bool, every interval: TimeSpan) -> Double {
@@ -108,8 +103,9 @@ struct PushDesign {
         return batchCount(ofValuesAtRandomTimes: loads, every: interval)
     }
 
-    /// Returns the expected number of batches if each value falls into a random tick, as the values
-    /// of several origins do. A tick sends a batch unless all values of its link miss it.
+    /// Returns the expected number of batches if each value falls into a random *tick*, a firing of
+    /// the node's timer, as the values of several origins do. A tick sends a batch unless all
+    /// values of its link miss it.
     ///
     /// With 10 ticks, a value misses a given tick with the chance 0.9. On a link with 2 values,
     /// 0.9 × 0.9 = 81 % of the ticks are empty, which leaves 1.9 batches.
@@ -162,8 +158,8 @@ struct PushDesign {
         let copiesPerValue = total(\.pushedCopyCount) / total(\.pushedValues.count)
         guard copiesPerValue > 1.05 else { return .noneObserved }
 
-        // If each batch repeats the unacknowledged values, batches often mix old and new values:
-        // here, in more than a fifth of the first pushes.
+        // If each batch repeats the unacknowledged values, many pushes are *mixed*: they have both
+        // old and new values. Require that of more than a fifth of the pushes with a new value.
         let oftenMixesValues = total(\.mixedPushCount) * 5 > total(\.firstPushCount)
 
         // A value is then in its first batch, and in those that leave before the reply is back:

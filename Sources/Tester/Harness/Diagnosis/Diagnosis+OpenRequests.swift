@@ -11,7 +11,8 @@ import Workloads
 ///
 /// A message's `answerIndex` is that of its reply in the traffic log, and nil while it is open. Its
 /// `sendOrder` and `arrivalOrder` are positions in the order of all sends and arrivals; a message
-/// that never arrived has no `arrivalOrder`.
+/// that never arrived has no `arrivalOrder`. Its `source` is the name in `src`, and its `sender` is
+/// the program that really sent it. They differ if n0 forwards a request in a client's name.
 ///
 /// A report prints the `evidence` below the text, so a text may end in `; the first`.
 extension Diagnosis {
@@ -53,7 +54,7 @@ extension Diagnosis {
             $0.sender == request.destination && $0.sendOrder > request.sendOrder
                 && $0.inReplyTo == nil
         }
-        // Leave room for a message to each peer, and three more.
+        // Only the first few messages count as following the request: with four peers, seven.
         let peerCount = nodeNames.count - 1
         let soonAfter = later.prefix(peerCount + 3)
         let stillOpen = soonAfter.first { message in

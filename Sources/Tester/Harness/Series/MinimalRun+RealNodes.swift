@@ -24,8 +24,8 @@ extension MinimalRun {
     /// Describes the first of the `failed` runs, out of `count` with the same options and seed; nil
     /// if none failed.
     ///
-    /// `recovery` is the original test's pause before the final reads. The search may have used a
-    /// shorter pause, but the printed command has the original one.
+    /// `recovery` is the original test's pause before the final reads. Shrinking may have cut that
+    /// pause, but the printed command has all of it, which a node that repairs slowly needs.
     init?(_ failed: [TestPool.Outcome], of count: Int, recovery: TimeSpan) throws {
         guard let shown = failed.first else { return nil }
         let (record, timeline) = try RunTimeline.read(Self.logLines(ofRunIn: shown.path))
@@ -109,8 +109,8 @@ extension MinimalRun {
     /// several times if the failure is intermittent. The runs are stored in the folder `store`.
     /// Returns the first new run that fails; nil if none does.
     ///
-    /// `isProof` is true if the failure proves the program wrong. Otherwise the small size of the
-    /// run may have caused it, and the program may still pass `fullPlan`.
+    /// `isProof` is true if the replies prove the program wrong. A crash, for example, is no proof:
+    /// the program may rely on the number of nodes in `fullPlan`, and still pass that test.
     package func reproduceFailure(
         _ fullPlan: TestPlan, storingIn store: String,
         while shouldContinue: @escaping @Sendable () -> Bool
@@ -133,8 +133,8 @@ extension MinimalRun {
         newRun.wasCutShort = wasCutShort
         newRun.hypotheses = hypotheses
 
-        // A failure that is not intermittent was repeated only once. If it had occurred in each of
-        // several runs, keep saying "fails in 10 of 10 runs", and not "has failed once".
+        // A run that had failed 10 times of 10 was repeated only once above. Keep its old counts,
+        // so that the report still says "fails in 10 of 10 runs", and not "has failed once".
         let hasFailedInEachOfSeveralRuns = isReproducible
         if hasFailedInEachOfSeveralRuns {
             newRun.runCount = runCount
