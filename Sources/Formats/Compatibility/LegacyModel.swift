@@ -8,8 +8,8 @@ import Engine
 /// the flag `--legacy-memberlist` selects that *model*, and a file of 0.6.0 *implies* it: the file
 /// is read as if it had the flag. Most models are such a flag; `Effect` lists the other kinds.
 ///
-/// A `PlannedRun` is a scenario with its commands. Some are part of the scenario, and are called
-/// its *script*; the others come from the session in which the scenario runs. A *sweep* runs
+/// A `PlannedRun` is a scenario with its commands. Some commands are part of the scenario, and
+/// are its *script*; the others come from the session in which the scenario runs. A *sweep* runs
 /// several scenarios, each with a series of seeds.
 ///
 /// `all` is the only list of models. A correction that changes runs is one more row there.
@@ -34,9 +34,9 @@ package struct LegacyModel: Sendable, Equatable {
     var effect: Effect
     /// The last release that behaved in this way.
     package let lastRelease: ReleaseNumber
-    /// The last release whose files can imply the model. For memberlist, that is 0.10.0: a file up
-    /// to 0.10.0 gets the model unless it states `legacy-memberlist`, as on or as off. A later file
-    /// gets the model only if the flag is on.
+    /// The last release whose files can imply the model. For memberlist, that is 0.10.0: up to
+    /// then, a run with probes gets the model unless its file states `legacy-memberlist`, as on or
+    /// as off. A later file gets the model only if the flag is on.
     var lastImplyingRelease = ReleaseNumber(0, 10)
     /// True if the model may be assumed for a line that names no release. To prevent that, later
     /// releases put a mark such as `version=0.8.0` on the lines that the model would affect.

@@ -8,7 +8,8 @@ import ProtocolFiles
 ///     {"node-count":25,"topology":"grid","rate":100,"time-limit":8,"latency":100, …}
 ///
 /// A missing option has its default, because older files lack newer options. The default of a new
-/// option must therefore leave existing runs unchanged.
+/// option must therefore leave existing runs unchanged. The exceptions are the flags that an old
+/// file implies (see `LegacyModel`).
 ///
 /// *Attachments* are members that follow the options: the contents of the data files that options
 /// name, the hash of a protocol's source file, and the script of timed commands.

@@ -47,7 +47,7 @@ extension Session {
     }
 
     /// Returns the time from which a replay stops waiting for faults to end, as the stored run did;
-    /// nil if it keeps waiting. A script's `faultsPermanentAfter` is the time of its last command.
+    /// nil if it keeps waiting. `faultsPermanentAfter` is usually the time of the last command.
     ///
     /// - The scenario came with a script of its own: that script decides.
     /// - The stored run stopped waiting (`hasPermanentFaults`): `newScript` decides. With

@@ -29,7 +29,7 @@ package struct Session: Equatable {
     /// True if the run finished by itself at `end`; false if it was stopped there.
     var isFinished = false
     /// True if the run treats its faults as *permanent* after its last command. For example, a run
-    /// with `--until-converged --do 'kill n3@2s'` ends without waiting for n3. It is false for a
+    /// with `--preset epidemic --do 'kill n3@2s'` ends without waiting for n3. It is false for a
     /// run in the dashboard, whose user may still restart n3. In JSON, this is `final-faults`.
     package var hasPermanentFaults = false
     /// A behaviour of an earlier release that the run imitates, such as "memberlist as in 0.6.0".

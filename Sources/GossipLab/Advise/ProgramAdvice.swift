@@ -10,7 +10,7 @@ import Search
 ///   settings, which are the *baseline*.
 /// - *Push-pull* is a periodic exchange of the whole state, which repairs what gossip has missed.
 ///
-/// A trial has the program's defaults for all settings that are neither given nor chosen.
+/// A trial starts from the program's defaults (see `MemberlistProgram.values(given:chosen:)`).
 struct ProgramAdvice {
     let program: MemberlistProgram
     /// False if the program does not use gossip for values as large as those in the question.

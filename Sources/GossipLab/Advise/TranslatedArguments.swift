@@ -8,8 +8,8 @@ import Formats
 ///
 /// In a question about memberlist, its names take precedence over ours, so that a setting copied
 /// from Consul's documentation works: `--gossip-interval` is the time between packets, not between
-/// *anti-entropy* exchanges, the periodic repairs of missed values. The other commands keep our
-/// meaning, because stored scenarios rely on it.
+/// *anti-entropy* exchanges, the periodic repairs of missed values, unless `--batch-interval` is
+/// given too. The other commands keep our meaning, because stored scenarios rely on it.
 struct TranslatedArguments {
     private(set) var arguments: [String]
     /// Each translated option, with the spelling that the user gave.

@@ -18,8 +18,8 @@ import Text
 /// options replace them. A *quantity* is a measurement that a goal or an axis needs, such as `p99`.
 ///
 /// The report never plans a sweep again from the stored options, because that would read the files
-/// that they name, and run their code. So a quantity that lines do not usually have, such as
-/// `detect`, is known only if the sweep had it as a goal or an axis when it made the run.
+/// that they name, and run their code. So a quantity that lines do not usually have or imply, such
+/// as `detect`, is known only if the sweep had it as a goal or an axis when it made the run.
 struct ReportCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "report",

@@ -75,8 +75,8 @@ struct SweepPlan {
         try Self.checkRunCount(of: axes, seedCount: allSeeds.count)
 
         // 2. The combinations, each as its run with the first seed. Two combinations with the same
-        // scenario are an error, unless the plan has legacy models, which may have removed their
-        // difference. The second combination is then left out.
+        // scenario are an error, unless their difference may be lost to a legacy model or to an
+        // option without effect. The second combination is then left out.
         let space = try ParameterSpace(axes)
         let found = try space.combinations(mayRepeat: !models.isEmpty) { settings, skipsInactive in
             // `skipsInactive` leaves out options that have no effect in this combination, like a

@@ -21,7 +21,7 @@ extension TestCommand {
 
     /// Runs the test, and again after each change to the program, until Ctrl-C.
     ///
-    /// After a change, it repeats the known failures. Only if they are fixed does it run the whole
+    /// After a change, it repeats the known failures. If none counts any more, it runs the whole
     /// test. Then it shrinks a failure, at a low priority, while it waits for the next change.
     func runWatchMode() throws {
         let plan = try plan

@@ -69,7 +69,7 @@ struct TraceCommand: ParsableCommand {
 
         if output == "" { throw ValidationError("'--output' needs the name of a file.") }
 
-        // The trace must not overwrite a file that the scenario reads.
+        // The trace must not overwrite the scenario's latency map or topology file.
         let latencyMapPath = scenario.network.latencyMap?.name
         let topologyPath = scenario.overlay.givenGraph?.name
         let inputs = [latencyMapPath, topologyPath].compactMap(\.self)

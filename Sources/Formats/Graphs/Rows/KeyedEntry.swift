@@ -139,7 +139,7 @@ struct KeyedEntry {
         let entry = entry(ofLine: line)
         let listsAbove = above.filter { $0.sign == entry.sign }
         let neighborsAbove = listsAbove.flatMap(\.bracketedNames)
-        // Without a key, or without lists of neighbours above it, `line` is no node's list.
+        // Only a key and lists of neighbours above it can show that `line` is a node's list.
         guard let key = entry.key, !neighborsAbove.isEmpty else { return true }
 
         let isKeyNumber = Int(key) != nil

@@ -66,8 +66,8 @@ extension NeighborListInterpretation {
         let header = titles.last.flatMap { isHeader($0) ? $0 : nil }
         guard !rows.isEmpty, var best = bestSplitting(of: rows, below: header) else { return nil }
 
-        // A header such as `node,neighbors` is conclusive by itself if some node has several
-        // neighbours (a degree above 1). Otherwise the evidence stays as `bestSplitting` rated it.
+        // A header such as `node,neighbors` is conclusive by itself if the rows begin with their
+        // nodes, and some node has several neighbours (a degree above 1).
         let hasHeader = header != nil
         if hasHeader && best.graph.maximumDegree > 1 && best.rowsBeginWithNodes {
             best.evidence = .conclusive

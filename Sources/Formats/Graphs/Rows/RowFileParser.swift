@@ -157,7 +157,7 @@ struct RowFileParser {
     ///
     ///     conclusive    lists
     ///     likely        lists, with a warning
-    ///     possible      a matrix or an edge list; lists if the rows are no valid edge list
+    ///     possible      a matrix or an edge list; failing that, lists that name their nodes
     ///     none          a matrix or an edge list
     private mutating func readLinks(
         _ rows: [TableRow], or lists: NeighborListInterpretation?

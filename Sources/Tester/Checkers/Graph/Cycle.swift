@@ -55,8 +55,8 @@ struct Cycle {
         }
 
         /// Returns the name for a cycle that Maelstrom detects but cannot show in this form, such
-        /// as `PL-1-cycle-exists`. Maelstrom shows only one edge from a transaction to the next. If
-        /// A → B is both `writeWrite` and `writeRead`, a G0 cycle through it may look like G1c.
+        /// as `PL-1-cycle-exists`. Maelstrom shows only one edge from a transaction to the next.
+        /// With registers, it prefers `writeRead` to `writeWrite`, so a G0 cycle may look like G1c.
         ///
         /// The name begins with a consistency model that forbids the cycle. `PL-1` is Adya's name
         /// for read uncommitted, `PL-2` for read committed, and `PL-3` for serializable.

@@ -159,7 +159,7 @@ struct CycleSearch {
         let gSingle = findGSingle(from: candidates, g1cComponents)
         var explained = gSingle.componentsWithExample
 
-        // 2. G-nonadjacent. If there is no G-single cycle, the candidates must have this form.
+        // 2. G-nonadjacent. Without G-single cycles and detours, the candidates have this form.
         let gNonadjacentStarts = candidates.filter { !explained.contains(component(of: $0)) }
         let componentsWithGNonadjacent = find(
             .gNonadjacent, from: gNonadjacentStarts,

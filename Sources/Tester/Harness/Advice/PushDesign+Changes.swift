@@ -30,8 +30,8 @@ extension PushDesign {
         case batches
     }
 
-    /// The interval of the recommended anti-entropy. A node forwards the new values of a whole set
-    /// without waiting for its own next round, so the interval need not shrink for longer paths.
+    /// The interval of the recommended anti-entropy. The advice is to forward the new values of a
+    /// whole set like any others, so the interval need not shrink for longer paths.
     static let repairInterval = TimeSpan.seconds(2)
 
     /// The sets of changes that would keep the latency limits and survive partitions, the easiest
@@ -90,7 +90,7 @@ extension PushDesign {
         var steps: [Recommendation.Step] = []
         if changes.contains(.star) {
             // Users follow the advice literally, so the step for the star restates two habits that
-            // the nodes already have and must keep.
+            // the nodes must keep, if they have them.
             let skipsSender = !echoesToSender
             let keepsBatches = interval > .zero && !changes.contains(.batches)
             steps.append(

@@ -153,8 +153,8 @@ package final class TestPool: Sendable {
             return
         }
 
-        // A rerun has one of two causes: tracing, which its plan then names, or a busy machine. In
-        // the second case, a low-priority run is discarded, not repeated.
+        // If the rerun's plan does not blame tracing, the machine was busy. A low-priority run is
+        // then discarded, not repeated.
         let isTracingBlamed = rerun.plan.reasonForRealTime != nil
         if plan.isLowPriority && !isTracingBlamed {
             shared.withLock { $0.wasBusy = true }
