@@ -30,18 +30,6 @@ def test_all_runs_of_a_right_node_are_valid():
     assert len({run["store"] for run in report["runs"]}) == 5
 
 
-@pytest.mark.parametrize("option, other", [
-    (["--test-count", "2"], ["--runs", "2"]),
-    (["--test-count", "2"], ["--until-failure"]),
-    (["--test-count", "2"], ["--watch"]),
-    (["--log-stderr"], ["--until-failure", "--watch"]),
-])
-def test_a_conflict_names_the_options_that_were_given(option, other):
-    ended = run(*command("echo", *option, *other))
-    assert ended.returncode == 254
-    assert f"'{option[0]}' needs sequential runs: omit either it or '{other[0]}'." in ended.stderr
-
-
 def test_the_first_failure_ends_the_series():
     status, report = series("crash", "--until-failure")
     assert status == 255

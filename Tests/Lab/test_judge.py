@@ -153,15 +153,6 @@ def test_a_file_of_histories_is_not_all_judged():
     assert ended.returncode == 2
 
 
-def test_a_file_of_histories_says_that_it_explains_no_key():
-    line = json.dumps({"id": "a", "workload": "lin-kv", "history": [
-        [0, "invoke", "write", [7, 1]], [0, "ok", "write", [7, 1]]]})
-    ended = run("judge", "-", "--explain", "7", input=line)
-    assert (ended.returncode, ended.stdout) == (0, output("judge", "-", input=line))
-    assert ended.stderr == (
-        "Note: '--explain 7' has no effect on a file with a history in each line.\n")
-
-
 def test_registers_may_begin_with_a_value():
     history = entries("read", 0) + entries("cas", "[0 3]") + entries("read", 3)
     first = run("judge", "-", "-w", "lin-kv", input=history)

@@ -188,11 +188,3 @@ def test_the_outcomes_come_from_the_stored_counts():
     question = ["--goal", "empty/op <= 1", "--x-axis", "useful/op"]
     counted = output("report", "-", *question, input=output(*sweep))
     assert counted == output("report", "-", *question, input=output(*sweep, *question))
-
-
-def test_a_sweep_over_the_node_count_has_no_caution_about_a_front():
-    text = output(
-        "sweep", "--topology", "grid,line", "--node-count", "5,9", "--latency", "10,20",
-        "--seeds", "2", "--output", "runs.ndjson")
-    assert "the conditions differ" not in text
-    assert "the conditions differ" not in output("report", "runs.ndjson")

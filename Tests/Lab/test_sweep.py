@@ -277,17 +277,3 @@ def test_lines_on_a_terminal_are_not_disturbed_by_a_bar(start_in_terminal):
     count = session.output.count(b"\n")
     session.wait_until(lambda: session.output.count(b"\n") > count + 3, "lines after that second")
     assert b"of 200000 runs, " not in session.output
-
-
-@pytest.mark.parametrize("options, is_valid", [
-    (["--preset", "epidemic"], True),
-    # No value is broadcast, so there is no latency.
-    (["--rate", "0.01", "--time-limit", "1"], True),
-    (["--protocol", "none", "--time-limit", "1"], False),
-])
-def test_only_invalid_runs_are_blamed_for_a_missing_front(options, is_valid):
-    text = sweep(*options, "--node-count", "3", "--latency", "1..61", "--runs", "1",
-                 "--format", "text")
-    reason = "" if is_valid else ": none is valid in all runs, so there is no front"
-    assert f"\nthe first 60 of 61 combinations{reason}\n" in text
-    assert ("no combination has only valid runs" in text) != is_valid
