@@ -13,7 +13,7 @@ package import JSON
 /// far. The `digest` is a hash of the run's events, which shows whether a repetition is exact.
 ///
 /// A *protocol file* is a protocol that the user has written. The JSON has its name and hash, but
-/// its code must be loaded anew, and may have changed.
+/// its code must be reloaded, and may have changed.
 extension Session {
     /// About thirty years in microseconds, a limit that keeps times from overflowing.
     private static let maxMicroseconds = 1_000_000_000_000_000

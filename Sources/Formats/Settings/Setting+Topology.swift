@@ -149,7 +149,7 @@ extension Scenario {
     /// Sets the topology, and the number of nodes if the topology determines it.
     ///
     /// If the links' latencies came from a column of another file, such as `latency_ms`, they are
-    /// read anew from that column of this topology's file.
+    /// reread from that column of this topology's file.
     fileprivate mutating func useTopology(_ topology: Overlay) {
         overlay = topology
         nodeCount = topology.requiredNodeCount ?? nodeCount

@@ -128,7 +128,7 @@ struct AdviceQuestion {
     /// Returns the scenario in which the search tries `settings`, for each condition; nil if the
     /// settings are inconsistent.
     ///
-    /// Each is built anew from `base`, the condition and `settings`. The condition's own scenario
+    /// Each is rebuilt from `base`, the condition and `settings`. The condition's own scenario
     /// only supplies the probe time-out, which is scaled with the probe interval that is tried.
     private static func trialScenarios(
         with settings: [SearchSpace.SettingChoice], under conditions: [GivenSettings],

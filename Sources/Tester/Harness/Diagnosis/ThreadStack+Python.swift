@@ -128,7 +128,7 @@ private struct PythonStack {
         let isInEventLoop = innermost.path.hasSuffix("/selectors.py")
         if isInEventLoop { return .events }
 
-        // The kernel's state is sampled twice, and is steady if the thread has not blocked anew in
+        // The kernel's state is sampled twice, and is steady if the thread has not blocked again in
         // between. An unsteady or a running thread may do something else in the printed stack.
         let steadyState = kernelStates.first { state in
             state.id == threadID && state.isSteady && state.activity != .running

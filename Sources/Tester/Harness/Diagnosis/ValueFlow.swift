@@ -212,7 +212,7 @@ struct ValueFlow {
 
     // MARK: 2. Replay
 
-    /// Decides anew which fields carry values, and sets `explainsAllReads`.
+    /// Recomputes which fields carry values, and sets `explainsAllReads`.
     private mutating func inferFields(
         from recording: Recording, toExplain shownValues: [String: ValueSet], usesFallbacks: Bool
     ) {

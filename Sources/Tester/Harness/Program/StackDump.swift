@@ -30,7 +30,7 @@ struct ThreadState: Hashable, Sendable {
     /// The thread's name, such as `main`; nil if it only has the name of its program.
     var name: String?
     let activity: Activity
-    /// True if the thread did not block anew between the samples, so it has not moved on to another
+    /// True if the thread did not block again between the samples, so it has not moved to another
     /// wait.
     var isSteady = true
 }

@@ -57,7 +57,7 @@ struct ThreadSampler {
     private static func state(of thread: ThreadSample, after earlier: ThreadSample?) -> ThreadState?
     {
         let id = Int(thread.id)
-        // The kernel counts how often a thread has blocked. A *steady* one has not blocked anew.
+        // The kernel counts how often a thread has blocked. A *steady* one has not blocked again.
         let isSteady = thread.blockCount == earlier?.blockCount
         guard thread.isRunnable else {
             return thread.systemCall.map { ThreadState(id: id, activity: $0, isSteady: isSteady) }

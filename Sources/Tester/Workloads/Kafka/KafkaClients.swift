@@ -9,7 +9,7 @@ import Maelstrom
 ///     send      appends a message to a log
 ///     poll      reads from the client's positions on, and then commits the offsets that it read
 ///     assign    chooses the keys that the client polls
-///     crash     makes the client start anew, without keys or positions
+///     crash     restarts the client, without keys or positions
 ///
 /// `begin` returns an operation's description for the test's log, and its first step. `receive`
 /// returns the next step after each reply: `.send` a further request, or `.succeed` with a result.
@@ -181,7 +181,7 @@ struct KafkaClients: WorkloadClients {
         return .succeed(poll.reply)
     }
 
-    /// Makes a client start anew after a crash, or another operation with an unknown outcome.
+    /// Restarts a client after a crash, or another operation with an unknown outcome.
     mutating func replaceProcess(_ client: Int) { clients[client] = Client() }
 
     // MARK: The final phase
