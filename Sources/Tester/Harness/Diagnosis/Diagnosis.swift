@@ -26,6 +26,9 @@ import Workloads
 /// `TrafficLog` and the checker's `Findings`. The diagnosis runs at the end, while the nodes are
 /// still alive, and has no influence on whether the run is valid. Read `TrafficLog.swift` next, and
 /// then `ResultRule.swift`.
+///
+/// The folder `Rules` has the extensions of this class. `Stderr` reads the errors that nodes print,
+/// and `Stacks` the stacks of their threads.
 final class Diagnosis {
     typealias Message = TrafficLog.Message
 
