@@ -5,7 +5,7 @@
 /// summary of the values that it has.
 struct BatchGaps: Hashable, Sendable {
     /// The largest gap that is listed batch by batch. A larger gap only sets `mayHaveUnknownGaps`.
-    private static let largestGap = 4_096
+    static let largestGap = 4_096
 
     /// The number of the batch that should arrive next.
     private var expected = 0
@@ -20,12 +20,15 @@ struct BatchGaps: Hashable, Sendable {
     /// True if the node has missed nothing.
     var areClosed: Bool { !mayHaveUnknownGaps && missed.isEmpty }
 
-    /// Records the arrival of a batch. A duplicate of the latest batch changes nothing.
-    mutating func recordArrival(ofBatch number: Int) {
+    /// Records the arrival of a batch, and returns the numbers that it has skipped. A duplicate of
+    /// the latest batch changes nothing.
+    @discardableResult
+    mutating func recordArrival(ofBatch number: Int) -> Range<Int> {
+        let skipped = min(expected, number)..<number
         let latest = expected - 1
         if number >= expected {
-            if number - expected <= Self.largestGap {
-                missed += expected..<number
+            if skipped.count <= Self.largestGap {
+                missed += skipped
             } else {
                 mayHaveUnknownGaps = true
             }
@@ -40,9 +43,11 @@ struct BatchGaps: Hashable, Sendable {
             expected = number + 1
             missed = []
         }
+        return skipped
     }
 
-    /// Records a version vector comparison with the hub, after which nothing is missing.
+    /// Records a version vector comparison. `PendingConfirmations` keeps the gaps that it may have
+    /// left open.
     mutating func close() {
         missed = []
         mayHaveUnknownGaps = false

@@ -38,17 +38,18 @@ extension HubNode {
     mutating func receiveAnswer(
         _ answer: HubMessage.Report, from source: NodeID, on host: inout some NodeHost
     ) {
-        // Reports are numbered by the time of their sending. Ignore the answer to a report from
-        // before the latest change of hub or restart.
-        let firstValidNumber = Self.number(ofReportAt: followingSince)
-        guard answer.number >= firstValidNumber else { return }
+        // Ignore the answer to a report from before the latest change of hub or restart.
+        let reportTime = Self.time(ofReport: answer.number)
+        guard reportTime >= followingSince else { return }
         isAwaitingVectorAnswer = false
 
-        // The answer shows that one report has arrived. Assume that all reported entries will reach
-        // the hub. If some do not, they are still in `log`, and a later comparison finds them.
+        // The receiver is reachable, so stop retrying. The entries of later reports, and the gaps
+        // that have opened since, may still need a repair: `confirmations` watches those.
         unacknowledged = []
+        let isFromHub = source == leadership.hub
+        confirmations.recordAnswer(toReportAt: reportTime, isFromHub: isFromHub, at: host.now)
 
-        if source == leadership.hub {
+        if isFromHub {
             gaps.close()
             cancelTimeoutAndTakeover(on: &host)
         } else if hasVectorAntiEntropy {
@@ -61,6 +62,26 @@ extension HubNode {
         // answer proves that its sender receives reports.
         if let sendersVector = answer.request {
             queuedEntries = log.entries(missingFrom: sendersVector)
+            if isFromHub { confirmations.expectHubToGet(requested: queuedEntries, at: host.now) }
         }
+    }
+
+    /// Compares with the hub if a confirmation is overdue, and reports the overdue entries again.
+    ///
+    /// The report takes no detour, because only the hub can confirm. It starts no time-out, because
+    /// the hub has just sent a batch, and `confirmations` has it repeated.
+    mutating func compareIfOverdue(on host: inout some NodeHost) {
+        guard !confirmations.isEmpty else { return }
+
+        // A report may just have missed a batch, and then waits a whole interval for the next.
+        let slack = batchInterval + Self.timingMargin * 2
+        guard let entries = confirmations.takeOverdueEntries(at: host.now, slack: slack) else {
+            return
+        }
+
+        let report = HubMessage.Report(
+            number: Self.number(ofReportAt: host.now), request: log.vector)
+        host.send(message(.report(report), carrying: entries), to: leadership.hub)
+        latestReportTime = host.now
     }
 }

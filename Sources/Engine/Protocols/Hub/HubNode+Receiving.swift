@@ -83,7 +83,7 @@ extension HubNode {
         for entry in entries where log.insert(entry) {
             _ = host.learn(entry.value, from: source)
             vectorExchange?.record(entry)
-            if relays { queuedEntries.append(entry) }
+            if relays { enqueue(entry, at: host.now) }
         }
     }
 
@@ -97,6 +97,7 @@ extension HubNode {
         // Forget the previous hub. This node and the new hub may have received different batches
         // from it, so a spoke has to compare vectors.
         gaps = BatchGaps(mayHaveUnknownGaps: true)
+        confirmations.recordChangeOfHub(at: host.now)
         roundTrip = Self.initialRoundTrip
         latestBatchArrival = nil
         batchCount = 0

@@ -16,15 +16,16 @@ extension HubNode {
     mutating func receiveBatch(
         _ batch: HubMessage.Batch, of entries: [SequencedValue], on host: inout some NodeHost
     ) {
-        gaps.recordArrival(ofBatch: batch.number)
+        let skipped = gaps.recordArrival(ofBatch: batch.number)
+        confirmations.recordArrival(ofBatch: batch.number, skipped: skipped, at: host.now)
         let oldestUnacknowledgedBefore = unacknowledged.first
-        acknowledge(entries)
+        acknowledge(entries, at: host.now)
 
         let hasReceipt = readReceipts(batch.receipts, on: &host)
         if !hasReceipt { requeueIfReportIsOverdue(at: host.now) }
 
         let isHeartbeat = entries.isEmpty
-        if isHeartbeat { reconcile(withHubFingerprint: batch.fingerprint) }
+        if isHeartbeat { reconcile(withHeartbeat: batch) } else { compareIfOverdue(on: &host) }
 
         latestBatchArrival = host.now
         isHubIdle = isHeartbeat
@@ -34,7 +35,12 @@ extension HubNode {
             // The hub is alive, so this node need not replace it. The time-out keeps running, and
             // starts afresh if the entry that had waited longest is no longer waiting.
             isWaitingToTakeOver = false
-            if unacknowledged.first != oldestUnacknowledgedBefore { startTimeout(on: &host) }
+            if unacknowledged.first != oldestUnacknowledgedBefore {
+                startTimeout(on: &host)
+
+                // Under load, that happens so often that a lost answer would never time out.
+                if isAwaitingVectorAnswer { confirmations.expectAnswer(at: host.now) }
+            }
         } else {
             cancelTimeoutAndTakeover(on: &host)
         }
@@ -44,12 +50,13 @@ extension HubNode {
     }
 
     /// Stops reporting the `entries` of a batch.
-    private mutating func acknowledge(_ entries: [SequencedValue]) {
-        guard !unacknowledged.isEmpty || !queuedEntries.isEmpty else { return }
+    private mutating func acknowledge(_ entries: [SequencedValue], at now: Instant) {
+        if unacknowledged.isEmpty, queuedEntries.isEmpty, confirmations.isEmpty { return }
 
         // A version vector is a compact set of entries.
         let relayed = VersionVector(of: entries)
         unacknowledged.removeAll(where: relayed.contains)
+        confirmations.confirm(relayed, at: now)
 
         // Anti-entropy (exchanges with random peers) can take a queued entry to the hub. The hub
         // relays an entry only once, so it would not come back if this node reported it later.
@@ -98,9 +105,12 @@ extension HubNode {
     /// Checks a heartbeat's fingerprint against this node's own. If they are equal, the hub has all
     /// of this node's entries, which acknowledges them. Otherwise the node notes a possible gap, so
     /// that its next report asks the hub to compare their entries.
-    private mutating func reconcile(withHubFingerprint fingerprint: Int) {
-        let agreesWithHub = fingerprint == log.vector.fingerprint
-        if agreesWithHub { unacknowledged = [] }
+    private mutating func reconcile(withHeartbeat heartbeat: HubMessage.Batch) {
+        let agreesWithHub = heartbeat.fingerprint == log.vector.fingerprint
+        if agreesWithHub {
+            unacknowledged = []
+            confirmations.confirm(upToHeartbeat: heartbeat.number)
+        }
         gaps.mayHaveUnknownGaps = !agreesWithHub
     }
 }

@@ -70,7 +70,11 @@ extension HubNode {
         // if it runs.
         let hasGoneRoundAllNodes = failedReportCount > nodeCount
         let givesUp = hasGoneRoundAllNodes && hasVectorAntiEntropy
-        if !givesUp { queuedEntries = unacknowledged + queuedEntries }
+        if givesUp {
+            confirmations.forget(VersionVector(of: unacknowledged))
+        } else {
+            queuedEntries = unacknowledged + queuedEntries
+        }
         unacknowledged = []
         scheduleNextSend(on: &host)
     }
@@ -127,6 +131,8 @@ extension HubNode {
 
         // A restarted hub has lost its entries. In a comparison, it sees from this node's vector
         // what it lacks, and requests that.
-        if source == leadership.hub { gaps.mayHaveUnknownGaps = true }
+        guard source == leadership.hub else { return }
+        gaps.mayHaveUnknownGaps = true
+        confirmations.recordRestartOfHub(at: host.now)
     }
 }

@@ -157,6 +157,9 @@ extension HubNode {
     /// start again when the node restarts.
     static func number(ofReportAt time: Instant) -> Int { Int(time.microseconds) }
 
+    /// Returns the time at which the report with this `number` was sent.
+    static func time(ofReport number: Int) -> Instant { Instant(microseconds: Int64(number)) }
+
     /// Returns an encoded message, which also names the hub that this node follows.
     func message(_ body: HubMessage.Body, carrying entries: [SequencedValue] = [])
         -> Message.Content

@@ -71,6 +71,8 @@ struct HubNode: DisseminationStrategy {
     var latestBatchArrival: Instant?
     /// The batches of the hub that the node has missed.
     var gaps = BatchGaps()
+    /// The messages whose loss the time-out may overlook.
+    var confirmations = PendingConfirmations()
     /// True if the node has asked the hub to compare vectors, and awaits the reply.
     var isAwaitingVectorAnswer = false
     /// True while `Timer.timeout` is set.
@@ -157,7 +159,7 @@ struct HubNode: DisseminationStrategy {
 
     var estimatedBytes: Int {
         log.estimatedBytes + queuedEntries.bufferBytes + unacknowledged.bufferBytes
-            + (vectorExchange?.estimatedBytes ?? 0)
+            + confirmations.estimatedBytes + (vectorExchange?.estimatedBytes ?? 0)
     }
 
     /// Makes this node the origin of `value`, and queues it for the next batch or report.
@@ -170,8 +172,14 @@ struct HubNode: DisseminationStrategy {
         let storedNumber = host.sequenceNumber(ofStored: value)
         let entry = log.addOwnValue(value, at: id, now: host.now, storedNumber: storedNumber)
         vectorExchange?.record(entry)
-        queuedEntries.append(entry)
+        enqueue(entry, at: host.now)
         scheduleNextSend(on: &host)
+    }
+
+    /// Queues a new entry for the next batch or report.
+    mutating func enqueue(_ entry: SequencedValue, at now: Instant) {
+        queuedEntries.append(entry)
+        if !isHub { confirmations.expectHubToGet(entry, at: now) }
     }
 
     /// Handles a `Timer`, or a timer that the previous protocol has left behind at a switch.

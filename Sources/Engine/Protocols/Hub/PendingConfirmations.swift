@@ -1,0 +1,153 @@
+/// The entries, batches and answers of a spoke whose arrival is not certain yet.
+///
+/// A spoke has a single time-out for all of them, which assumes the best. An answer cancels it,
+/// although that proves nothing about later messages. An acknowledged entry restarts it, although
+/// an answer may still be missing:
+///
+///     spoke ── report 1, with a request ──▶ hub      spoke ── report 1, with a request ──╳
+///     spoke ── report 2 ──╳                          spoke ── report 2 ──▶ hub
+///     spoke ◀─ answer to report 1 ───────── hub      spoke ◀─ batch ────── hub
+///
+/// Usually the other message is just on its way, and a retry would be wasted. So this type watches
+/// what the time-out has left behind. If that is overdue, the spoke compares with the hub again.
+///
+/// The spoke checks whenever a batch with values arrives, and needs no timer. An idle hub sends
+/// heartbeats instead, whose fingerprints reveal the same losses.
+struct PendingConfirmations: Sendable {
+    private enum Subject: Equatable {
+        /// An entry that has to reach the hub.
+        case entry(SequencedValue)
+        /// A batch that has to arrive here, by its number.
+        case batch(Int)
+        /// An answer from any node.
+        case answer
+        /// Losses that only a comparison with the hub can find.
+        case unknownGaps
+    }
+
+    private struct Item {
+        let subject: Subject
+        /// The time at which the item was recorded. A comparison from then on covers it.
+        let since: Instant
+        /// True once the time-out no longer covers the item. Only then can it be overdue.
+        var isWatched = false
+    }
+
+    /// The items, oldest first.
+    private var items: [Item] = []
+    /// The highest number of a batch that has arrived; nil once the hub has restarted, and so uses
+    /// numbers again.
+    private var highestBatch: Int? = -1
+    private var waits = ConfirmationTimes()
+
+    var isEmpty: Bool { items.isEmpty }
+
+    var estimatedBytes: Int { items.bufferBytes }
+
+    // MARK: Recording
+
+    /// Records a new entry that the spoke has to pass on.
+    mutating func expectHubToGet(_ entry: SequencedValue, at now: Instant) {
+        items.append(Item(subject: .entry(entry), since: now))
+    }
+
+    /// Records `entries` that the hub has requested, unless they are recorded already.
+    mutating func expectHubToGet(requested entries: [SequencedValue], at now: Instant) {
+        let recorded = VersionVector(of: Self.entries(of: items))
+        for entry in entries where !recorded.contains(entry) { expectHubToGet(entry, at: now) }
+    }
+
+    /// Watches the answer that the spoke awaits.
+    mutating func expectAnswer(at now: Instant) {
+        if items.contains(where: { $0.subject == .answer }) { return }
+        items.append(Item(subject: .answer, since: now, isWatched: true))
+    }
+
+    /// Records the arrival of batch `number`, and the batches that `BatchGaps` has found `skipped`
+    /// before it.
+    mutating func recordArrival(ofBatch number: Int, skipped: Range<Int>, at now: Instant) {
+        items.removeAll { $0.subject == .batch(number) }
+
+        // `BatchGaps` takes a very late batch for a restart of the hub, and then misses batches
+        // that have long arrived.
+        let firstNew = highestBatch.map { $0 + 1 } ?? 0
+        let missed = skipped.clamped(to: firstNew..<Int.max)
+        highestBatch = highestBatch.map { max($0, number) }
+
+        if missed.count > BatchGaps.largestGap {
+            items.append(Item(subject: .unknownGaps, since: now))
+        } else {
+            for number in missed { items.append(Item(subject: .batch(number), since: now)) }
+        }
+    }
+
+    /// Forgets the previous hub. Only a comparison can show what the new hub has.
+    mutating func recordChangeOfHub(at now: Instant) {
+        items = [Item(subject: .unknownGaps, since: now)]
+        highestBatch = -1
+    }
+
+    /// Records that the hub has restarted, and may have lost any entry.
+    mutating func recordRestartOfHub(at now: Instant) {
+        items.append(Item(subject: .unknownGaps, since: now))
+        highestBatch = nil
+    }
+
+    // MARK: Confirming
+
+    /// Confirms the entries that the hub has `relayed` in a batch.
+    mutating func confirm(_ relayed: VersionVector, at now: Instant) {
+        guard let oldest = items.first(where: { Self.isEntry($0, in: relayed) }) else { return }
+        waits.record(now - oldest.since)
+        forget(relayed)
+    }
+
+    /// Removes `entries` without a confirmation.
+    mutating func forget(_ entries: VersionVector) {
+        items.removeAll { Self.isEntry($0, in: entries) }
+    }
+
+    /// Records the answer to the report that was sent at `reportTime`, and watches all items that
+    /// it does not confirm. Another spoke's answer says nothing about the hub.
+    mutating func recordAnswer(toReportAt reportTime: Instant, isFromHub: Bool, at now: Instant) {
+        waits.recordAnswer(after: now - reportTime, isFromHub: isFromHub)
+        items.removeAll { $0.subject == .answer || (isFromHub && $0.since <= reportTime) }
+        for index in items.indices { items[index].isWatched = true }
+    }
+
+    /// Records that the spoke has the entries that the hub had at the heartbeat with this `number`.
+    mutating func confirm(upToHeartbeat number: Int) {
+        items.removeAll {
+            guard case .batch(let missed) = $0.subject else { return true }
+            return missed < number
+        }
+    }
+
+    // MARK: Overdue items
+
+    /// Returns the entries to report again if an item is overdue; nil if none is. An item may take
+    /// twice as long as earlier confirmations, and a further `slack`.
+    ///
+    /// The caller must compare with the hub now, which covers all items. That comparison is watched
+    /// in turn. Its repetitions carry no entries, so they stay small behind a lasting cut.
+    mutating func takeOverdueEntries(at now: Instant, slack: TimeSpan) -> [SequencedValue]? {
+        let patience = waits.patience + slack
+        let overdue = items.filter { $0.isWatched && now - $0.since > patience }
+        guard !overdue.isEmpty else { return nil }
+
+        items = [Item(subject: .unknownGaps, since: now, isWatched: true)]
+        return Self.entries(of: overdue)
+    }
+
+    private static func isEntry(_ item: Item, in entries: VersionVector) -> Bool {
+        guard case .entry(let entry) = item.subject else { return false }
+        return entries.contains(entry)
+    }
+
+    private static func entries(of items: [Item]) -> [SequencedValue] {
+        items.compactMap { item in
+            guard case .entry(let entry) = item.subject else { return nil }
+            return entry
+        }
+    }
+}
