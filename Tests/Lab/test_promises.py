@@ -7,26 +7,30 @@ import pathlib
 import re
 import shlex
 import shutil
+import subprocess
 
 import pytest
 
 from laboratory import output, refusal, run
-from programs import DASHBOARD, ROOT
+from programs import DASHBOARD, NODE, PATIENCE, ROOT
 
 STORED = ROOT / "Tests/PromisesTests/Stored"
-RELEASES = [STORED / f"0.{minor}.0" for minor in (6, 7, 8, 9, 10, 11, 12, 13)]
-V6, V7, V8, V9, V10, V11, V12, V13 = RELEASES
+RELEASES = [STORED / f"0.{minor}.0" for minor in (6, 7, 8, 9, 10, 11, 12, 13, 14)]
+V6, V7, V8, V9, V10, V11, V12, V13, V14 = RELEASES
 EXPECTED = {release: json.loads((release / "expected.json").read_text()) for release in RELEASES}
 # Its expected.json lacks these statuses, which are those of version 0.10.0.
 EXPECTED[V10]["stores"] = {
     "store-hub": {"workload": "broadcast", "exit": 0, "exit of history.edn alone": 0}}
 # These stores have other members, and tests of their own.
 COUNTED_STORES = EXPECTED[V12].pop("stores")
-ADVISED_STORES = EXPECTED[V13].pop("stores")
+ADVISED_STORES = {
+    release / name: expected
+    for release in (V13, V14) for name, expected in EXPECTED[release].pop("stores").items()}
 RUNS = {**EXPECTED[V7]["generators"], **EXPECTED[V8]["generators"], **EXPECTED[V8]["latencies"]}
 SERIES = [
     V6 / "report-seeds.json", V9 / "report-runs.json", V11 / "report-series.json",
-    V11 / "report-series-early-end.json", V12 / "report-series.json", V13 / "report-series.json"]
+    V11 / "report-series-early-end.json", V12 / "report-series.json", V13 / "report-series.json",
+    V14 / "report-series.json"]
 OLD_SWEEP = [
     "sweep", "--preset", "memberlist-lan", "--node-count", "10,20",
     "--batch-interval", "100ms,200ms", "--time-limit", "3", "--seeds", "2"]
@@ -103,7 +107,7 @@ def test_a_report_on_many_seeds_is_the_same_again(path):
 
 
 @pytest.mark.parametrize("release, line", [
-    (release, line) for release in (V12, V13) for line in EXPECTED[release]["series"]])
+    (release, line) for release in (V12, V13, V14) for line in EXPECTED[release]["series"]])
 def test_each_seed_of_a_reopened_report_chooses_the_same_nodes(release, line):
     assert report(*line.split()[1:], cwd=release)["digests"] == EXPECTED[release]["series"][line]
 
@@ -117,7 +121,8 @@ def test_a_command_of_the_dashboard_gives_its_figures(path, expected):
 
 @for_each("maps")
 def test_a_latency_map_has_its_latencies(path, expected):
-    again = report("--latency-map", path, "--node-count", "6", "--time-limit", "1")
+    node_count = str(EXPECTED[path.parent].get("map-nodes", 6))
+    again = report("--latency-map", path, "--node-count", node_count, "--time-limit", "1")
     assert again["scenario"]["latency-map-text"] == expected
 
 
@@ -152,9 +157,10 @@ def test_a_store_has_its_traffic_and_its_mistakes(name, expected):
     assert ("sent it only when it was read" in text) == ("no-timer" in expected["mistakes"])
 
 
-@pytest.mark.parametrize("name, expected", ADVISED_STORES.items())
-def test_a_store_has_its_verdict_and_its_recommendation(name, expected):
-    shutil.copytree(V13 / name, name)
+@pytest.mark.parametrize("path, expected", ADVISED_STORES.items(), ids=str)
+def test_a_store_has_its_verdict_and_its_recommendation(path, expected):
+    name = path.name
+    shutil.copytree(path, name)
     for packed in pathlib.Path(name).glob("*.gz"):
         packed.with_suffix("").write_bytes(gzip.decompress(packed.read_bytes()))
         packed.unlink()
@@ -162,11 +168,12 @@ def test_a_store_has_its_verdict_and_its_recommendation(name, expected):
     assert run("judge", name).returncode == expected["exit"]
     text = " ".join(run("report", name).stdout.split())
     assert text.startswith("VALID") == (expected["exit"] == 0)
-    assert all(words in text for words in expected["report"] + expected["traffic"]["advice"])
+    advice = expected.get("traffic", {}).get("advice", [])
+    assert all(words in text for words in expected["report"] + advice)
 
 
 @pytest.mark.parametrize(
-    "path", [V7 / "lesson", V8 / "lesson", V8 / "handout", V12 / "lesson", V13 / "lesson"], ids=str)
+    "path", [V8 / "handout", *(release / "lesson" for release in (V7, V8, V12, V13, V14))], ids=str)
 def test_a_lesson_has_its_chapters_answers_and_scores(path):
     assert output("lesson", f"{path}.md") == pathlib.Path(f"{path}-check.txt").read_text()
 
@@ -224,7 +231,32 @@ def test_the_dashboard_exports_the_same_tables(start_in_terminal, path, expected
         assert_keeps_cells(path.with_name(name), exported.read_text())
 
 
-@pytest.mark.parametrize("release", [V9, V11, V12], ids=str)
+@pytest.mark.parametrize("name, words", EXPECTED[V14]["screens"].items())
+def test_a_reopened_session_shows_its_comparison(name, words):
+    code = ["--protocol", "protocol.py"] if "protocol" in name else []
+    screen = subprocess.run(
+        [DASHBOARD, "--scenario", name, *code, "--print", "120x40"],
+        cwd=V14, capture_output=True, text=True, timeout=PATIENCE, check=True).stdout
+    assert [word for word in words if word not in screen] == []
+
+
+@pytest.mark.parametrize("options, words", EXPECTED[V14]["node"].items())
+def test_the_node_takes_its_options(options, words):
+    init = {"type": "init", "msg_id": 1, "node_id": "n0", "node_ids": ["n0", "n1"]}
+    log = subprocess.run(
+        [NODE, *options.split()], input=json.dumps({"src": "c0", "dest": "n0", "body": init}),
+        capture_output=True, text=True, timeout=PATIENCE, check=True).stderr
+    assert [word for word in words if word not in log] == []
+
+
+def test_a_configuration_finds_its_latency_map():
+    screen = subprocess.run(
+        [DASHBOARD, "--config", "config.toml", "--print", "120x40"],
+        cwd=V14, capture_output=True, text=True, timeout=PATIENCE, check=True).stdout
+    assert EXPECTED[V14]["config"] in screen
+
+
+@pytest.mark.parametrize("release", [V9, V11, V12, V14], ids=str)
 def test_a_race_keeps_its_members(release):
     stored = json.loads((release / "race.json").read_text())
     text = run(*shlex.split(EXPECTED[release]["race"]), "--format", "json").stdout
@@ -249,6 +281,7 @@ def test_solutions_have_their_grades(path, expected):
     "release, options", [(V6, ["--legacy-memberlist"]), *((later, []) for later in RELEASES[1:])])
 def test_a_sweep_is_continued_and_its_columns_keep_their_places(release, options):
     shutil.copy(V7 / "towns.txt", ".")
+    shutil.copy(V14 / "gaps.csv", ".")
     words = shlex.split((release / "sweep.txt").read_text())[1:]
     stored = lines_of(release / "sweep.ndjson")
     first = (release / "sweep.ndjson").read_text().splitlines(keepends=True)[0]
@@ -261,7 +294,7 @@ def test_a_sweep_is_continued_and_its_columns_keep_their_places(release, options
         assert ("--legacy-memberlist" in ended.stderr) == bool(options)
     assert_keeps_lines(stored, lines_of("sweep.ndjson"))
     # The tables of later versions are from other sweeps, and are among their "tables".
-    if release not in (V10, V11, V12, V13):
+    if release not in (V10, V11, V12, V13, V14):
         output(*words[:-1], "sweep.csv", *options)
         assert_keeps_cells(release / "sweep.csv", pathlib.Path("sweep.csv").read_text())
 
@@ -276,9 +309,10 @@ def test_a_shard_or_a_sweep_with_commands_is_continued_with_the_same_runs(words)
     assert_keeps_lines(lines_of(stored), lines_of(stored.name))
 
 
-@pytest.mark.parametrize("release", [V11, V12, V13], ids=str)
+@pytest.mark.parametrize("release", [V11, V12, V13, V14], ids=str)
 def test_listed_jobs_print_the_lines_of_their_sweep(release):
-    lines = [json.loads(run(*words).stdout) for words in commands_in(release / "jobs.txt")]
+    jobs = commands_in(release / "jobs.txt")
+    lines = [json.loads(run(*words, cwd=release).stdout) for words in jobs]
     assert_keeps_lines(lines_of(release / "sweep.ndjson"), lines)
 
 
@@ -341,7 +375,8 @@ def test_only_a_command_that_may_be_of_either_engine_has_a_remark():
     words = ["run", "--preset", "memberlist-lan", "--do"]
     assert "memberlist as in 0.6.0" in run(*words, "kill n3@2 end@5").stderr
     for engine in (2, 3, 4):
-        output(*words, f"engine={engine} kill n3@2 end@5")
+        ended = run(*words, f"engine={engine} kill n3@2 end@5")
+        assert ended.returncode == 0 and "memberlist as in" not in ended.stderr
     output(*words, "kill n3@2 end@5", "--rejoin-interval", "30s")
     output("run", "--do", "kill n3@2 end@5")
 

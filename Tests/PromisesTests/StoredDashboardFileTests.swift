@@ -70,7 +70,8 @@ import Testing
     @Test(arguments: [
         "0.8.0/session-gossipsub", "0.9.0/session-partition", "0.10.0/session-origin",
         "0.11.0/session-default-node", "0.12.0/session-durable", "0.13.0/session-control",
-        "0.13.0/session-partition", "0.13.0/session-reset",
+        "0.13.0/session-partition", "0.13.0/session-reset", "0.14.0/session-closed",
+        "0.14.0/session-predecessor", "0.14.0/session-steady", "0.14.0/session-steady-off",
     ])
     func `The table of a session keeps its cells`(name: String) throws {
         let run = ClusterRun(

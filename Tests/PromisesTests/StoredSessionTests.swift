@@ -140,7 +140,8 @@ import Testing
         "0.10.0/session-hub-legacy", "0.10.0/session-origin", "0.11.0/session-challenge",
         "0.11.0/session-default-node", "0.11.0/session-old-model", "0.11.0/session-version",
         "0.12.0/session-durable", "0.12.0/session-version", "0.13.0/session-control",
-        "0.13.0/session-partition", "0.13.0/session-reset",
+        "0.13.0/session-partition", "0.13.0/session-reset", "0.14.0/session-closed",
+        "0.14.0/session-predecessor", "0.14.0/session-steady", "0.14.0/session-steady-off",
     ])
     func aSessionSinceEngine3OpensWithItsDigest(name: String) throws {
         let session = try StoredFile.session(at: StoredFile.path("\(name).json"))
