@@ -48,4 +48,4 @@ def test_an_earlier_run_keeps_its_figures_if_it_has_its_end():
     assert message_count(report("--scenario", "run.json")) == 353
 
     notice = run("run", "--scenario", "run.json", "--runs", "2").stderr
-    assert "the effect of '--do' was corrected after version 0.12.0" in notice
+    assert "the simulation was corrected after version 0.12.0" in notice

@@ -145,7 +145,7 @@ DURABLE_PAIR = "default-node --node-count 2 --rate 0 --durable --time-limit 8 --
     (f"sweep {DURABLE_PAIR} --do '{RESTARTS}' --runs 3 --output sweep.ndjson", 0, True),
     ("run --scenario trace.ndjson", 0, True),
     ("explain trace.ndjson", 0, True),
-    ("explain --trace trace.ndjson", 0, False),
+    ("explain --trace trace.ndjson", 0, True),
     ("report sweep.ndjson", 0, False),
     ("replay session.json", 2, True),
     ("replay trace.ndjson", 2, True)])
@@ -162,11 +162,11 @@ def test_a_repeated_sweep_is_not_taken_for_an_edited_one():
     assert "corrected after version 0.11.0" in error and "edited" not in error
 
 
-@pytest.mark.parametrize("design, has_notice", [("default-node", True), ("acked-flood", False)])
-def test_of_version_0_12_only_the_default_node_was_corrected(design, has_notice):
+@pytest.mark.parametrize("design", ["default-node", "acked-flood"])
+def test_a_line_of_an_earlier_version_has_no_digest_and_so_gets_the_notice(design):
     ended = lab(f"run {design} --latency 550 --rate 0 --do 'version=0.12.0 broadcast n1@1 end@15'")
     assert ended.returncode == 0, ended.stderr
-    assert ("corrected after version 0.12.0, so details may differ" in ended.stderr) == has_notice
+    assert "may have been corrected after version 0.12.0, so details may differ" in ended.stderr
 
 
 @pytest.mark.parametrize("differs", [False, True])

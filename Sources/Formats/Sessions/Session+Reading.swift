@@ -24,7 +24,10 @@ extension Session {
     /// Throws a `ValidationError` that names the file and says what is wrong.
     init(fileAt path: String, loading given: GivenSettings = GivenSettings()) throws {
         do {
-            try self.init(JSONValue(scenarioFileAt: path)) { try $0.loadingProtocol(from: given) }
+            let json = try JSONValue(scenarioFileAt: path)
+            try self.init(json, traceEnd: JSONValue(endOfTraceAt: path, head: json)) {
+                try $0.loadingProtocol(from: given)
+            }
         } catch {
             let message = "'--scenario \(path)': \(error)"
             let endsSentence = message.last.map(".?!".contains) ?? false
@@ -35,9 +38,13 @@ extension Session {
     /// Creates a session from its JSON. If that has no `commands`, as in the report of an ordinary
     /// run, the session has no entries and no `end`.
     ///
-    /// `load` may give the stored scenario the code of its protocol file. Throws a
-    /// `ValidationError` that says what is wrong.
-    package init(_ json: JSONValue, loading load: (Scenario) throws -> Scenario = { $0 }) throws {
+    /// If `json` is the first line of a trace, `traceEnd` is the last, which has the digest. `load`
+    /// may give the stored scenario the code of its protocol file. Throws a `ValidationError` that
+    /// says what is wrong.
+    package init(
+        _ json: JSONValue, traceEnd: JSONValue? = nil,
+        loading load: (Scenario) throws -> Scenario = { $0 }
+    ) throws {
         guard json.value(at: "scenario") != nil else {
             throw ValidationError("it has no scenario")
         }
@@ -47,21 +54,35 @@ extension Session {
         if let commands = json.value(at: "commands") {
             try self.init(session: json, commands: commands, stored: stored, loaded: loaded)
         } else {
-            try self.init(report: json, stored: stored, loaded: loaded)
+            self.init(scenario: loaded, entries: [], engine: try EngineVersion(of: json))
+        }
+        challenge = json.challenge
+
+        if loaded.hasOtherProtocolCode(than: stored), let file = scenario.protocolFile {
+            changeWarning =
+                "\(file.name) has changed since this run was saved, so the run may differ"
+        } else if engine.hasSameEvents(as: .current) {
+            storedResult = Self.result(in: json, traceEnd: traceEnd, of: scenario, by: engine)
         }
     }
 
-    /// Creates a session without commands from the report of an ordinary run. `stored` is the
-    /// scenario in `json`, and `loaded` is the same with today's code of its protocol file.
-    private init(report json: JSONValue, stored: Scenario, loaded: Scenario) throws {
-        self.init(scenario: loaded, entries: [], engine: try EngineVersion(of: json))
+    /// Returns the result in a session, a report or a trace; nil unless another release wrote it.
+    private static func result(
+        in json: JSONValue, traceEnd: JSONValue?, of scenario: Scenario, by engine: EngineVersion
+    ) -> StoredResult? {
+        // Early reports on a series name no version. Any other file without one was written by
+        // hand, and has no result.
+        let isStored = json.value(at: "version") != nil || json.value(at: "digests") != nil
+        guard isStored else { return nil }
 
-        let hasFileChanged = loaded.hasOtherProtocolCode(than: stored)
-        readCommonFacts(in: json, hasFileChanged: hasFileChanged)
-        if !hasFileChanged { readReportedDigest(in: json) }
+        // Only a session records the moment at which its run was interrupted.
+        let hasUnknownEnd = json.value(at: "partial") != nil && json.value(at: "commands") == nil
+        let origin = Provenance(version: "\(ReleaseNumber(of: json))", engine: engine)
+        return StoredResult(hasUnknownEnd ? nil : traceEnd ?? json, of: scenario, by: origin)
     }
 
-    /// Creates a session with `commands`. `stored` and `loaded` are as for a report.
+    /// Creates a session with `commands`. `stored` is the scenario in `json`, and `loaded` is the
+    /// same with today's code of its protocol file.
     private init(
         session json: JSONValue, commands: JSONValue, stored: Scenario, loaded: Scenario
     ) throws {
@@ -87,8 +108,6 @@ extension Session {
         let digest = hasFileChanged ? nil : storedDigest
         self.init(scenario: scenario, entries: entries, end: end, digest: digest, engine: engine)
 
-        readCommonFacts(in: json, hasFileChanged: hasFileChanged)
-
         // A run without a time limit never finishes by itself.
         let wasStoppedEarly = json.value(at: "partial") != nil
         let isEndless = stored.workload.timeLimit == nil
@@ -97,29 +116,6 @@ extension Session {
         scriptAsTyped = typedScript(in: json, until: end.instant)
         hasPermanentFaults = json.value(at: "final-faults") == .bool(true)
         comparisonFacts = try ComparisonFacts(in: json, stored: stored, loaded: scenario)
-    }
-
-    /// Reads the facts that sessions and reports both have: the version that wrote the file, and
-    /// any challenge (exercise) in which the run is judged. Warns if the protocol file has changed.
-    private mutating func readCommonFacts(in json: JSONValue, hasFileChanged: Bool) {
-        if case .string(let version)? = json.value(at: "version"), version != Release.version {
-            otherVersion = version
-        }
-        challenge = json.challenge
-
-        if hasFileChanged, let file = scenario.protocolFile {
-            protocolWarning =
-                "\(file.name) has changed since this run was saved, so the run may differ"
-        }
-    }
-
-    private mutating func readReportedDigest(in json: JSONValue) {
-        reportedDigest = json.value(at: "digest")
-
-        // Without a digest, nothing can show later that the run has changed. So warn now if it may
-        // have: "the protocol was corrected after version 0.12.0, so details may differ".
-        // `correctionWarning` is nil if no such correction affects the run.
-        if reportedDigest == nil { protocolWarning = correctionWarning }
     }
 
     /// Reads `[{"us": 0, "events": 0, "do": "broadcast n4"}, …]`.

@@ -46,6 +46,13 @@ extension Session {
         return replayed
     }
 
+    /// Returns the scenario that repeats a session whose run differs today. A run that finished by
+    /// itself may now take longer, so it is not cut off at its stored end.
+    package func approximateScenario() throws -> Scenario {
+        if isFinished, let scripted = try? scenarioWithCommandsAsScript() { return scripted }
+        return try replayScenario()
+    }
+
     /// Returns the time from which a replay stops waiting for faults to end, as the stored run did;
     /// nil if it keeps waiting. `faultsPermanentAfter` is usually the time of the last command.
     ///

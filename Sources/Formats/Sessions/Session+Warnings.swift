@@ -4,14 +4,10 @@ import JSON
 /// The warnings that a repeated *session*, a saved run with the user's commands, may differ from
 /// the original run.
 ///
-/// A run's *digest* is the hash of its trace. There are two times to warn:
+/// There are two times to warn:
 ///
 /// - Before the repetition, `replayWarning` tells what is known to have changed.
-/// - After it, if the digest differs from the saved one, `mismatchWarning(forDigest:)` gives the
-///   likely cause. It knows a cause only if another version of this program saved the session.
-///   That version's number is `otherVersion`, which is otherwise nil.
-///
-/// A *correction* is a change in a later release that gives some runs other results.
+/// - After it, `mismatchWarning(forDigests:)` compares the run with the `storedResult`.
 extension Session {
     /// The `replayWarning`, and notes on commands that may not do what was meant. The commands are
     /// examined as they were typed in `--do`, or else as they were recorded in `entries`.
@@ -31,13 +27,13 @@ extension Session {
 
     /// A warning before the run is repeated, for the first cause that applies; nil if none does.
     ///
-    /// 1. The protocol does not run as it did when the session was saved:
+    /// 1. The protocol file or the simulation may have changed since the session was saved:
     ///    `mine.py has changed since this run was saved, so the run may differ`.
     /// 2. An earlier release seems to have printed the `--do` line, so the run imitates it:
-    ///    `memberlist as in 0.6.0; for today's, begin '--do' with version=0.14.0`.
+    ///    `memberlist as in 0.6.0; for today's, begin '--do' with version=0.15.0`.
     /// 3. The session is from a version of the simulation engine that gives other events.
     package var replayWarning: String? {
-        if let protocolWarning { return protocolWarning }
+        if let changeWarning { return changeWarning }
         if let model = assumedLegacyModel {
             return "\(model.title); for today's, begin '--do' with "
                 + "\(SessionLine.versionPrefix)\(ReleaseNumber.current)"
@@ -46,56 +42,44 @@ extension Session {
     }
 
     /// The session to run instead of this one, once its commands have failed to reproduce its
-    /// digest; nil if no other version explains that failure.
+    /// result; nil if this release has saved it.
     ///
     /// It has the same commands at the same times. It has no digest, and it does not place its
-    /// commands by the saved counts of events, which belong to the run of the other version.
+    /// commands by the saved counts of events, which belong to the run of the other release.
     var approximateReplay: Session? {
-        guard let mismatchCause else { return nil }
+        guard let storedResult else { return nil }
 
         let entriesByTime = entries.map {
             RunHistory.Entry(moment: $0.moment.byTimeOnly, command: $0.liveCommand)
         }
         var session = Session(
             scenario: scenario, entries: entriesByTime, end: end?.byTimeOnly, engine: engine)
-        session.protocolWarning = mismatchCause
+        session.changeWarning = storedResult.mismatchNotice
+        session.scriptAsTyped = scriptAsTyped
+        session.isFinished = isFinished
+        session.hasPermanentFaults = hasPermanentFaults
         session.challenge = challenge
         session.comparisonFacts = comparisonFacts
         return session
     }
 
-    /// Returns the likely cause if `today`, the digest of the repeated run, differs from the saved
-    /// digest. Returns nil if they are equal, if none was saved, or if no cause is known.
-    package func mismatchWarning(forDigest today: UInt64) -> String? {
-        // A session may be read from the report on a run, whose digest is kept as JSON.
-        let savedDigest: JSONValue? = reportedDigest ?? digest.map { .string($0.digestText) }
-        guard let savedDigest, savedDigest != .string(today.digestText) else { return nil }
-        return mismatchCause
+    /// Returns a notice if another release has saved the run, and `digests` show that it differs
+    /// today. They are those of the repeated run, and of any further seeds.
+    package func mismatchWarning(forDigests digests: [UInt64]) -> String? {
+        storedResult?.notice(forDigests: digests)
     }
 
-    /// The warning for a run that is already known to differ from the saved run. It blames the
-    /// `otherVersion` if the protocol is a user's Python file, or if a correction affects the run.
-    /// Otherwise it is nil.
-    private var mismatchCause: String? {
-        guard let otherVersion else { return nil }
-        guard let file = scenario.protocolFile else { return correctionWarning }
-        return "this run differs from the saved run: version \(otherVersion), or its Python, "
-            + "may have run \(file.name) differently"
-    }
+    /// Returns the session with a `replayWarning`, unless a run shows that it has the result that
+    /// another release has saved. This is for callers that will have no digest to compare.
+    package func checkedByRunning() -> Session {
+        guard let storedResult, let replayed = try? replayScenario() else { return self }
+        guard let notice = storedResult.noticeAfterRunning(replayed) else { return self }
 
-    /// A warning if a correction after the `otherVersion` affects the run; otherwise nil.
-    ///
-    ///     the protocol was corrected after version 0.12.0, so details may differ
-    var correctionWarning: String? {
-        guard let otherVersion, let release = ReleaseNumber(otherVersion) else { return nil }
-
-        // A `PlannedRun` is a scenario with its commands.
-        if let notice = release.correctionNotice(for: plannedRun) { return notice }
-
-        // Some corrections affect only a script, the form in which `--do` runs its commands. So
-        // test the session in that form too.
-        guard let scripted = try? scenarioWithCommandsAsScript() else { return nil }
-        return release.correctionNotice(for: PlannedRun(scripted))
+        let differs = notice == storedResult.mismatchNotice
+        var session = (differs ? approximateReplay : nil) ?? self
+        session.changeWarning = notice
+        session.storedResult = nil
+        return session
     }
 }
 

@@ -42,13 +42,11 @@ package struct Session: Equatable {
     package var challenge: BroadcastChallenge?
     /// The state of the dashboard's comparison of the cluster with and without a change.
     package var comparisonFacts = ComparisonFacts()
-    /// A warning that the protocol does not run as it did when the session was saved.
-    var protocolWarning: String?
-    /// The version that has saved the session; nil unless that is another version.
-    var otherVersion: String?
-    /// The digest as written in the file, if that was the report of a run and not a saved session;
-    /// otherwise nil.
-    var reportedDigest: JSONValue?
+    /// A warning that the run may not be the one that was saved, for a reason that is known before
+    /// it is repeated.
+    var changeWarning: String?
+    /// The result with which the run is compared; nil unless another release has saved it.
+    var storedResult: StoredResult?
 
     /// Creates a session from a run of `scenario` up to `end`.
     package init(

@@ -39,8 +39,8 @@ extension SessionLine {
         if let namedRelease {
             let models = Self.models(of: namedRelease, for: todaysSession, given: given)
             var result = try sessionUnder(models)
-            // Some corrections cannot be undone by a model. The user is warned of those.
-            result.protocolWarning = namedRelease.correctionNotice(for: todaysSession.plannedRun)
+            // Most corrections cannot be undone by a model, and a line has no digest to compare.
+            if namedRelease != .current { result.changeWarning = namedRelease.uncheckedNotice }
             return result
         }
 

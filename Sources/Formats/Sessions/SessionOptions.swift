@@ -72,8 +72,8 @@ package struct SessionOptions: ParsableArguments {
     /// Returns the session to run in place of `session` if its replay differs from the saved run.
     /// The two are compared by their digests, the hashes of their events.
     ///
-    /// Returns nil if no difference is known. Throws a `ValidationError` if the runs differ for no
-    /// known reason.
+    /// Returns nil if no difference is known. Throws a `ValidationError` if the runs differ
+    /// although this release has saved the session.
     package func fallbackSession(for session: Session, replayDigest digest: UInt64?) throws
         -> Session?
     {
@@ -84,9 +84,7 @@ package struct SessionOptions: ParsableArguments {
         let areDigestsComparable = session.engine.hasSameDigests(as: .current)
         guard areDigestsComparable else { return nil }
 
-        // Even with the same engine, the release that saved the session may have run this protocol
-        // differently. Only then is there an `approximateReplay`, which gives the same commands at
-        // the same times.
+        // Another release may have simulated the run differently, even with the same engine.
         if let approximation = session.approximateReplay { return approximation }
 
         var causes = "was edited"
@@ -128,7 +126,9 @@ package struct SessionOptions: ParsableArguments {
             throw ValidationError(
                 "'--scenario' describes the whole run: leave the other scenario options out.")
         }
-        return session
+
+        let lacksDigest = session.storedResult?.hasDigest == false
+        return lacksDigest ? session.checkedByRunning() : session
     }
 }
 
@@ -145,7 +145,9 @@ extension GivenSettings {
         do {
             let session = try SessionLine(commands).sessionChoosingModels(
                 in: scenario, given: self, mayGuessRelease: mayGuessRelease)
-            if checksMessages { try session.checkMessageCommands() }
+            // A correction since the line's release may have changed the numbers of its messages.
+            let isOfThisRelease = session.changeWarning == nil
+            if checksMessages && isOfThisRelease { try session.checkMessageCommands() }
             return session
         } catch {
             throw ValidationError("'--do': \(error)")

@@ -56,22 +56,27 @@ extension ExplainCommand {
             measurements?.fold(entry.event, at: entry.instant)
         }
 
+        // Why a value is missing depends on what the nodes still intend to send, which a trace does
+        // not contain. A further run of the scenario supplies that.
+        func addStateOfMissingValue(in scenario: Scenario) {
+            guard !ProgressLine.isInterrupted, !journey.absences.isEmpty else { return }
+            let repeated = Experiment(scenario).journey(of: value)
+            journey.state = repeated.state
+            journey.timerDueAfterEnd = repeated.timerDueAfterEnd
+        }
+        let showProgress = { (progress: RunProgress) in progressLine.update { progress.text } }
+
         do {
             if file.canBeRepeated {
                 // Run the scenario again, and check that its events are those in the file.
-                _ = try file.verify(
-                    while: { progress in progressLine.update { progress.text } }, record)
-
-                // Why a value is missing depends on what the nodes still intend to send, which a
-                // trace does not contain. A further run of the scenario supplies that.
-                var isMissingAtSomeNode: Bool { !journey.absences.isEmpty }
-                if !ProgressLine.isInterrupted, isMissingAtSomeNode {
-                    let repeated = Experiment(file.scenario).journey(of: value)
-                    journey.state = repeated.state
-                    journey.timerDueAfterEnd = repeated.timerDueAfterEnd
-                }
+                _ = try file.verify(while: showProgress, record)
+                addStateOfMissingValue(in: file.scenario)
             } else {
-                try file.read(while: { number in progressLine.update { "line \(number)" } }, record)
+                let end = try file.read(
+                    while: { number in progressLine.update { "line \(number)" } }, record)
+                if let end, file.isSameRunToday(end: end, while: showProgress) {
+                    addStateOfMissingValue(in: file.scenario)
+                }
             }
         } catch {
             // Ctrl-C may also have ended a program that pipes the trace here. The trace then breaks

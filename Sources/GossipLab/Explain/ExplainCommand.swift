@@ -249,7 +249,7 @@ extension ExplainCommand {
             try Self.exitIfSearchWasInterrupted()
             guard let found = notable.value(in: report) else {
                 progressLine.clear()
-                request.printResultWarnings(report.scriptResult, digest: report.digest)
+                request.printResultWarnings(report.scriptResult, digests: [report.digest])
                 return emptyAnswer(noting: notable.notFoundText(in: report))
             }
             value = found
@@ -259,7 +259,8 @@ extension ExplainCommand {
         var explanation = Explanation(
             scenario: request.scenario, journey: journey, isInterrupted: ProgressLine.isInterrupted)
         progressLine.clear()
-        request.printResultWarnings(journey.scriptResult, digest: journey.digest)
+        request.printResultWarnings(
+            journey.scriptResult, digests: journey.digest.map { [$0] } ?? [])
 
         // If value 0 is only the default and has reached every node, others may still be missing.
         if isValueAssumed, journey.state == .complete, journey.valueCount > 1 {

@@ -72,7 +72,7 @@ enum NotableValue: String, EnumerableFlag {
         return try value(inTraceAt: path, showing: progressLine)
     }
 
-    /// Simulates the trace's scenario again if this release gives the same run, and otherwise
+    /// Simulates the trace's scenario again if this release wrote it, and otherwise
     /// measures the trace's events.
     private func value(inTraceAt path: String, showing progressLine: ProgressLine) throws
         -> ValueID?
@@ -89,7 +89,7 @@ enum NotableValue: String, EnumerableFlag {
         }
 
         var measurements = Measurements(nodeCount: file.scenario.nodeCount)
-        try file.read(
+        _ = try file.read(
             while: { lineNumber in progressLine.update { "line \(lineNumber)" } },
             { entry in measurements.fold(entry.event, at: entry.instant) })
 

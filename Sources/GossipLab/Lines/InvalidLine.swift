@@ -21,8 +21,8 @@ struct InvalidLine: Error, Equatable {
         /// The same run has a different result elsewhere because another engine made it.
         case changedByEngine(at: String)
         /// The same run has a different result elsewhere, from another release of the program.
-        /// `notice` says which behaviour has been corrected since the older release.
-        case corrected(at: String, notice: String)
+        /// `after` is the older release.
+        case corrected(at: String, after: ReleaseNumber)
         /// The run is from another engine, so a sweep that resumed the file would mix two engines.
         case otherEngine(Provenance)
         /// The file ends within the line.
@@ -49,7 +49,8 @@ struct InvalidLine: Error, Equatable {
         case .conflictingResult(let other): "it is the same run as \(other), with another result"
         case .changedByEngine(let other):
             "it is the same run as \(other), with the result of another engine"
-        case .corrected(let other, let notice): "it is the same run as \(other), but \(notice)"
+        case .corrected(let other, let release):
+            "it is the same run as \(other), but the simulation was \(release.correctionClause)"
         case .otherEngine(let origin):
             "it is from engine \(origin.engine.number), and engine \(EngineVersion.current.number) "
                 + "may give other results, which would be mixed with them"

@@ -29,15 +29,15 @@ struct StoredRun {
         self.path = path
     }
 
-    /// Adds the readings of another line with the same `scenario`, so that a duplicate run counts
+    /// Adds the readings of another line with the same scenario, so that a duplicate run counts
     /// once. Throws if its results differ.
-    mutating func merge(_ other: StoredRun, of scenario: Scenario) throws(InvalidLine.Flaw) {
+    mutating func merge(_ other: StoredRun) throws(InvalidLine.Flaw) {
         // Engines may compute digests (the hashes of runs) in different ways.
         let areDigestsComparable = origin.engine.hasSameDigests(as: other.origin.engine)
         let isSame =
             areDigestsComparable
             ? outcome.isSame(as: other.outcome) : outcome.hasSameMetrics(as: other.outcome)
-        guard isSame else { throw conflict(with: other.origin, in: scenario) }
+        guard isSame else { throw conflict(with: other.origin) }
         add(other.outcome.readings)
     }
 
@@ -49,18 +49,16 @@ struct StoredRun {
     /// Returns the likely reason why `other` has stored another result for this run:
     ///
     /// 1. Its engine simulates differently.
-    /// 2. The releases differ, and a result of the older release has been corrected since.
+    /// 2. The releases differ, so the later one has corrected the simulation.
     /// 3. Otherwise, nothing in the program explains the conflict.
-    private func conflict(with other: Provenance, in scenario: Scenario) -> InvalidLine.Flaw {
+    private func conflict(with other: Provenance) -> InvalidLine.Flaw {
         let place = "line \(line)" + (path.map { " of \($0)" } ?? "")
         guard origin.engine.hasSameEvents(as: other.engine) else {
             return .changedByEngine(at: place)
         }
 
-        let older = min(origin.release, other.release)
-        let doReleasesDiffer = origin.release != other.release
-        if doReleasesDiffer, let notice = older.correctionNotice(for: PlannedRun(scenario)) {
-            return .corrected(at: place, notice: notice)
+        if origin.release != other.release {
+            return .corrected(at: place, after: min(origin.release, other.release))
         }
 
         return .conflictingResult(at: place)

@@ -129,7 +129,8 @@ struct ReportCommand: ParsableCommand {
         var report = collection.report.choosingAxes(x: criteria.xAxis, y: criteria.yAxis)
         report.isPartial = missing.partialFact != nil
 
-        if let notice = missing.skippedLinesNotice { Scenario.printWarnings([notice]) }
+        let notices = [missing.skippedLinesNotice, collection.mixedReleasesNotice]
+        Scenario.printWarnings(notices.compactMap(\.self))
         switch format {
         case .text:
             var lines = openingLines

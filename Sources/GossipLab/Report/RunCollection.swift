@@ -46,8 +46,8 @@ struct RunCollection {
     private var presets: [Int: String] = [:]
     /// The challenges whose limits the runs were judged by, with the same keys.
     private var challenges: [Int: BroadcastChallenge] = [:]
-    /// The versions of the simulator that made the runs.
-    private var engines: Set<EngineVersion> = []
+    /// The versions of the program and of the simulator that made the runs.
+    private var origins: Set<Provenance> = []
     private let scenarioReader = ScenarioReader()
 
     // MARK: Reading
@@ -94,14 +94,14 @@ struct RunCollection {
         let combinationIndex = register(combination: run.scenario.seeded(0))
         let key = RunKey(combinationIndex: combinationIndex, seed: run.scenario.seed)
         if results.keys.contains(key) {
-            try results[key]?.merge(stored, of: run.scenario)
+            try results[key]?.merge(stored)
             duplicateLineCount += 1
         } else {
             results[key] = stored
             runKeys.append(key)
         }
 
-        engines.insert(run.origin.engine)
+        origins.insert(run.origin)
         scannedFiles[fileIndex].combinationIndices.insert(combinationIndex)
         if let challenge = run.challenge { challenges[combinationIndex] = challenge }
 
@@ -179,12 +179,16 @@ struct RunCollection {
 
     /// A warning if the runs come from engines that produce different events; otherwise nil.
     var mixedEnginesWarning: String? {
+        let engines = Set(origins.map(\.engine))
         guard let first = engines.first else { return nil }
         if engines.allSatisfy(first.hasSameEvents) { return nil }
 
         let numbers = engines.map(\.number).sorted().map(String.init).joined(separator: " and ")
         return "caution: the runs are from engines \(numbers), which may differ in details"
     }
+
+    /// A notice if the runs come from several releases; otherwise nil.
+    var mixedReleasesNotice: String? { origins.mixedReleasesNotice }
 
     // MARK: CSV
 

@@ -153,7 +153,7 @@ struct RunCommand: ParsableCommand {
             return
         }
 
-        request.printResultWarnings(report.scriptResult, digest: report.digest)
+        request.printResultWarnings(report.scriptResult, digests: [report.digest])
         try format.write(
             results.text(for: request),
             results.json(in: request.challenge, as: recordedSession(of: request, in: report)))
@@ -182,8 +182,7 @@ struct RunCommand: ParsableCommand {
         progressLine.clear()
 
         Scenario.warnAboutUnusedCommands(in: report.outcomes)
-        // Only the first run has the scenario's own seed, and so can match a stored digest.
-        request.printResultWarnings(nil, digest: report.outcomes.first?.digest)
+        request.printResultWarnings(nil, digests: report.outcomes.map(\.digest))
         try format.write(
             report.text(for: request, membership: membership),
             report.json.appendingMember("membership", membership?.json)

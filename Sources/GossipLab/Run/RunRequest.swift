@@ -85,15 +85,14 @@ struct RunRequest {
     /// Prints the warnings about a finished run:
     ///
     /// - The `result` of its script lists commands that had no effect.
-    /// - Its `digest` is not the stored one, and the version that saved the session may have run
-    ///   the protocol differently.
+    /// - Its `digests`, one for each seed, are not those that another version has stored.
     ///
     /// After Ctrl-C, nothing is printed.
-    func printResultWarnings(_ result: ScriptResult?, digest: UInt64?) {
+    func printResultWarnings(_ result: ScriptResult?, digests: [UInt64]) {
         guard !ProgressLine.isInterrupted else { return }
         Scenario.warnAboutUnusedCommands(listedIn: result?.unusedCommands ?? [])
 
-        let mismatch = digest.flatMap { session?.mismatchWarning(forDigest: $0) }
+        let mismatch = session?.mismatchWarning(forDigests: digests)
         Scenario.printWarnings([mismatch].compactMap(\.self))
     }
 
@@ -101,9 +100,9 @@ struct RunRequest {
     /// `digest` of the replay is compared with the stored one:
     ///
     /// - They agree, or cannot be compared: returns nil.
-    /// - They differ, and the version that saved the session may have run it differently: returns a
-    ///   request for the closest replay, with the same commands at the same times.
-    /// - They differ for no known reason: throws a `ValidationError`.
+    /// - They differ, and another version has saved the session: returns a request for the closest
+    ///   replay, with the same commands at the same times.
+    /// - They differ, and this version has saved it: throws a `ValidationError`.
     func fallbackRequest(afterDigest digest: UInt64) throws -> RunRequest? {
         guard let session, let sessionOptions else { return nil }
         guard let fallback = try sessionOptions.fallbackSession(for: session, replayDigest: digest)
@@ -111,7 +110,7 @@ struct RunRequest {
 
         var request = self
         request.session = fallback
-        request.scenario = try fallback.replayScenario()
+        request.scenario = try fallback.approximateScenario()
         return request
     }
 

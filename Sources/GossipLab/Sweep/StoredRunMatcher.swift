@@ -45,7 +45,7 @@ struct StoredRunMatcher {
             runs[index] = storedRun
         } else {
             // A run that is in the file twice counts once.
-            try runs[index]?.merge(storedRun, of: run.scenario)
+            try runs[index]?.merge(storedRun)
         }
 
         // `origin` has the versions of the program and of the engine that made the run.

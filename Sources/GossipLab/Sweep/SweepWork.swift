@@ -113,10 +113,8 @@ struct SweepWork {
         let missingIndices = sweep.missingRunIndices
 
         // The file's notice is about lines that are not runs.
-        var warnings = [file?.notice, remarkOnModels].compactMap(\.self)
-        if !missingIndices.isEmpty, let correctionNotice {
-            warnings.append("\(correctionNotice) in the new runs")
-        }
+        var warnings = [file?.notice, remarkOnModels, origins.mixedReleasesNotice].compactMap(
+            \.self)
         if hasOtherCriteria {
             warnings.append(
                 "the stored runs keep their own goals and axes: give yours to 'gossip-lab report'")
@@ -125,15 +123,6 @@ struct SweepWork {
 
         // Only the runs that are still to be made get warnings about their settings and their cost.
         Scenario.warnAboutSettingsAndCost(of: missingIndices.lazy.map { sweep.runs[$0] })
-    }
-
-    /// The notice on the first stored run that would be different today, such as `the protocol was
-    /// corrected after version 0.12.0, so details may differ`; nil if there is none.
-    private var correctionNotice: String? {
-        for (origin, run) in zip(origins, sweep.runs) where origin != .current {
-            if let notice = origin.release.correctionNotice(for: PlannedRun(run)) { return notice }
-        }
-        return nil
     }
 
     /// A warning if a file makes the sweep continue with earlier models: `'runs.ndjson' was begun

@@ -64,26 +64,22 @@ extension Provenance {
     }
 
     /// Returns the cause to report if the replay of `scenario` differs, by the first rule that
-    /// applies; nil if none does. `commands` are those that the user gave during the run.
+    /// applies; nil if none does.
     ///
     /// 1. The file is from an engine that gives other events.
-    /// 2. The protocol, or the effect of the commands, was corrected after the file's version.
-    /// 3. The run uses a user's protocol file, whose results may depend on the version of Python
+    /// 2. The run uses a user's protocol file, whose results may depend on the version of Python
     ///    and on the math library.
-    func mismatchCause(in scenario: Scenario, commands: [LiveCommand] = []) -> MismatchCause? {
+    /// 3. The file is from another release.
+    func mismatchCause(in scenario: Scenario) -> MismatchCause? {
         if let engineMismatchCause { return engineMismatchCause }
+        if scenario.protocolFile != nil { return protocolFileMismatchCause }
 
-        // `release` is the file's version. A notice begins like "the protocol was corrected after".
-        if let notice = release.correctionNotice(for: PlannedRun(scenario, commands: commands)) {
-            return MismatchCause(reason: notice, advice: originalVersionAdvice)
-        }
-
-        let usesProtocolFile = scenario.protocolFile != nil
-        return usesProtocolFile ? protocolFileMismatchCause : nil
+        guard release != .current else { return nil }
+        return MismatchCause(reason: release.mismatchNotice, advice: originalVersionAdvice)
     }
 
     /// The engine as the cause of a difference; nil if it gives the same events as today's.
-    var engineMismatchCause: MismatchCause? {
+    private var engineMismatchCause: MismatchCause? {
         guard !engine.hasSameEvents(as: .current) else { return nil }
         return MismatchCause(
             reason: "it is from engine \(engine.number), and engine "
@@ -91,7 +87,8 @@ extension Provenance {
             advice: originalVersionAdvice)
     }
 
-    private var originalVersionAdvice: String { "version \(version) repeats it exactly" }
+    /// The advice for a file that this version cannot repeat.
+    var originalVersionAdvice: String { "version \(version) repeats it exactly" }
 
     private var protocolFileMismatchCause: MismatchCause {
         if self == .current {
@@ -106,6 +103,18 @@ extension Provenance {
                 + "depends on the version of Python or on the system's math library, or cannot "
                 + "be repeated",
             advice: "store the run again, or replay it with gossip-lab \(version) and its Python")
+    }
+}
+
+extension Sequence<Provenance> {
+    /// A notice if these origins, whose runs are combined, are of several releases; otherwise nil.
+    var mixedReleasesNotice: String? {
+        let releases = Set(map(\.release)).sorted()
+        guard releases.count > 1 else { return nil }
+
+        let list = releases.map(\.description).joined(separator: " and ")
+        return "the runs are from versions \(list): \(releases[0].uncheckedNotice); "
+            + "'gossip-lab replay FILE' checks stored runs"
     }
 }
 

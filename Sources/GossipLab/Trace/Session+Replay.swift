@@ -37,8 +37,7 @@ extension Session {
         let expected = origin.comparableJSON(from: newExport(like: json), like: storedText)
 
         // If the texts differ, the error says whether that version is the likely cause.
-        let commands = entries.map(\.liveCommand)
-        let cause = origin.mismatchCause(in: scenario, commands: commands)
+        let cause = origin.mismatchCause(in: scenario)
         let firstLineNumber = 1
         try file.check(
             storedText, from: firstLineNumber, is: expected.prettyDescription, cause: cause?.reason,

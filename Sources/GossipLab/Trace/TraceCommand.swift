@@ -157,7 +157,7 @@ struct TraceCommand: ParsableCommand {
         progressLine.clear()
 
         // Warn about the timed commands of `--do`, which may also have ended the run early.
-        request.printResultWarnings(run.scriptResult, digest: run.digest)
+        request.printResultWarnings(run.scriptResult, digests: [run.digest])
         if run.scriptResult.endsEarly {
             Scenario.printWarnings(["the run \(scenario.earlyEndText(after: run.now.sinceStart))"])
         }

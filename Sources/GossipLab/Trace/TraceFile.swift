@@ -9,9 +9,8 @@ import Maelstrom
 ///
 /// - `verify` runs the scenario again, and compares every line. `gossip-lab explain` prefers this,
 ///   because it then trusts no edited line, and need not rebuild the nodes' state from text.
-/// - `read` takes the lines as they are. It is for a trace that cannot be repeated, such as a trace
-///   from a *protocol file*, a user's protocol in Python, or from another version of the simulation
-///   *engine*.
+/// - `read` takes the lines as they are. It is for a trace that may not be repeatable, such as a trace
+///   from a protocol file, or from another version.
 ///
 /// The file is read during the run, so it may be a pipe and have any length.
 struct TraceFile: ~Copyable {
@@ -30,45 +29,20 @@ struct TraceFile: ~Copyable {
     let origin: Provenance
     /// The default advice for a file that differs from the new run:
     ///
-    ///     version … repeats it exactly        if the file's engine gives other events than ours
+    ///     version … repeats it exactly        if another version wrote the file
     ///     write the trace again with '…'      otherwise
     private let generalAdvice: String
+    /// The error about a head that `trace` would write differently; nil if there is none.
+    private let headFailure: InputFailure?
     private var lines: NumberedLines
     private let python: String?
     /// The likely cause of a line that differs, such as another version of Python; nil if none is
     /// known. It has its own advice, which replaces `generalAdvice` in the error about that line.
     private var mismatchCause: MismatchCause?
 
-    /// True if `verify` can be used, by the first rule that applies:
-    ///
-    /// 1. The file's engine gives other events than ours, or a protocol file is needed: false.
-    /// 2. No release since the trace was written has corrected the protocol: true.
-    /// 3. The file cannot be read twice, like a pipe: false.
-    /// 4. Otherwise, true if a new run matches the file. Most runs are unchanged by a correction.
-    ///
-    /// The last case is slow, because it runs the whole scenario.
+    /// True if a new run must match the file, so that `verify` can take the place of `read`.
     var canBeRepeated: Bool {
-        let engineGivesOtherEvents = origin.engineMismatchCause != nil
-        let needsProtocolFile = scenario.protocolFile != nil
-        if engineGivesOtherEvents || needsProtocolFile { return false }
-
-        let wasCorrected = origin.release.correctionNotice(for: PlannedRun(scenario)) != nil
-        guard wasCorrected else { return true }
-
-        // The path `-` is standard input. `mayBlock` is true for a pipe or a device.
-        let path = lines.path
-        let canBeReadTwice = path != "-" && !TextFile.mayBlock(path: path)
-        guard canBeReadTwice else { return false }
-        return (try? Self.verifyFile(at: path)) ?? false
-    }
-
-    /// Compares a trace with a new run, and throws if they differ. Returns false after Ctrl-C.
-    private static func verifyFile(at path: String) throws -> Bool {
-        var lines = try NumberedLines(path: path)
-        let first = try lines.readFirstEntry()
-        var file = try TraceFile(first, followedBy: lines)
-        let result = try file.verify(while: { _ in !ProgressLine.isInterrupted })
-        return result != nil
+        origin.release == .current && origin.mismatchCause(in: scenario) == nil
     }
 
     // MARK: The head
@@ -80,24 +54,37 @@ struct TraceFile: ~Copyable {
         let head = try Self.parseHead(first, in: lines)
         let origin = head.origin
 
+        // Only this version's own trace can be written again without a loss.
         let outputOption = lines.path == "-" ? [] : ["--output", lines.path]
         let command = head.scenario.command("trace", extraOptions: outputOption)
-        let rewriteAdvice = "write the trace again with '\(command)'"
+        let advice =
+            origin == .current
+            ? "write the trace again with '\(command)'" : origin.originalVersionAdvice
 
         // The head must be what `trace` writes for the scenario that was parsed from it. If another
         // version wrote the file, `comparableLine` reduces the new head to the JSON members of the
         // stored head, and copies the stored values of the `ignoredKeys`, such as `version`.
         let newHead = Array(NDJSONTrace(head.scenario, python: head.python).header.utf8)
         let expected = origin.comparableLine(from: newHead, like: first, except: origin.ignoredKeys)
-        try lines.check(first, is: expected, advice: rewriteAdvice)
+        var headFailure: InputFailure?
+        do {
+            try lines.check(first, is: expected, advice: advice)
+        } catch {
+            // Another version may have spelled the scenario differently, and `read` still works.
+            if origin == .current { throw error }
+            headFailure = error
+        }
 
-        self.init(lines, head: head, rewriteAdvice: rewriteAdvice)
+        self.init(lines, head: head, advice: advice, headFailure: headFailure)
     }
 
-    private init(_ lines: consuming NumberedLines, head: Head, rewriteAdvice: String) {
+    private init(
+        _ lines: consuming NumberedLines, head: Head, advice: String, headFailure: InputFailure?
+    ) {
         scenario = head.scenario
         origin = head.origin
-        generalAdvice = head.origin.engineMismatchCause?.advice ?? rewriteAdvice
+        generalAdvice = advice
+        self.headFailure = headFailure
         self.lines = lines
         python = head.python
         mismatchCause = head.origin.mismatchCause(in: head.scenario)
@@ -152,6 +139,8 @@ struct TraceFile: ~Copyable {
         while shouldContinue: (RunProgress) -> Bool = { _ in true },
         _ take: (TimedEvent) -> Void = { _ in }
     ) throws(InputFailure) -> (eventCount: Int, digest: UInt64)? {
+        if let headFailure { throw headFailure }
+
         // A trace has only the hash of its protocol file, so take the code from the user's files.
         let runnable = try scenario.withProtocolCode(from: protocolFiles)
         if let cause = pythonMismatchCause(running: runnable) { mismatchCause = cause }
@@ -237,10 +226,11 @@ struct TraceFile: ~Copyable {
     /// Passes the events to `take` as they are in the file, without a new run.
     ///
     /// It calls `shouldContinue` with the number of the last line, and stops if that returns false.
-    /// Throws an error about the first line that is not an event, or if the file ends early.
+    /// Returns the line that ends the trace; nil if it was stopped. Throws an error about the first
+    /// line that is not an event, or if the file ends early.
     mutating func read(
         while shouldContinue: (Int) -> Bool, _ take: (TimedEvent) -> Void
-    ) throws(InputFailure) {
+    ) throws(InputFailure) -> JSONValue? {
         var reader = TraceReader(
             nodeNames: (0..<scenario.nodeCount).map { "\(NodeID($0))" }, scenario: scenario)
         while shouldContinue(lines.lineNumber) {
@@ -249,12 +239,28 @@ struct TraceFile: ~Copyable {
             }
             do {
                 let json = try JSONValue(parsing: line.bytes[...])
-                if json.value(at: "event") == "end" { return }
+                if json.value(at: "event") == "end" { return json }
                 // `readEvent` returns nil for an event of an unknown kind, which is skipped.
                 if let entry = try reader.readEvent(json) { take(entry) }
             } catch {
                 throw lines.failure("\(error)", advice: Self.malformedFileAdvice)
             }
         }
+        return nil
+    }
+
+    /// Returns true if the trace, which `read` has read up to its `end`, is from another release
+    /// and a new run has the same result. Prints a notice if the run differs.
+    func isSameRunToday(end: JSONValue, while shouldContinue: (RunProgress) -> Bool) -> Bool {
+        guard scenario.protocolFile == nil, let stored = StoredResult(end, of: scenario, by: origin)
+        else { return false }
+        guard let notice = stored.noticeAfterRunning(scenario, while: shouldContinue) else {
+            return true
+        }
+
+        if !ProgressLine.isInterrupted {
+            Scenario.printWarnings(["\(notice); the events are those of the file"])
+        }
+        return false
     }
 }

@@ -13,14 +13,16 @@ extension GossipTUI {
         // For a large cluster, a debug build may replace itself here with an optimized build.
         UnoptimizedBuild.relaunchOptimized(ifLarge: [session.scenario])
 
-        guard session.digest != nil else { return try playFromStart(session, configuration) }
+        guard session.digest != nil else {
+            return try playFromStart(session.checkedByRunning(), configuration)
+        }
 
         let run = simulateToEnd(session)
-        switch try checkDigest(of: session, against: run) {
-        case .accepted:
+        let digest = run.session.digest
+        if let fallback = try sessionOptions.fallbackSession(for: session, replayDigest: digest) {
+            try openAtEnd(fallback, in: simulateToEnd(fallback), configuration)
+        } else {
             try openAtEnd(session, in: run, configuration)
-        case .otherVersion(let copyWithoutDigest):
-            try openSession(copyWithoutDigest, configuration)
         }
     }
 
@@ -30,24 +32,6 @@ extension GossipTUI {
     /// happened has no recording, and ends at time 0.
     private func simulateToEnd(_ session: Session) -> ClusterRun {
         session.hasActivity ? ClusterRun(session) : ClusterRun(session.scenario)
-    }
-
-    private enum DigestCheck {
-        /// The digests match, or the session's version has digests that cannot be compared.
-        case accepted
-        /// The digests differ, and another version of the program may be the cause.
-        case otherVersion(copyWithoutDigest: Session)
-    }
-
-    /// Compares the digest stored in `session` with that of `run`, its replay. Throws if they
-    /// differ and the version cannot be the cause.
-    private func checkDigest(of session: Session, against run: ClusterRun) throws -> DigestCheck {
-        let replayedDigest = run.session.digest
-        guard
-            let copy = try sessionOptions.fallbackSession(
-                for: session, replayDigest: replayedDigest)
-        else { return .accepted }
-        return .otherVersion(copyWithoutDigest: copy)
     }
 
     /// Shows `run`, which has been simulated to the end of `session`.

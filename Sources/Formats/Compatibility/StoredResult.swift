@@ -1,0 +1,89 @@
+package import Engine
+package import JSON
+
+/// The result of a run as another release stored it, which today's simulation may not reproduce.
+///
+/// Any release may correct the simulation, so no list says which runs have changed. A stored run
+/// is made again and compared. If it differs, or if nothing can be compared, it opens with a notice.
+package struct StoredResult: Equatable {
+    /// The events after which `noticeAfterRunning` gives up, so that opening a file stays quick.
+    private static let maxCheckedEvents = 500_000
+
+    private let release: ReleaseNumber
+    /// The name of the run's protocol file; nil for a built-in protocol.
+    private let protocolFileName: String?
+    /// The digest of the run, or of each run of a series; empty if none can be compared.
+    private let digests: [JSONValue]
+    /// The size of the run, which stands in for the digest of an engine that computed it
+    /// differently. A trace counts its events, and a report its messages.
+    private let eventCount: Int?
+    private let messageCount: Int?
+
+    /// Creates the result that `origin` stored for `scenario`; nil if that is this release.
+    ///
+    /// `json` is a session, a report or the last line of a trace. It is nil if the stored results
+    /// are not those of a run that can be repeated.
+    package init?(_ json: JSONValue?, of scenario: Scenario, by origin: Provenance) {
+        guard origin.release != .current else { return nil }
+        release = origin.release
+        protocolFileName = scenario.protocolFile?.name
+
+        let stored = json?.value(at: "digest").map { [$0] } ?? json?.list(at: "digests") ?? []
+        digests = origin.engine.hasSameDigests(as: .current) ? stored : []
+        eventCount = json?.value(at: "event-count")?.integer
+        messageCount = json?.value(at: "net", "servers", "send-count")?.integer
+    }
+
+    /// True if `notice(forDigests:)` can tell whether a run is the stored one.
+    var hasDigest: Bool { !digests.isEmpty }
+
+    /// The notice for a run that is known to differ.
+    var mismatchNotice: String {
+        guard let protocolFileName else { return release.mismatchNotice }
+        return "this run differs from the saved run: version \(release), or its Python, "
+            + "may have run \(protocolFileName) differently"
+    }
+
+    /// Returns a notice if the runs with `today`'s digests differ from the stored runs, which have
+    /// the same seeds in the same order; nil if they do not, or cannot be compared.
+    func notice(forDigests today: [UInt64]) -> String? {
+        let isSame = zip(digests, today).allSatisfy { $0 == .string($1.digestText) }
+        return isSame ? nil : mismatchNotice
+    }
+
+    /// Runs `scenario`, and returns a notice unless that proves to be the stored run.
+    ///
+    /// The run goes on while `isWanted` returns true, by default as long as it is small. A protocol
+    /// file is not run, because it may print.
+    package func noticeAfterRunning(
+        _ scenario: Scenario,
+        while isWanted: (RunProgress) -> Bool = { $0.eventCount <= maxCheckedEvents }
+    ) -> String? {
+        let canCompare = hasDigest || eventCount != nil || messageCount != nil
+        let canRun = scenario.plannedDuration != nil && protocolFileName == nil
+        guard canCompare, canRun else { return release.uncheckedNotice }
+
+        let report = Experiment(scenario).run(while: isWanted)
+        if report.isInterrupted { return release.uncheckedNotice }
+        if hasDigest { return notice(forDigests: [report.digest]) }
+
+        let isSame =
+            eventCount == report.eventCount || messageCount == report.traffic.serverSendCount
+        return isSame ? nil : mismatchNotice
+    }
+}
+
+/// The notices on a run that this release, which is not the running one, has stored.
+extension ReleaseNumber {
+    /// The notice for a run that differs today.
+    package var mismatchNotice: String {
+        "the simulation was \(correctionClause) (or the file was edited)"
+    }
+
+    /// The notice for a run that cannot be compared with today's.
+    package var uncheckedNotice: String { "the simulation may have been \(correctionClause)" }
+
+    package var correctionClause: String {
+        "corrected \(self < .current ? "after" : "by") version \(self), so details may differ"
+    }
+}
