@@ -182,6 +182,36 @@ import Testing
         }
     }
 
+    @Test func anInputStaysUnderAllItsNames() throws {
+        let directory = try Directory()
+        let input = directory.path + "/a.svg.part"
+        try "old".write(toFile: input, atomically: false, encoding: .utf8)
+        try FileManager.default.linkItem(atPath: input, toPath: directory.path + "/hard")
+        try FileManager.default.createSymbolicLink(
+            atPath: directory.path + "/soft", withDestinationPath: input)
+        _ = try TextFile(path: input)
+
+        for name in ["a.svg.part", "hard", "soft", "a.svg"] {
+            let error = #expect(throws: SystemFailure.self) {
+                try begin(directory.path + "/" + name)
+            }
+            #expect(error?.description.contains("are the same file") == true)
+        }
+        #expect(try String(contentsOfFile: input, encoding: .utf8) == "old")
+    }
+
+    @Test func anInputIsReplacedIfItIsADocumentOrOurOwn() throws {
+        let directory = try Directory()
+        let path = directory.path + "/a.json"
+        try "old".write(toFile: path, atomically: false, encoding: .utf8)
+        _ = try TextFile(path: path)
+
+        let document = FileKind(prefix: "old", isUpdatedInPlace: true)
+        _ = try AtomicFile(path: path, mayReplaceKinds: [document])
+        let own: Set = [try #require(FileVersion(path: path))]
+        _ = try AtomicFile(path: path, mayReplaceKinds: [], orFiles: own)
+    }
+
     @Test func aReadOnlyFileStays() throws {
         let directory = try Directory()
         let path = directory.path + "/a.svg"

@@ -115,9 +115,6 @@ struct ExplainCommand: ParsableCommand {
             throw ValidationError(
                 "'--trace \(trace)' has a scenario of its own: leave its options out.")
         }
-
-        // Standard output must not be redirected to the file that is read.
-        try checkFilesDiffer(inputs: [trace].compactMap(\.self))
     }
 
     /// Returns true for the folder or the log of a test: `store/latest`, `store/latest/log.ndjson`.

@@ -82,8 +82,6 @@ struct LessonCommand: ParsableCommand {
         if lesson == "-", grade == "-" {
             throw ValidationError("standard input is either the lesson or the solutions.")
         }
-        // Standard output must not be redirected to one of the input files.
-        try checkFilesDiffer(inputs: [lesson, grade].compactMap(\.self))
     }
 
     func run() throws {

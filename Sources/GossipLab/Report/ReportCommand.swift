@@ -65,7 +65,7 @@ struct ReportCommand: ParsableCommand {
     @OptionGroup var axes: ComparisonOptions
 
     func validate() throws {
-        try checkFilesDiffer(outputs: ["--svg": svg], inputs: files)
+        try checkFilesDiffer(outputs: ["--svg": svg])
 
         if let table = files.first(where: { $0.hasSuffix(".csv") }) {
             throw ValidationError(
@@ -115,8 +115,8 @@ struct ReportCommand: ParsableCommand {
     // MARK: Simulated runs
 
     private func reportOnSimulatedRuns() throws {
-        if let svg { try SweepReport.checkChartIsWritable(at: svg) }
         let collection = try RunCollection(reading: files)
+        if let svg { try SweepReport.checkChartIsWritable(at: svg) }
         try checkHasRuns(collection)
 
         let sweeps = collection.sweeps()

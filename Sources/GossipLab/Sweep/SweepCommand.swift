@@ -95,14 +95,8 @@ struct SweepCommand: ParsableCommand {
 
     mutating func validate() throws {
         try checkOutputs()
-        let plan = try SweepPlan(arguments: arguments, seedCount: seeds, commands: commands)
-
-        // An output must not overwrite a latency map, or the other output.
-        let latencyMaps = Set(plan.combinations.compactMap(\.network.latencyMap?.name)).sorted()
-        try checkFilesDiffer(outputs: ["--output": output, "--svg": svg], inputs: latencyMaps)
-        // `--output` is not compared with `--skip`, because `--skip *.ndjson` may well match it.
-        try checkFilesDiffer(outputs: ["--svg": svg], inputs: skip)
-        self.plan = plan
+        plan = try SweepPlan(arguments: arguments, seedCount: seeds, commands: commands)
+        try checkFilesDiffer(outputs: ["--output": output, "--svg": svg])
     }
 
     /// Throws a `ValidationError` if the options ask for outputs that exclude each other.

@@ -46,7 +46,6 @@ struct ReplayCommand: ParsableCommand {
     var protocols: [String] = []
 
     func validate() throws {
-        try checkFilesDiffer(inputs: [file])
         guard !Folder.exists(file) else {
             throw ValidationError(
                 "'\(file)' is no file from 'gossip-lab trace': it is a directory. If it has a run of 'gossip-lab test', 'gossip-tui --replay \(file.shellQuoted)' plays it, and 'gossip-lab report \(file.shellQuoted)' prints its results."

@@ -68,12 +68,7 @@ struct TraceCommand: ParsableCommand {
         }
 
         if output == "" { throw ValidationError("'--output' needs the name of a file.") }
-
-        // The trace must not overwrite the scenario's latency map or topology file.
-        let latencyMapPath = scenario.network.latencyMap?.name
-        let topologyPath = scenario.overlay.givenGraph?.name
-        let inputs = [latencyMapPath, topologyPath].compactMap(\.self)
-        try checkFilesDiffer(outputs: ["--output": output], inputs: inputs)
+        try checkFilesDiffer(outputs: ["--output": output])
     }
 
     func run() throws {

@@ -28,9 +28,12 @@ extension Exports {
             }
         }
 
-        /// The two patterns of a session file: with the line `"engine"`, and without it.
-        private static let sessionPatterns = ["  \"engine\": %,\n", ""].map { engineLine in
-            FileKind(prefix: "{\n  \"version\": \"%\",\n\(engineLine)  \"scenario\": {\n") { text in
+        /// The two patterns of a session file: with the line `"engine"`, and without it. A session
+        /// that the user has opened and continued may be saved under its old name.
+        private static let sessionPatterns: [FileKind] = ["  \"engine\": %,\n", ""].map {
+            engineLine in
+            let prefix = "{\n  \"version\": \"%\",\n\(engineLine)  \"scenario\": {\n"
+            return FileKind(prefix: prefix, isUpdatedInPlace: true) { text in
                 // The JSON report of a run begins in the same way, but has no commands.
                 text.contains("\n  \"commands\": [")
             }

@@ -18,7 +18,8 @@ struct Recorder: ~Copyable {
     private var encoder = Asciicast()
     /// The animated SVG; nil before the first screen, and unused for an asciicast.
     private var picture: ScreenSVG?
-    /// The first error. No screen is recorded after it, but `finish` keeps the earlier screens.
+    /// The first error. No screen is recorded after it, but `finish` keeps the earlier screens:
+    /// after a failed write, beside any earlier recording.
     private(set) var failure: SystemFailure?
 
     /// Opens the file. Throws if `path` has other content than an earlier recording of ours.

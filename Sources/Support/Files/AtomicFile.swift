@@ -11,8 +11,11 @@ import SystemPackage
 /// replaced, and the last two only if they are not read-only:
 ///
 /// - An empty file.
-/// - A file of a given `FileKind`, such as our charts, which is recognized by its first bytes.
+/// - A file of a given `FileKind`, such as our charts, which is recognized by its first bytes. It
+///   must not be one of the `InputFiles`, unless the kind `isUpdatedInPlace`.
 /// - A file that the caller wrote, and that nobody has changed since.
+///
+/// After a failed write, the file is incomplete, and replaces no earlier file.
 ///
 /// If the program is killed, the `.part` file remains, and the next write of the same path
 /// overwrites it.
@@ -33,6 +36,8 @@ package struct AtomicFile: ~Copyable {
     private var partFile: LockedFile
     /// True if the `.part` file must be deleted on deinitialization.
     private var deletesPartFile = true
+    /// The error of the first write that has failed.
+    private var writeFailure: SystemFailure?
 
     /// Creates a file that will be at `path`, or at the target of a symbolic link there.
     ///
@@ -73,6 +78,12 @@ package struct AtomicFile: ~Copyable {
         if status.size == 0 { return }
 
         let isOwnFile = FileVersion(path: path).map(ownFiles.contains) ?? false
+        let mayReplaceInput = isOwnFile || kinds.contains(where: \.isUpdatedInPlace)
+        if !mayReplaceInput, let input = InputFiles.path(ofFileAt: path) {
+            throw SystemFailure(
+                "it and the input '\(input)' are the same file: choose another name")
+        }
+
         let isReplaceable =
             isOwnFile || kinds.contains { $0.matches(fileAt: path, isUnfinished: isUnfinished) }
         guard isReplaceable else {
@@ -92,17 +103,27 @@ package struct AtomicFile: ~Copyable {
 
     /// Appends `bytes`, or nothing if it throws.
     package mutating func write(_ bytes: [UInt8]) throws(SystemFailure) {
-        try partFile.append(bytes)
+        do {
+            try partFile.append(bytes)
+        } catch {
+            if writeFailure == nil { writeFailure = error }
+            throw error
+        }
     }
 
     /// Renames the file into place, replacing any earlier file.
     ///
-    /// If a file of another kind has appeared meanwhile, both files remain, and the error contains
-    /// the path of the `.part` file.
+    /// If a write has failed, or a file of another kind has appeared meanwhile, the earlier file
+    /// stays. What was written stays too, and the error contains the path of the `.part` file.
     package consuming func finish() throws(SystemFailure) {
+        if let writeFailure, partFile.length == 0 { throw writeFailure }
         try partFile.synchronize()
 
-        do {
+        do throws(SystemFailure) {
+            let hasEarlierFile = (Stat(path: path)?.size ?? 0) > 0
+            if let writeFailure, hasEarlierFile {
+                throw SystemFailure("\(writeFailure), so the earlier file stays")
+            }
             try Self.checkReplaceable(path, kinds: replaceableKinds, ownFiles: ownFiles)
         } catch {
             deletesPartFile = false

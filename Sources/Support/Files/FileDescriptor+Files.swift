@@ -17,10 +17,23 @@ extension FileDescriptor {
         }
     }
 
-    /// Opens a file for reading. `-` is a duplicate of standard input, so the caller may close it.
+    /// Opens one of the `InputFiles`. `-` is a duplicate of standard input, so the caller may close
+    /// it.
     static func openInput(_ path: String) throws(SystemFailure) -> FileDescriptor {
-        guard path == "-" else { return try openFile(path, .readOnly) }
-        return try SystemFailure.wrappingErrors { try standardInput.duplicate() }
+        let descriptor: FileDescriptor
+        if path == "-" {
+            descriptor = try SystemFailure.wrappingErrors { try standardInput.duplicate() }
+        } else {
+            descriptor = try openFile(path, .readOnly)
+        }
+
+        do {
+            try InputFiles.add(descriptor, path: path)
+        } catch {
+            try? descriptor.close()
+            throw error
+        }
+        return descriptor
     }
 
     /// Returns the next bytes, at most 64 KiB; empty at the end.

@@ -11,8 +11,8 @@ import SystemPackage
 ///
 /// A special marker in our files would not do, because the files of released versions lack it.
 package struct FileKind: Sendable {
-    /// Every file, whatever it contains.
-    package static let anything = FileKind(prefix: "")
+    /// Every file, whatever it contains, and even if the program has read it.
+    package static let anything = FileKind(prefix: "", isUpdatedInPlace: true)
 
     /// The number of bytes that suffice to look for the prefix.
     private static var prefixSearchLength: Int { 4 << 10 }
@@ -20,12 +20,19 @@ package struct FileKind: Sendable {
     private static var textSearchLength: Int { 16 << 20 }
     private static var numberPlaceholder: UInt8 { UInt8(ascii: "%") }
 
+    /// True if such a file is opened, changed and saved under the same name, like a document in an
+    /// editor.
+    let isUpdatedInPlace: Bool
     private let prefix: [UInt8]
     private let matchesText: (@Sendable (_ text: String) -> Bool)?
 
     /// Creates the kind of the files that begin with `prefix`. If that does not tell them from
     /// other files, `matchesText` decides by their text.
-    package init(prefix: String, matchesText: (@Sendable (_ text: String) -> Bool)? = nil) {
+    package init(
+        prefix: String, isUpdatedInPlace: Bool = false,
+        matchesText: (@Sendable (_ text: String) -> Bool)? = nil
+    ) {
+        self.isUpdatedInPlace = isUpdatedInPlace
         self.prefix = Array(prefix.utf8)
         self.matchesText = matchesText
     }

@@ -56,6 +56,7 @@ package struct LockedFile: ~Copyable, Sendable {
     private static func openDescriptor(
         _ path: String, _ mode: FileDescriptor.AccessMode, options: FileDescriptor.OpenOptions
     ) throws(SystemFailure) -> FileDescriptor {
+        if mode == .readOnly { return try FileDescriptor.openInput(path) }
         do {
             return try FileDescriptor.openFile(path, mode, options: options)
         } catch {

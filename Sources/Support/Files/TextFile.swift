@@ -10,6 +10,7 @@ import SystemPackage
 ///
 /// - `LineReader`: a file or a pipe, read one line at a time.
 /// - `AtomicFile`: an output file that appears only when it is complete.
+/// - `InputFiles`: the files that were read, which no output may replace.
 /// - `LineFile`: a file of whole lines, to which one program at a time appends.
 /// - `StandardOutput`, `StandardError`, `StatusLine`: results, messages and progress.
 /// - `FileIdentity`, `FileVersion`: tests for the same file, and for a changed file.

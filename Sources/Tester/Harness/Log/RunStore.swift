@@ -244,11 +244,9 @@ package final class RunStore {
     /// Writes a file into the folder atomically.
     func write(_ text: String, to name: String) {
         attempt {
-            try writeTemporary(Array("\(text)\n".utf8)) { temporaryPath in
-                guard unsafe rename(temporaryPath, "\(path)/\(name)") == 0 else {
-                    throw Errno(rawValue: errno)
-                }
-            }
+            var file = try AtomicFile(path: "\(path)/\(name)", mayReplaceKinds: [.anything])
+            try file.write("\(text)\n")
+            try file.finish()
         }
     }
 
@@ -257,19 +255,11 @@ package final class RunStore {
     /// standard error.
     func checkDiskSpace() {
         let filler = Array(repeating: UInt8(ascii: " "), count: 16 * 1_024)
-        attempt { try writeTemporary(filler) { _ in } }
-    }
-
-    /// Writes a temporary file, and passes its path to `use`.
-    private func writeTemporary(_ bytes: [UInt8], use: (String) throws -> Void) throws {
-        let temporaryPath = "\(path)/.part"
-        defer { unsafe unlink(temporaryPath) }
-        var file = try AppendOnlyFile(at: temporaryPath)
-        defer { try? file.descriptor.close() }
-
-        file.buffer = bytes
-        try file.flush()
-        try use(temporaryPath)
+        attempt {
+            // The file is never finished, so it leaves nothing behind.
+            var file = try AtomicFile(path: "\(path)/filler", mayReplaceKinds: [.anything])
+            try file.write(filler)
+        }
     }
 
     /// Performs `work` and records its error. Does nothing after an earlier failure.
