@@ -19,6 +19,8 @@ struct FrameCollector {
     /// frame atomically, and others ignore the mode.
     private let synchronizes: Bool
 
+    private static let reservedByteCount = 256 << 10
+
     /// The sequence before a synchronized frame.
     private static let beginSequence = Array("\u{1b}[?2026h".utf8)
     /// The sequence after a synchronized frame. It also ends a frame that was sent only in
@@ -34,6 +36,15 @@ struct FrameCollector {
         unsafe fclose(stream)
         terminal = dup(output)
         guard file >= 0, terminal >= 0 else { return nil }
+
+        // Curses ignores a failed write, so on a full disk the screen would freeze. Reserving room
+        // for a large frame shows that in time, and curses then draws directly.
+        let filler = [UInt8](repeating: 0, count: Self.reservedByteCount)
+        guard unsafe pwrite(file, filler, filler.count, 0) == filler.count else {
+            close(file)
+            close(terminal)
+            return nil
+        }
 
         // Child processes must not inherit the two descriptors.
         for descriptor in [file, terminal] { _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC) }
