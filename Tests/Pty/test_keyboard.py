@@ -56,3 +56,11 @@ def test_the_window_counts_and_not_the_variables_for_its_size(dashboard):
     session.wait_until(lambda: "q quit" in session.row(39), "the footer in the last row")
     session.resize(130, 45)
     session.wait_until(lambda: "q quit" in session.row(44), "the footer in the new last row")
+
+
+@pytest.mark.parametrize("reply", [
+    "\x1bP>|iTerm2 3.5.0\x1b\\", "\x1bP>|tmux 3.4\x1b\\", "\x1b]11;rgb:1e1e/1e1e/2e2e\x07"])
+def test_a_reply_of_the_terminal_is_no_key(dashboard, reply):
+    session = dashboard()
+    session.press(f":before{reply}after")
+    session.wait_for(":beforeafter")

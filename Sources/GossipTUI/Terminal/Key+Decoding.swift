@@ -20,6 +20,8 @@ extension Key {
             return Mouse(report: rest.dropFirst(Mouse.reportPrefix.count)).map(Key.mouse)
         }
 
+        if rest.count > 1, ControlString(startOf: inputs) != nil { return nil }
+
         // Anything else begins with Esc, and is an Alt key or an escape sequence.
         let isSequence = rest.first?.opensSequence ?? false
         guard isSequence else { return decode(rest)?.withAlt }

@@ -23,6 +23,7 @@ extension KeyReader {
         if second.opensSequence { return lengthOfSequence(in: inputs) }
         // Esc stands alone in pasted text, which has no Alt keys, and before a mouse report.
         if isPasted || second == .mouse { return 1 }
+        if let string = ControlString(startOf: inputs) { return string.length }
         let isAltKey = second != .escape
         if isAltKey { return 2 }
 

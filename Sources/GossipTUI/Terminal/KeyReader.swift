@@ -16,6 +16,12 @@
 ///     Esc (400) [             Esc [      a lone opener after the release was typed
 ///     Esc (75) [ (75) q       Esc [ q    they arrive one by one, and form no usual sequence
 ///     Esc [ (75) q            q          `Esc [` began a sequence, which broke off and is dropped
+///
+/// A `ControlString` is dropped up to its terminator, or until the user types again:
+///
+///     Esc P (75) q            Alt-P q    an Alt key is reported at once
+///     Esc P (75) >|tmux 3     Alt-P      the rest of a reply follows after all
+///     Esc ] 11;rgb (200) q    q          a single key after a pause was typed
 struct KeyReader {
     typealias Inputs = ArraySlice<CursesScreen.Input>
 
@@ -41,6 +47,12 @@ struct KeyReader {
         case terminalOpener
         /// The start of a longer sequence or of a mouse report, which only a terminal sends.
         case sequence
+        /// The opening of a control string, which has been reported as an Alt key.
+        case releasedStringOpening
+        /// That opening and a few characters, which are keys unless the string continues soon.
+        case heldString
+        /// The start of a control string, which only a terminal sends.
+        case string
     }
 
     /// The longest pause within one key or mouse report.
@@ -49,6 +61,9 @@ struct KeyReader {
     private static let maxBurstGap = Duration.milliseconds(50)
     /// The time for which Esc is held back, after the 25 ms that curses waits.
     private static let holdTime = Duration.milliseconds(125)
+
+    /// The number of inputs that are kept from the start of a long control string.
+    private static let keptStringLength = 32
 
     /// The inputs of an incomplete key or mouse report.
     private var unfinished: [CursesScreen.Input] = []
@@ -59,7 +74,7 @@ struct KeyReader {
     /// The text so far while a paste is in progress; otherwise nil. See `KeyReader+Pastes.swift`.
     var pasted: String.UnicodeScalarView?
 
-    private var isHolding: Bool { state == .heldEscape || state == .heldOpener }
+    private var isHolding: Bool { [.heldEscape, .heldOpener, .heldString].contains(state) }
 
     /// The time at which `keys(in:at:)` must be called even without input; nil if no key is held.
     var deadline: ContinuousClock.Instant? {
@@ -92,11 +107,25 @@ struct KeyReader {
         }
 
         // Decode all complete keys, and keep the rest for the next call.
+        let hasReportedOpening =
+            continuesKey && [.releasedStringOpening, .heldString].contains(state)
         var rest = (unfinished + inputs)[...]
         if isPasteAbandoned(before: rest, after: pause) { keys += endPaste() }
         keys += takeKeys(from: &rest)
         unfinished = Array(rest)
         state = classify(unfinished)
+
+        let isNewOpening = !hasReportedOpening || rest.startIndex > 0
+        if state == .releasedStringOpening || state == .heldString, isNewOpening,
+            let altKey = Key.decode(rest.prefix(ControlString.openingLength))
+        {
+            keys.append(altKey)
+        }
+
+        // A string may be megabytes long. Its start and its last input tell all that matters.
+        if state == .string, unfinished.count > Self.keptStringLength {
+            unfinished.removeSubrange(Self.keptStringLength..<unfinished.count - 1)
+        }
         return keys
     }
 
@@ -104,6 +133,11 @@ struct KeyReader {
     private func classify(_ leftover: [CursesScreen.Input]) -> State {
         if leftover.isEmpty { return .empty }
         if leftover == [.escape] { return isPasting ? .pastedEscape : .heldEscape }
+
+        if let string = ControlString(startOf: leftover[...]) {
+            if string.body.isEmpty { return .releasedStringOpening }
+            return string.mayBeTyped ? .heldString : .string
+        }
 
         // After Esc, any input but an opener would have completed a key.
         let isEscapeAndOpener = leftover.count == 2 && leftover.first == .escape
@@ -113,7 +147,11 @@ struct KeyReader {
     // MARK: Held keys
 
     /// The held inputs, each read as a key of its own.
-    private var heldKeys: [Key] { isHolding ? unfinished.compactMap(Key.decode(single:)) : [] }
+    private var heldKeys: [Key] {
+        guard isHolding else { return [] }
+        let reportedCount = state == .heldString ? ControlString.openingLength : 0
+        return unfinished.dropFirst(reportedCount).compactMap(Key.decode(single:))
+    }
 
     private mutating func releaseHeldKeys(ifDueAt now: ContinuousClock.Instant) -> [Key] {
         guard let deadline, now >= deadline else { return [] }
@@ -122,6 +160,9 @@ struct KeyReader {
         if state == .heldEscape {
             // Esc stays in `unfinished`, because the rest of its sequence may still arrive.
             state = .releasedEscape
+        } else if state == .heldString {
+            unfinished = Array(unfinished.prefix(ControlString.openingLength))
+            state = .releasedStringOpening
         } else {
             // Esc and the opener count as two typed keys, so nothing is left to wait for.
             unfinished = []
@@ -134,13 +175,27 @@ struct KeyReader {
 
     /// Returns true if `inputs`, which follow a `pause`, belong to the unfinished key.
     private func isContinued(by inputs: [CursesScreen.Input], after pause: Duration) -> Bool {
+        // Nobody types a terminator, so it shows a reply even after a long pause.
+        let string = isPasting ? nil : ControlString(startOf: (unfinished + inputs)[...])
+        let hasBody = string?.body.isEmpty == false
+        if hasBody, string?.isTerminated == true, pause <= Paste.maxGap { return true }
         guard pause <= Self.maxGap else { return false }
 
+        let isPieceOfReply = inputs.count > 1 && string?.beginsLikeReply == true
         switch state {
         case .empty, .sequence: return true
         case .heldEscape, .pastedEscape:
-            return Self.isLoneOpener(inputs) || looksLikeSequence(with: inputs)
-        case .releasedEscape, .heldOpener: return looksLikeSequence(with: inputs)
+            return Self.isLoneOpener(inputs) || isPieceOfReply || looksLikeSequence(with: inputs)
+        case .releasedEscape: return isPieceOfReply || looksLikeSequence(with: inputs)
+        case .heldOpener: return string?.beginsLikeReply ?? looksLikeSequence(with: inputs)
+        case .releasedStringOpening: return isPieceOfReply || (hasBody && pause <= Self.maxBurstGap)
+        case .heldString: return pause <= Self.maxBurstGap || inputs.count > 1
+        case .string:
+            // As in a paste, text arrives in chunks, and a single key after a pause was typed. So
+            // was a line with Enter.
+            let isSingleKey = inputs.count == 1 || inputs.first == .escape
+            let looksTyped = isSingleKey || inputs.contains(.character("\r"))
+            return pause <= Paste.typingGap || !looksTyped
         case .terminalOpener: return pause <= Self.maxBurstGap || looksLikeSequence(with: inputs)
         }
     }
@@ -150,10 +205,14 @@ struct KeyReader {
     private func looksLikeSequence(with inputs: [CursesScreen.Input]) -> Bool {
         let afterEscape = Array((unfinished + inputs).dropFirst())
         guard afterEscape.count >= 2 else { return false }
+
+        // Replies such as `Esc [ ?62;4c` begin with a character that a person may type too.
+        let isPrivateReply = afterEscape[0] == .character("[") && afterEscape[1].isPartOfSequence
+        if isPrivateReply, inputs.count > 1 { return true }
         return Key.isUsualSequence(opener: afterEscape[0], next: afterEscape[1])
     }
 
     private static func isLoneOpener(_ inputs: [CursesScreen.Input]) -> Bool {
-        inputs.count == 1 && inputs[0].opensSequence
+        inputs.count == 1 && (inputs[0].opensSequence || inputs[0].opensString)
     }
 }

@@ -191,6 +191,69 @@ struct KeyInputTests {
         #expect(Self.keys(in: typed("\u{1b}[1") + [.key(.up)]) == [.up])
     }
 
+    // MARK: Replies
+
+    private static let replies = [
+        "P>|iTerm2 3.5.0\u{1b}\\", "P>|tmux 3.4\u{1b}\\", "P1$r0 q\u{1b}\\",
+        "]11;rgb:1e1e/1e1e/2e2e\u{07}", "]lmy\rtitle\u{1b}\\", "_Gi=1;OK\u{1b}\\",
+        "^quit now\u{1b}\\", "Xquit now\u{9c}", "[?62;4c", "[>1;10;0c",
+    ].map { "\u{1b}" + $0 }
+
+    @Test(arguments: replies)
+    func `A reply is no key, wherever it is cut`(reply: String) {
+        #expect(Self.keys(in: typed("a" + reply + reply + "b")) == ["a", "b"])
+
+        for length in 1..<reply.count {
+            let pieces = [String(reply.prefix(length)), reply.dropFirst(length) + "b"]
+            for milliseconds in [10, 110] {
+                // An opening that arrives alone is reported as an Alt key, which does nothing.
+                let found = keys(in: pieces, gap: .milliseconds(milliseconds))
+                #expect(found.filter { $0 != .alt(Array(reply)[1]) } == ["b"], "\(pieces)")
+            }
+        }
+    }
+
+    @Test(arguments: replies)
+    func `A reply is no key if it arrives byte by byte`(reply: String) {
+        let pieces = [String(reply.prefix(2))] + (reply.dropFirst(2) + "b").map { String($0) }
+        let found = keys(in: pieces, gap: .milliseconds(5))
+        #expect(found.filter { $0 != .alt(Array(reply)[1]) } == ["b"])
+    }
+
+    @Test func `A long reply is dropped, and so is its late end`() {
+        let text = Array(repeating: String(repeating: "q", count: 4_096), count: 20)
+        let pieces = ["\u{1b}]52;c;"] + text + ["\u{1b}", "\\b"]
+        #expect(keys(in: pieces, gap: .milliseconds(30)) == ["b"])
+        #expect(keys(in: ["\u{1b}P>|tm", "ux 3.4\u{1b}\\b"], gap: .seconds(1)) == ["b"])
+    }
+
+    @Test(
+        arguments: ["]11;rgb:1e", "P>|tmux", "^quit now"],
+        [("q", ["q"]), ("\u{1b}", [.escape]), ("\u{1b}[A", [.up]), (":t\r", [":", "t", .enter])]
+            as [(String, [Key])])
+    func `A reply without its end swallows no later key`(
+        start: String, later: (text: String, keys: [Key])
+    ) {
+        #expect(keys(in: ["\u{1b}" + start, later.text], gap: .milliseconds(150)) == later.keys)
+    }
+
+    @Test(arguments: Array("P]_^X"))
+    func `An Alt key that could open a reply is prompt, and swallows nothing`(opener: Character) {
+        var reader = KeyReader()
+        let now = ContinuousClock.now
+        #expect(reader.keys(in: typed("\u{1b}\(opener)"), at: now) == [.alt(opener)])
+        #expect(reader.keys(in: typed("1"), at: now + .milliseconds(60)) == ["1"])
+
+        #expect(Self.keys(in: typed("\u{1b}\(opener)q")) == [.alt(opener), "q"])
+        let afterEscape = keys(in: ["\u{1b}", "\(opener)", "q"], gap: .milliseconds(75))
+        #expect(afterEscape == [.escape, .character(opener), "q"])
+    }
+
+    @Test func `A paste may contain the opening of a reply`() {
+        #expect(
+            Self.keys(in: typed("\u{1b}[200~\u{1b}]1\u{1b}[201~b")) == [.paste("\u{1b}]1"), "b"])
+    }
+
     /// Returns the keys for inputs that arrive together, and are followed by silence.
     private static func keys(in inputs: [CursesScreen.Input]) -> [Key] {
         var reader = KeyReader()
