@@ -60,6 +60,9 @@ extension Simulation {
 
     /// Broadcasts the next paced value at a running node.
     private mutating func broadcastPacedValue(_ nodes: inout some ClusterNodes) {
+        let losesMessages = network.model.loss > 0
+        pacer?.recordTurn(at: now, losesMessages: losesMessages)
+
         let running = runningNodes
         guard !running.isEmpty else {
             pacer?.restartWait(at: now)

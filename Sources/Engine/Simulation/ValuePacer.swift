@@ -25,9 +25,16 @@ struct ValuePacer: Sendable {
     /// The number of values in a burst, and the time between two of them.
     static let burst = (count: Workload.burstSize, gap: TimeSpan.milliseconds(5))
 
+    /// The time between values once the clock has stood still: the shortest `--value-interval`.
+    private static let gapAfterStandstill = TimeSpan.milliseconds(1)
+
     private let mode: Mode
-    /// The earliest time for the first value.
-    private let endOfWarmUp: Instant
+    /// The earliest time for the next value, which is initially the end of the warm-up.
+    private var earliestTime: Instant
+    /// The latest instant at which a value was due, and the number of values that were due then.
+    private var latestTurns = (instant: Instant.zero, count: 0)
+    /// True once so many values were due at one instant that the clock counts as standing still.
+    private var hasStoodStill = false
     /// The time from which the wait for the next value is measured. The wait starts again when a
     /// value is sent or postponed and, in the mode `afterSpread`, when a node learns `latestValue`.
     private var waitStart = Instant.zero
@@ -53,7 +60,7 @@ struct ValuePacer: Sendable {
         } else {
             mode = .afterSpread(pause: workload.pauseAfterSpread ?? .zero)
         }
-        endOfWarmUp = .zero + workload.warmUp
+        earliestTime = .zero + workload.warmUp
         liveCount = scenario.nodeCount
     }
 
@@ -64,17 +71,33 @@ struct ValuePacer: Sendable {
         switch mode {
         case .fixedInterval(let interval):
             // The first value has no predecessor from which to keep its distance.
-            guard hasBegun else { return endOfWarmUp }
-            return max(endOfWarmUp, waitStart + interval)
+            guard hasBegun else { return earliestTime }
+            return max(earliestTime, waitStart + interval)
         case .afterSpread(let pause):
             // While a value spreads, each node that learns it puts the time-out off again.
             let isSpreading = latestValue != nil && holderCount < liveCount
-            return max(endOfWarmUp, waitStart + (isSpreading ? Self.timeout : pause))
+            return max(earliestTime, waitStart + (isSpreading ? Self.timeout : pause))
         }
     }
 
     /// The node that must get the next value of a burst; nil if any node may get the next value.
     var nextNode: NodeID? { remainder?.node }
+
+    /// Records that a value is due, whether or not a node can take it, and keeps the clock moving.
+    ///
+    /// Without a pause, the next value is due at the same instant if this value needs no time: it
+    /// may have no other live node to reach, or links without latency. That can happen several
+    /// times by chance. Only a long series counts as a standstill, after which values keep a gap.
+    ///
+    /// If the network `losesMessages`, a rare loss may still end the series, so it may be longer.
+    mutating func recordTurn(at now: Instant, losesMessages: Bool) {
+        if now != latestTurns.instant { latestTurns = (instant: now, count: 0) }
+        latestTurns.count += 1
+
+        let maxTurnCount = (losesMessages && liveCount > 1) ? 100_000 : 1_000
+        if latestTurns.count >= maxTurnCount { hasStoodStill = true }
+        if hasStoodStill { earliestTime = now + Self.gapAfterStandstill }
+    }
 
     /// Records that a client sent a value.
     mutating func recordBroadcast(_ value: ValueID, at now: Instant) {
