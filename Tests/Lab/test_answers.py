@@ -226,3 +226,9 @@ def test_a_goal_may_call_the_median_p50():
 ])
 def test_a_list_is_no_error(word, name):
     assert name in output(word)
+
+
+def test_of_equally_cheap_combinations_the_answer_is_on_the_front():
+    sweep = ["sweep", "--runs", "1", "--format", "text", "--topology"]
+    assert "cheapest     tree4: " in output(*sweep, "line,tree4", "--goal", "max <= 3s")
+    assert "both         tree8: " in output(*sweep, "tree4,tree5,tree8")

@@ -123,14 +123,31 @@ public struct SweepReport: Sendable {
     }
 
     private func cheapest(where isEligible: (Combination) -> Bool) -> Combination? {
-        var candidates: [(combination: Combination, cost: Double)] = []
-        for combination in combinations where isEligible(combination) {
-            guard let cost = combination.outcomes.mean(of: .messagesPerOperation).mean else {
-                continue
-            }
-            candidates.append((combination, cost))
+        let candidates = combinations.indices.filter { index in
+            isEligible(combinations[index]) && mean(of: .messagesPerOperation, at: index) != nil
         }
-        return candidates.min { $0.cost < $1.cost }?.combination
+        return cheapest(among: candidates, by: .messagesPerOperation)
+    }
+
+    /// Returns the combination with the lowest mean `cost` among those at `indices`; nil if there
+    /// are none. An unknown cost counts as the highest.
+    ///
+    /// Ties are common: without batches, all trees send the same number of messages. The winner of
+    /// a tie is on the `front` if possible, and otherwise at least not dominated by a tied rival.
+    package func cheapest(among indices: [Int], by cost: Metric) -> Combination? {
+        let costs = indices.map { mean(of: cost, at: $0) ?? .infinity }
+        guard let lowestCost = costs.min() else { return nil }
+
+        let tied = zip(indices, costs).filter { $1 == lowestCost }.map(\.0)
+        guard tied.count > 1 else { return tied.first.map { combinations[$0] } }
+
+        let undominated = front(among: tied)
+        let winner = undominated.first(where: front.contains) ?? undominated.first ?? tied[0]
+        return combinations[winner]
+    }
+
+    private func mean(of metric: Metric, at index: Int) -> Double? {
+        combinations[index].outcomes.mean(of: metric).mean
     }
 }
 

@@ -76,8 +76,10 @@ struct GoalEvaluation {
 
         var facts: [Fact] = []
         for indicesOfTask in tasks {
-            let candidates = candidates(among: indicesOfTask.map { report.combinations[$0] })
-            if let best = cheapest(among: candidates.filter(isMet), cost: cost) {
+            let indices = candidateIndices(among: indicesOfTask)
+            let candidates = indices.map { report.combinations[$0] }
+            let successful = indices.filter { isMet(by: report.combinations[$0]) }
+            if let best = report.cheapest(among: successful, by: cost) {
                 facts.append(Fact("cheapest", description(of: best, cost: cost)))
                 // A single answer is followed by the command that repeats its runs.
                 if tasks.count == 1, let command = report.repeatCommand(of: best) {
@@ -99,12 +101,13 @@ struct GoalEvaluation {
 
     /// Returns the combinations that may be the answer: all of them if a goal takes account of the
     /// reach, as one on `reached-share` does, and otherwise those within 1 % of the highest reach.
-    private func candidates(among all: [SweepReport.Combination]) -> [SweepReport.Combination] {
+    private func candidateIndices(among all: [Int]) -> [Int] {
         let goalsAccountForReach = quantities.contains(where: \.demandsReachAsGoal)
         if goalsAccountForReach { return all }
 
-        guard let highestReach = all.map(reach).max() else { return all }
-        return all.filter { Metric.isSameReach(reach(of: $0), highestReach) }
+        let reaches = all.map { reach(of: report.combinations[$0]) }
+        guard let highestReach = reaches.max() else { return all }
+        return zip(all, reaches).filter { Metric.isSameReach($1, highestReach) }.map(\.0)
     }
 
     /// Returns the mean share of the nodes that a value reaches; 1 if it was not measured.
@@ -116,15 +119,6 @@ struct GoalEvaluation {
     private func mean(of metric: Metric, in combination: SweepReport.Combination) -> Double? {
         let estimate = combination.outcomes.mean(of: metric)
         return estimate.mean
-    }
-
-    private func cheapest(among combinations: [SweepReport.Combination], cost: Metric)
-        -> SweepReport.Combination?
-    {
-        func meanCost(of combination: SweepReport.Combination) -> Double {
-            mean(of: cost, in: combination) ?? .infinity
-        }
-        return combinations.min { meanCost(of: $0) < meanCost(of: $1) }
     }
 
     /// Returns true if `one` misses the goals by less than `other`. The higher reach breaks a tie.
