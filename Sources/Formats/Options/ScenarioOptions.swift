@@ -85,13 +85,8 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         throws -> [GivenSetting]
     {
         let label = Label(stringValue: setting.name)
-        if setting.isRepeatable {
+        if setting.isRepeatable || setting.isNemesis {
             return try values.decode(Option<[GivenSetting]>.self, forKey: label).wrappedValue
-        }
-        if setting.isNemesis {
-            let lists = try values.decode(Option<[GivenSetting]>.self, forKey: label).wrappedValue
-            guard lists.count > 1 else { return lists }
-            return [try setting.parse(mergedNemesisList(lists.map(\.text)))]
         }
         if setting.isFlag {
             let flag = try values.decode(Flag<Bool?>.self, forKey: label)
@@ -101,21 +96,6 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         let option = try values.decode(Option<GivenSetting?>.self, forKey: label)
         guard let value = option.wrappedValue else { return [] }
         return [value]
-    }
-
-    /// Returns the values of several `--nemesis` options, which choose kinds of random faults, as
-    /// one list. They add up, from the last `none` on: `kill`, `none`, `pause` and `loss,pause`
-    /// give `pause,loss`.
-    private static func mergedNemesisList(_ lists: [String]) -> String {
-        var kinds: [Substring] = []
-        for kind in lists.joined(separator: ",").split(separator: ",") {
-            if kind == "none" {
-                kinds.removeAll()
-            } else if !kinds.contains(kind) {
-                kinds.append(kind)
-            }
-        }
-        return kinds.isEmpty ? "none" : kinds.joined(separator: ",")
     }
 
     // MARK: Bare words
@@ -194,9 +174,6 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
 }
 
 extension Setting {
-    /// True for `--nemesis`, which has one value but may be given several times.
-    fileprivate var isNemesis: Bool { name == "nemesis" }
-
     /// The `Flag` or `Option` property wrapper for this setting.
     fileprivate var declaration: any Sendable {
         // The help hides a second name of an option, such as `--nodes` for `--node-count`.

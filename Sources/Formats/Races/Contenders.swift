@@ -8,10 +8,11 @@ import Text
 /// `--loss 0.1` is a *common* option, which applies to both. `RaceArguments` tells them apart, and
 /// `ParsedContender` makes a scenario of each contender.
 package struct Contenders: Hashable, Sendable {
-    /// The settings of the workload that must be equal for all contenders.
-    private static let workloadSettingNames = [
-        "node-count", "rate", "time-limit", "value-interval", "warm-up",
-    ]
+    /// The settings that must be equal for all contenders, because they decide which operations
+    /// the clients send, when and where. The size of a value does not, and may be compared.
+    private static let workloadSettingNames =
+        ["node-count"]
+        + Setting.all.filter { $0.group == .clients && $0.name != "value-size" }.map(\.name)
 
     /// The largest number of contenders.
     package static let maxCount = 4
@@ -26,7 +27,7 @@ package struct Contenders: Hashable, Sendable {
     /// A note that the commands in a contender's file, such as `kill n3` in a stored session, are
     /// ignored; nil if there are none.
     package let ignoredCommandsNote: String?
-    /// The warnings about options without an effect on any contender, and about ambiguous values.
+    /// The warnings about options without an effect, and about ambiguous values.
     package let warnings: [String]
     /// The challenge that was named for all contenders, as with `--challenge 3b`; nil for none.
     package let challenge: BroadcastChallenge?
@@ -56,13 +57,12 @@ package struct Contenders: Hashable, Sendable {
         challenge = arguments.commonSettings.challenge
         ignoredCommandsNote = Self.noteOnIgnoredCommands(of: contenders)
 
-        // A command of `--do` may yet give any option an effect. So with commands, only ambiguous
-        // values get a warning, such as a duration that seems to be meant in another unit.
-        let common = arguments.commonSettings
-        let commonWarnings =
-            commands == nil
-            ? common.warnings(in: scenarios) : common.ambiguityWarnings(in: scenarios)
-        let ownWarnings = contenders.flatMap { $0.ownSettings.ambiguityWarnings(in: [$0.scenario]) }
+        let hasCommands = commands != nil
+        let commonWarnings = arguments.commonSettings.warnings(
+            in: scenarios, hasCommands: hasCommands)
+        let ownWarnings = zip(contenders, scenarios).flatMap { contender, scenario in
+            contender.ownSettings.warnings(in: [scenario], hasCommands: hasCommands)
+        }
         warnings = commonWarnings + Set(ownWarnings).sorted()
 
         let words = arguments.contenders
@@ -192,7 +192,7 @@ package struct Contenders: Hashable, Sendable {
 
             // Suggest the first contender's value, unless it has none.
             let suggested = ofFirst.value == .absent ? ofSecond.value : ofFirst.value
-            suggestions.append("--\(name) \(text(of: suggested))")
+            suggestions += suggested.arguments(of: name)
         }
 
         guard !differences.isEmpty else { return }

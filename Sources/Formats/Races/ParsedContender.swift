@@ -47,7 +47,10 @@ struct ParsedContender {
             // too, but do no harm, because only the names of options are looked up in it.
             ownOptionNames = Set(ownWords.map { RaceArguments.Option(words: [$0]).name })
             ownSettings = try Self.settings(inQuotes: ownWords)
-            scenario = try base.applying(commonWords + ownWords)
+            // Several `--nemesis` options add up, but the contender's own replace the common ones.
+            let hasOwnNemesis = ownSettings.contains("nemesis")
+            let inherited = common.filter { !(hasOwnNemesis && $0.name == "--nemesis") }
+            scenario = try base.applying(inherited.flatMap(\.words) + ownWords)
         case .preset:
             name = word
             scenario = try base.applying(commonWords + ["--preset", word])

@@ -17,8 +17,7 @@ struct RaceArguments {
 
     /// The contenders as the user wrote them.
     let contenders: [String]
-    /// The options for all contenders, in the order in which they were typed. Several `--nemesis`
-    /// options become one, at the end.
+    /// The options for all contenders, in the order in which they were typed.
     let commonOptions: [Option]
     /// The settings that `commonOptions` give.
     let commonSettings: GivenSettings
@@ -52,7 +51,6 @@ struct RaceArguments {
             common.removeAll { states.contains($0.name) }
         }
 
-        common = Self.mergingNemeses(in: common)
         commonSettings = try ScenarioOptions.parse(reading: common.flatMap(\.words)).given
         guard (2...Contenders.maxCount).contains(contenders.count) else {
             throw Self.wrongCountError(for: contenders, program: program)
@@ -85,19 +83,6 @@ struct RaceArguments {
         // To recognize a flag, parse the option alone: any other option then fails.
         let isComplete = option.contains("=") || (try? ScenarioOptions.parse([option])) != nil
         return !isComplete
-    }
-
-    /// Returns `options` with `--nemesis kill --nemesis pause` as `--nemesis kill,pause`, which is
-    /// how `run` reads them. Wrong values stay as they are, to be reported with the other options.
-    private static func mergingNemeses(in options: [Option]) -> [Option] {
-        let name = "--nemesis"
-        let nemeses = options.filter { $0.name == name }
-        guard nemeses.count > 1,
-            let parsed = try? ScenarioOptions.parse(nemeses.flatMap(\.words)),
-            let kinds = parsed.given.text(of: "nemesis")
-        else { return options }
-
-        return options.filter { $0.name != name } + [Option(words: [name, kinds])]
     }
 
     /// Returns the first flag that `options` have in both states, such as `--idontwant` and

@@ -15,17 +15,19 @@ extension Script {
     ///    the ten nodes, so each of them is isolated.
     /// 2. An edit of a random topology.
     /// 3. A `heal`, `restart` or `resume` that is *idle*, because it ends no fault.
+    /// 4. A load for clients that are off.
     func notes(in scenario: Scenario) -> [String] {
-        let isolationNote = fixedCommands.isolationNote(in: scenario)
+        let isolationNote = timedFixedCommands.map(\.command).isolationNote(in: scenario)
         let editNote = randomTopologyNote(in: scenario)
         let idleEndNote = wrongVerbNote(in: scenario) ?? idleHealNote(in: scenario)
-        return [isolationNote, editNote, idleEndNote].compactMap(\.self)
+        let idleClientsNote = scenario.idleClientsNote(on: timedFixedCommands)
+        return [isolationNote, editNote, idleEndNote, idleClientsNote].compactMap(\.self)
     }
 
     /// The commands that are the same in every run.
-    private var fixedCommands: [LiveCommand] {
+    private var timedFixedCommands: [TimedLiveCommand] {
         steps.compactMap { step in
-            if case .fixed(let command) = step.command { command } else { nil }
+            if case .fixed(let command) = step.command { (step.instant, command) } else { nil }
         }
     }
 

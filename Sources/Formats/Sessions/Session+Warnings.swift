@@ -17,10 +17,13 @@ extension Session {
 
         if let scriptAsTyped {
             notes += scriptAsTyped.notes(in: scenario)
-        } else if let isolationNote = entries.map(\.liveCommand).isolationNote(in: scenario) {
+        } else {
             // The note is on a cut such as `n0-n9|*`, which looks like a partition into two sides,
             // but isolates each of the ten nodes.
-            notes.append(isolationNote)
+            let isolationNote = entries.map(\.liveCommand).isolationNote(in: scenario)
+            let idleClientsNote = scenario.idleClientsNote(
+                on: entries.map { ($0.moment.instant, $0.liveCommand) })
+            notes += [isolationNote, idleClientsNote].compactMap(\.self)
         }
         return notes
     }

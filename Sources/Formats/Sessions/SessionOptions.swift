@@ -61,12 +61,10 @@ package struct SessionOptions: ParsableArguments {
     }
 
     /// Returns the warnings about `options`. Normally they include options that have no effect.
-    /// With `--scenario` or `--do`, only ambiguous options are reported, because a later command
+    /// With `--scenario` or `--do`, few of those are reported, because a later command
     /// may give an option its effect.
     package func warnings(about options: ScenarioOptions, in scenario: Scenario) -> [String] {
-        areGiven
-            ? options.given.ambiguityWarnings(in: [scenario])
-            : options.given.warnings(in: [scenario])
+        options.given.warnings(in: [scenario], hasCommands: areGiven)
     }
 
     /// Returns the session to run in place of `session` if its replay differs from the saved run.

@@ -15,8 +15,11 @@ extension GivenSettings {
     private static let suspiciousRatio: Int64 = 15
 
     /// Returns all warnings about these settings, from which the `scenarios` were made.
-    package func warnings(in scenarios: [Scenario]) -> [String] {
-        ineffectiveOptionWarnings(in: scenarios) + ambiguityWarnings(in: scenarios)
+    /// `hasCommands` is true if they come with a script, such as that of `--do`.
+    package func warnings(in scenarios: [Scenario], hasCommands: Bool = false) -> [String] {
+        let ineffective =
+            hasCommands ? idlePaceWarnings(in: scenarios) : ineffectiveOptionWarnings(in: scenarios)
+        return ineffective + ambiguityWarnings(in: scenarios)
     }
 
     // MARK: Ineffective options
@@ -38,6 +41,18 @@ extension GivenSettings {
             if holdsInAll { warnings.append(warning) }
         }
         return warnings
+    }
+
+    /// Returns the warnings about options that have no effect in spite of the scenarios' scripts.
+    /// A command may give most options an effect, but only a rate starts clients that are off.
+    package func idlePaceWarnings(in scenarios: [Scenario]) -> [String] {
+        let startsClients = scenarios.flatMap { $0.script?.steps ?? [] }.contains { step in
+            if case .fixed(.change(.rate(let rate))) = step.command { rate > 0 } else { false }
+        }
+        if startsClients { return [] }
+
+        let pace = GivenSettings(Setting.paceNames.compactMap { settingsByName[$0] })
+        return pace.ineffectiveOptionWarnings(in: scenarios)
     }
 
     /// Returns a warning if `given` has no effect in `scenario`, or not the effect that its name

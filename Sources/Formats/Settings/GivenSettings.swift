@@ -16,18 +16,39 @@ package struct GivenSettings: Sendable {
     /// The values of `--set`, such as `fanout=4`, which change settings of a protocol file.
     private(set) var assignments: [String] = []
 
-    /// Creates the collection. If a setting is repeated, the last value wins, but all faults and
-    /// assignments are kept.
+    /// Creates the collection. If a setting is repeated, the last value wins, but all faults,
+    /// assignments and kinds of random faults are kept.
     package init(_ settings: [GivenSetting] = []) {
         for setting in settings {
             if setting.name == Setting.fault.name {
                 faultTexts.append(setting.text)
             } else if setting.name == Setting.assignments.name {
                 assignments.append(setting.text)
+            } else if let earlier = settingsByName[setting.name],
+                let definition = Setting.named(setting.name), definition.isNemesis
+            {
+                // Both lists have been parsed, so their union is valid too.
+                let kinds = Self.mergedNemesisList([earlier.text, setting.text])
+                settingsByName[setting.name] = (try? definition.parse(kinds)) ?? setting
             } else {
                 settingsByName[setting.name] = setting
             }
         }
+    }
+
+    /// Returns the values of several `--nemesis` options, which choose kinds of random faults, as
+    /// one list. They add up, from the last `none` on: `kill`, `none`, `pause` and `loss,pause`
+    /// give `pause,loss`.
+    private static func mergedNemesisList(_ lists: [String]) -> String {
+        var kinds: [Substring] = []
+        for kind in lists.joined(separator: ",").split(separator: ",") {
+            if kind == "none" {
+                kinds.removeAll()
+            } else if !kinds.contains(kind) {
+                kinds.append(kind)
+            }
+        }
+        return kinds.isEmpty ? "none" : kinds.joined(separator: ",")
     }
 
     /// True if nothing was given.

@@ -68,6 +68,9 @@ package struct Setting: Sendable {
     /// True if the setting may be given several times: a fault, or a setting of a protocol file.
     package var isRepeatable: Bool { name == "fault" || name == "set" }
 
+    /// True for `--nemesis`, which has one value but may be given several times.
+    var isNemesis: Bool { name == "nemesis" }
+
     /// Returns the value in a scenario, which is `.absent` if the scenario has none.
     package let value: @Sendable (Scenario) -> SettingValue
     /// Parses a value, and returns the setting with it.

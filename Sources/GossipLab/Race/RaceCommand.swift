@@ -25,9 +25,9 @@ struct RaceCommand: ParsableCommand {
             --idontwant --no-idontwant --preset ethereum
 
             For each seed, both get the same operations at the same times and nodes, so \
-            '--node-count', '--rate' and '--time-limit' must be equal. The exception: if a client \
-            is still waiting for a reply, as can happen in Maelstrom's network, another client \
-            sends the request.
+            '--node-count' and the clients' schedule, such as '--rate', '--rest' and \
+            '--time-limit', must be equal. The exception: if a client is still waiting for a \
+            reply, as can happen in Maelstrom's network, another client sends the request.
 
             More than two contenders are compared in pairs. \
             Lower is better. Differences are paired by seed, with a 95 % confidence interval \

@@ -30,9 +30,25 @@ struct RacePlan: Equatable {
 
         let names = Self.names(of: scenarios, given: parsed.names)
         contenders = zip(names, scenarios).map { RaceReport.Contender(name: $0, scenario: $1) }
-        warnings = parsed.warnings
+        warnings = parsed.warnings + Self.loadWarnings(about: scenarios)
         challenge = parsed.challenge
         ignoredCommandsNote = parsed.ignoredCommandsNote
+    }
+
+    /// Returns the warnings about loads that differ, although the race is allowed.
+    private static func loadWarnings(about scenarios: [Scenario]) -> [String] {
+        var warnings: [String] = []
+        if Set(scenarios.map(\.workload.valueSize)).count > 1 {
+            warnings.append("the contenders differ in '--value-size', so their loads are unequal")
+        }
+
+        let workload = scenarios[0].workload
+        if workload.pauseAfterSpread != nil, workload.rate > 0, !workload.isUntilConverged {
+            warnings.append(
+                "with '--rest', a faster contender gets more values, which affects msgs/op: "
+                    + "'--value-interval' gives all the same load")
+        }
+        return warnings
     }
 
     /// Runs all scenarios with every seed, on all cores, and returns a report on each pair.

@@ -93,10 +93,12 @@ struct SweepPlan {
             challenges[key] = combination.settings.challenge
         }
 
-        // 3. The warnings. With `--do`, no option is reported as having no effect.
+        // 3. The warnings. With `--do`, a command may yet give most options an effect.
         givenSettings = space.settingsPerAxis.joined().reduce(GivenSettings()) { $0.adding($1) }
         let ineffective =
-            commands == nil ? givenSettings.ineffectiveOptionWarnings(in: scenarios) : []
+            commands == nil
+            ? givenSettings.ineffectiveOptionWarnings(in: scenarios)
+            : givenSettings.idlePaceWarnings(in: scenarios)
         let ambiguous = space.settingsPerAxis.flatMap { $0.firstAmbiguityWarnings(in: scenarios) }
         warnings = ineffective + ambiguous
 

@@ -1,4 +1,5 @@
 package import Engine
+import Formats
 
 /// A chapter of a lesson: a run with a text, and optionally a question or a puzzle.
 ///
@@ -37,6 +38,15 @@ package struct Chapter: Hashable, Sendable {
             self.scenario = scenario
             self.cues = cues
         }
+    }
+
+    /// A note on the first command that asks for a load while the clients of its scene are off; nil
+    /// if there is none.
+    package var idleClientsNote: String? {
+        let notes = scenes.compactMap { scene in
+            scene.scenario.idleClientsNote(on: scene.cues.map { ($0.instant, $0.command) })
+        }
+        return notes.first
     }
 
     /// The picture above the text.

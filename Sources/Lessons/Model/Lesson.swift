@@ -23,8 +23,8 @@ package struct Lesson: Hashable, Sendable {
     package let summary: String
     /// At least one chapter; the first one has number 1.
     package let chapters: [Chapter]
-    /// Warnings about the parts of the file that the screen cannot show as GitHub does, in the
-    /// order of their lines.
+    /// Warnings about the parts of the file that the screen cannot show as GitHub does, and
+    /// about commands for clients that are off, in the order of their lines.
     package var remarks: [LessonError] = []
 
     /// The key under which the learner's progress is stored.

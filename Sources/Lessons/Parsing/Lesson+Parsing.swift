@@ -68,7 +68,11 @@ extension Lesson {
             throw InvalidLesson(file: name, errors: errors)
         }
 
-        let allRemarks = outline.remarks + chapters.flatMap(\.texts).flatMap(\.remarks)
+        var allRemarks = outline.remarks + chapters.flatMap(\.texts).flatMap(\.remarks)
+        for chapter in chapters {
+            guard let note = chapter.idleClientsNote else { continue }
+            allRemarks.append(LessonError(line: chapter.line, note))
+        }
         var seen = Set<LessonError>()
         let distinctRemarks = allRemarks.filter { seen.insert($0).inserted }
         self.init(

@@ -61,6 +61,7 @@ extension DashboardModel {
             shown.mistake = Self.errorText(for: error, in: shown.lesson.name)
         }
         presentChapter(shown)
+        announce(shown.chapter.idleClientsNote.map { .long($0) })
         explainRejectedSolution(of: shown)
     }
 

@@ -110,6 +110,9 @@ extension DashboardState {
                 + run.cluster.snapshot.topologyWarning(in: scenario))
         result.appendToNotice(antiEntropy?.clause)
         result.appendToNotice(pace.map(SteadyLoad.clause))
+        if scenario.workload.rate == 0, words.contains(where: Setting.paceNames.contains) {
+            result.appendToNotice(Scenario.clientsAreOffText)
+        }
         return result
     }
 
