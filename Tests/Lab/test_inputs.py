@@ -6,6 +6,7 @@ import pathlib
 import pytest
 
 from laboratory import limit_files, output, refusal
+from programs import ROOT
 
 SHORT = ["--node-count", "3", "--time-limit", "1", "--rate", "5"]
 SAME = ["are the same file"]
@@ -44,6 +45,13 @@ def test_nothing_is_appended_to_an_input(words):
     pathlib.Path("input").write_text("a b\nb c\n")
     with open("input", "a") as standard_output:
         refusal(*words, stdout=standard_output, says=SAME)
+
+
+def test_the_grades_may_go_into_the_folder_that_is_graded():
+    pathlib.Path("ada.txt").write_text("link n0 n6\n")
+    with open("grades.txt", "w") as grades:
+        output("lesson", ROOT / "docs/examples/lesson.md", "--grade", ".", stdout=grades)
+    assert "Students: 1 of 1 solved" in pathlib.Path("grades.txt").read_text()
 
 
 def test_a_trace_replaces_another_trace_unless_the_write_fails():

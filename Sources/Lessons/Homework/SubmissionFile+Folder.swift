@@ -36,7 +36,11 @@ extension SubmissionFile {
         }
 
         let scanner = SolutionScanner(for: lesson)
-        for entry in entries { read(entry, in: root, scanner: scanner) }
+        // With `--grade . > grades.txt`, the shell has put the file for the grades among them.
+        let output = FileIdentity.standardOutput
+        for entry in entries where FileIdentity(path: "\(root)/\(entry)") != output {
+            read(entry, in: root, scanner: scanner)
+        }
     }
 
     /// Returns the names in `folder`, without hidden files and what macOS adds to an archive.
