@@ -48,6 +48,6 @@ import Testing
     @Test func severalCommonNemesesAddUp() throws {
         let words = ["grid", "heap", "--nemesis", "kill", "--nemesis", "pause"]
         let arguments = try RaceArguments(words, program: "gossip-lab race")
-        #expect(arguments.commonOptions.map(\.words) == [["--nemesis", "kill,pause"]])
+        #expect(arguments.commonSettings.text(of: "nemesis") == "kill,pause")
     }
 }
