@@ -63,6 +63,7 @@ extension HubNode {
     private mutating func retryReport(on host: inout some NodeHost) {
         // Let the next report ask for a comparison again.
         isAwaitingVectorAnswer = false
+        confirmations.forgetAnswer()
         failedReportCount += 1
 
         // As the count grows, `reportReceiver` sends the retries through one node after another.

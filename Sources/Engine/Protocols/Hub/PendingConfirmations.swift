@@ -107,6 +107,9 @@ struct PendingConfirmations: Sendable {
         items.removeAll { Self.isEntry($0, in: entries) }
     }
 
+    /// Stops watching the awaited answer, because the time-out has noticed its absence after all.
+    mutating func forgetAnswer() { items.removeAll { $0.subject == .answer } }
+
     /// Records the answer to the report that was sent at `reportTime`, and watches all items that
     /// it does not confirm. Another spoke's answer says nothing about the hub.
     mutating func recordAnswer(toReportAt reportTime: Instant, isFromHub: Bool, at now: Instant) {
