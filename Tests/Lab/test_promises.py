@@ -237,7 +237,7 @@ def test_a_reopened_session_shows_its_comparison(name, words):
     screen = subprocess.run(
         [DASHBOARD, "--scenario", name, *code, "--print", "120x40"],
         cwd=V14, capture_output=True, text=True, timeout=PATIENCE, check=True).stdout
-    assert [word for word in words if word not in screen] == []
+    assert [word for word in words if word not in screen.replace(",", "")] == []
 
 
 @pytest.mark.parametrize("options, words", EXPECTED[V14]["node"].items())

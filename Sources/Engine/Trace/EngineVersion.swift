@@ -2,7 +2,7 @@
 /// to replay that run, and whether to compare its *digest*, the hash of its events.
 ///
 /// The number increases with a change that would give a stored run other events or another digest,
-/// unless the earlier behaviour is kept as a `LegacyModel`. A bug fix in one protocol does not
+/// unless the earlier behaviour is kept as a `LegacyModel`. The correction of a bug does not
 /// count.
 ///
 ///     engine   first release   change from the engine before

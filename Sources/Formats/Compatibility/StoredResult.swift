@@ -59,17 +59,30 @@ package struct StoredResult: Equatable {
         _ scenario: Scenario,
         while isWanted: (RunProgress) -> Bool = { $0.eventCount <= maxCheckedEvents }
     ) -> String? {
-        let canCompare = hasDigest || eventCount != nil || messageCount != nil
         let canRun = scenario.plannedDuration != nil && protocolFileName == nil
-        guard canCompare, canRun else { return release.uncheckedNotice }
-
-        let report = Experiment(scenario).run(while: isWanted)
-        if report.isInterrupted { return release.uncheckedNotice }
-        if hasDigest { return notice(forDigests: [report.digest]) }
-
-        let isSame =
-            eventCount == report.eventCount || messageCount == report.traffic.serverSendCount
+        guard canRun, let isSame = isResult(of: scenario, while: isWanted) else {
+            return release.uncheckedNotice
+        }
         return isSame ? nil : mismatchNotice
+    }
+
+    /// Returns true if a run of `scenario` has this result; nil if there is nothing to compare, or
+    /// if `isWanted` has stopped the run.
+    private func isResult(of scenario: Scenario, while isWanted: (RunProgress) -> Bool) -> Bool? {
+        if !hasDigest, let eventCount {
+            var run = TracedRun(scenario)
+            while run.nextPiece() != nil {
+                guard isWanted(run.progress) else { return nil }
+            }
+            return run.eventCount == eventCount
+        }
+
+        guard hasDigest || messageCount != nil else { return nil }
+        let report = Experiment(scenario).run(while: isWanted)
+        if report.isInterrupted { return nil }
+        return hasDigest
+            ? notice(forDigests: [report.digest]) == nil
+            : report.traffic.serverSendCount == messageCount
     }
 }
 
