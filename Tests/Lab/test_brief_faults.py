@@ -18,10 +18,10 @@ def report(line):
     ("hub --batch-interval 100ms --node-count 5 --rate 100 --time-limit 15 "
      "--do 'drop next n0>n3@5s drop next n3>n0@5.3s'", 1.5),
     ("default-node --rate 500 --latency 200 --time-limit 10 "
-     "--do 'drop next n0>n7@5s drop next n7>n0@5.4s'", 2.5),
-    (f"hub {SMALL} --seed 799 --do 'drop next n3>n0@3192ms drop next n3>n0@3646ms'", 3),
+     "--do 'drop next n0>n7@5s drop next n7>n0@5.4s'", 2),
+    (f"hub {SMALL} --seed 799 --do 'drop next n3>n0@3192ms drop next n3>n0@3646ms'", 2),
     (f"hub {SMALL} --batch-interval 100ms --durable --seed 232 "
-     "--do 'pause n0@3054ms resume n0@4054ms drop next n2>n1@4173ms'", 4)])
+     "--do 'pause n0@3054ms resume n0@4054ms drop next n2>n1@4173ms'", 2)])
 def test_an_answer_does_not_acknowledge_a_later_report(line, seconds):
     result = report(line)
     assert result["valid?"] is True

@@ -66,7 +66,7 @@ extension HubNode {
         }
     }
 
-    /// Compares with the hub if a confirmation is overdue, and reports the overdue entries again.
+    /// Compares with the hub if a confirmation is overdue, and reports the entries in doubt again.
     ///
     /// The report takes no detour, because only the hub can confirm. It starts no time-out, because
     /// the hub has just sent a batch, and `confirmations` has it repeated.
@@ -75,7 +75,7 @@ extension HubNode {
 
         // A report may just have missed a batch, and then waits a whole interval for the next.
         let slack = batchInterval + Self.timingMargin * 2
-        guard let entries = confirmations.takeOverdueEntries(at: host.now, slack: slack) else {
+        guard let entries = confirmations.takeEntriesIfOverdue(at: host.now, slack: slack) else {
             return
         }
 

@@ -16,7 +16,8 @@
 /// There are three kinds of recovery:
 ///
 /// - A spoke that has missed values "compares": its next report includes its version vector, a
-///   summary of the entries that it has, and the hub answers with the rest.
+///   summary of the entries that it has, and the hub answers with the rest. It also
+///   compares if one of its `PendingConfirmations` is overdue.
 /// - If the hub falls silent, a spoke takes over. Each takeover raises a number, the term, and all
 ///   nodes follow the hub with the highest term.
 /// - A restarted node announces itself to all nodes, because it may have been the hub.

@@ -128,18 +128,20 @@ struct PendingConfirmations: Sendable {
 
     // MARK: Overdue items
 
-    /// Returns the entries to report again if an item is overdue; nil if none is. An item may take
-    /// twice as long as earlier confirmations, and a further `slack`.
+    /// Returns the watched entries, to be reported again, if an item is overdue; nil if none is. An
+    /// item may take as long as earlier confirmations suggest, and a further `slack`.
     ///
     /// The caller must compare with the hub now, which covers all items. That comparison is watched
     /// in turn. Its repetitions carry no entries, so they stay small behind a lasting cut.
-    mutating func takeOverdueEntries(at now: Instant, slack: TimeSpan) -> [SequencedValue]? {
-        let patience = waits.patience + slack
-        let overdue = items.filter { $0.isWatched && now - $0.since > patience }
-        guard !overdue.isEmpty else { return nil }
+    mutating func takeEntriesIfOverdue(at now: Instant, slack: TimeSpan) -> [SequencedValue]? {
+        guard let oldest = items.first(where: \.isWatched),
+            now - oldest.since > waits.patience + slack
+        else { return nil }
 
+        // The younger entries were probably in the same lost report.
+        let watched = Self.entries(of: items.filter(\.isWatched))
         items = [Item(subject: .unknownGaps, since: now, isWatched: true)]
-        return Self.entries(of: overdue)
+        return watched
     }
 
     private static func isEntry(_ item: Item, in entries: VersionVector) -> Bool {
