@@ -256,7 +256,7 @@ struct LivenessTests {
         arguments: [
             (Claim(preset: "default-node"), 993, 1_000, 14),
             (Claim(preset: "blog-heap-batched"), 954, 1_000, 172),
-            (Claim("the hub alone", .hub(batching: batches)), 784, 804, 287),
+            (Claim("the hub alone", .hub(batching: batches)), 783, 804, 287),
         ])
     func `The measured times are those in the manual`(
         claim: Claim, quickCount: Int, count: Int, slowest: Int

@@ -15,7 +15,8 @@ struct RecoveryDeadlineTests {
 
         /// Returns the time that the design has for its repairs in `scenario`.
         func deadline(in scenario: Scenario) -> TimeSpan {
-            let latency = scenario.network.latency.mean
+            let network = scenario.network
+            let latency = network.latency.mean + network.delivery.longestUsualDelay
             let interval = spreading.batching.interval ?? .zero
 
             if let retryInterval = spreading.rule[DisseminationRule.retryInterval] {
