@@ -40,6 +40,22 @@ import Testing
         #expect(try GraphFileTests.links(in: text) == links)
     }
 
+    @Test(arguments: ["peers", "Neighbors", "adj", "links", "edges", "nodes", "network", "graph"])
+    func aNodeMayBeCalledLikeAPartOfAGraph(name: String) throws {
+        let forms = [
+            #"{"a": {"X": {}, "b": {}}, "b": {"a": {}}, "X": {"a": {}}}"#,
+            #"{"a": ["X", "b"], "b": ["a"], "X": ["a"]}"#,
+            #"{"X": {"a": {}}, "a": {"b": 1}, "b": {}}"#,
+            #"{"a": {"X": {}, "b": {}}, "X": {"a": {}}}"#,
+            #"{"a": {"peers": ["X", "b"]}, "b": {"peers": ["a"]}, "X": {"peers": ["a"]}}"#,
+            #"{"topology": {"a": {"X": {}, "b": {}}, "b": {"a": {}}, "X": {"a": {}}}}"#,
+        ]
+        for form in forms {
+            let graph = try TopologyGraph(parsing: form.replacing("X", with: name))
+            #expect(Set(graph.names) == ["a", "b", name] && graph.linkCount >= 2, "\(form)")
+        }
+    }
+
     @Test func nodesThatAreOnlyCountedOrOnlyLinkedAreKept() throws {
         #expect(
             try TopologyGraph(parsing: #"{"n": 3, "edges": [[0, 1]]}"#).names == ["0", "1", "2"])

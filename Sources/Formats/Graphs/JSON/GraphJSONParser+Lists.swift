@@ -25,12 +25,14 @@ extension GraphJSONParser {
         #"write {"n0": ["n1"], "n1": ["n0"]}, or an object with "nodes" and "links""#
     /// The keys under which a record, or an item in a list, has the name of its node.
     private static let idKeys = ["id", "node", "node_id", "nodeid", "name", "target", "to"]
+    /// The keys under which a record has its list.
+    private static let listKeys = neighborKeys + ["links", "edges"]
     /// A length that no key with a special meaning reaches.
     private static var keywordLengthLimit: Int { 20 }
 
     /// Returns the list in a record such as `{"id": "a", "peers": ["b"]}`; nil if there is none.
     static func neighborList(in entry: Element) -> Element? {
-        guard let list = entry[neighborKeys + ["links", "edges"]], list.isContainer else {
+        guard let list = entry[listKeys], list.isContainer else {
             return nil
         }
         return list
@@ -96,12 +98,16 @@ extension GraphJSONParser {
     private static func areRecords(_ entries: [Element], keys: [String]?) -> Bool {
         guard let keys else { return true }
 
-        // If a node is itself called 'peers', that key in an entry is a neighbour, not a list:
-        // {"a": {"peers": {}}, "peers": {"a": 1}}. Only a short name can be such a word.
+        // If a node is itself called 'peers', that key in an entry is a neighbour, unless it has an
+        // array: {"a": {"peers": {}}, "peers": {"a": 1}}. Only a short name can be such a word.
         let shortKeys = Set(keys.filter { $0.utf8.count < keywordLengthLimit })
-        guard shortKeys.isDisjoint(with: neighborKeys) else { return false }
-
-        return entries.contains { neighborList(in: $0) != nil }
+        let keysOfNodes = shortKeys.filter { listKeys.contains($0.lowercased()) }
+        return entries.contains { entry in
+            guard let list = neighborList(in: entry), let index = list.path.last else {
+                return false
+            }
+            return list.isArray || !keysOfNodes.contains(entry.keys?[index] ?? "")
+        }
     }
 
     /// Returns the node of each entry, adding it if it is new. Its name is the entry's key, or else

@@ -20,6 +20,9 @@ struct GraphJSONParser {
         "adj", "peers", "connections",
     ]
 
+    /// The keys under which a document often has its graph.
+    static let wrapperKeys = ["body", "topology", "elements", "graph", "graphs", "network"]
+
     private let bytes: [UInt8]
     /// The offset of the JSON value that is being read. A file may contain several.
     private var documentStart: Int
@@ -44,7 +47,12 @@ struct GraphJSONParser {
         var parser = GraphJSONParser(bytes: bytes, start: scanner.position, rowFormat: rowFormat)
         let document = try parser.readDocument()
         let graph = parser.findGraph(in: document)
-        try parser.readGraph(graph)
+        if areKeysNodes(in: graph) {
+            parser.builder.isDeclaredDirected = parser.declaredIsDirected ?? false
+            try parser.readNeighborLists(graph)
+        } else {
+            try parser.readGraph(graph)
+        }
         return parser.builder
     }
 
@@ -96,6 +104,8 @@ struct GraphJSONParser {
     private mutating func findGraph(in document: Element) -> Element {
         var current = document
         while true {
+            if Self.areKeysNodes(in: current) { return current }
+
             declaredIsDirected = Self.declaredDirection(of: current) ?? declaredIsDirected
             let isGraph = current["links", "edges", "nodes"] != nil
             if isGraph { return current }
@@ -128,8 +138,7 @@ struct GraphJSONParser {
 
     /// Returns the value under a key that usually wraps a graph: `{"topology": {"a": ["b"]}}`.
     private static func contentOfKnownWrapper(_ wrapper: Element) -> Element? {
-        guard let content = wrapper["body", "topology", "elements", "graph", "graphs", "network"]
-        else { return nil }
+        guard let content = wrapper[wrapperKeys] else { return nil }
 
         // The key may also be a node's name, as in {"network": ["a"], "a": ["network"]}.
         let mayHoldGraph =
