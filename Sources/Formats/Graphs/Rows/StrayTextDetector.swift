@@ -71,7 +71,7 @@ struct StrayTextDetector {
         let rowsWithBraces = rows.prefix(Self.sampleSize).filter { row in
             (row.fields + [row.pythonDictionary]).contains { $0.contains("{") && $0.contains("[") }
         }
-        guard let last = rowsWithBraces.last else { return }
+        guard let last = rowsWithBraces.last, !Self.areLinksWithAttributes(rows) else { return }
 
         // The fields may have cut the dictionary apart, so search the lines as they were written.
         let firstLines = bytes.split(
@@ -84,6 +84,16 @@ struct StrayTextDetector {
                 throw Self.refusal("there is other text around a whole graph", line: row.line)
             }
         }
+    }
+
+    /// Returns true if each row is two nodes and a dictionary, as networkx writes links, and some
+    /// link begins where another ends. The first words of a log's lines do not join up like that.
+    private static func areLinksWithAttributes(_ rows: [TableRow]) -> Bool {
+        let sample = rows.prefix(sampleSize)
+        let haveDictionaries = sample.allSatisfy { row in
+            row.fields.count == 2 ? !row.pythonDictionary.isEmpty : row[2].hasPrefix("{")
+        }
+        return haveDictionaries && !Set(sample.map { $0[0] }).isDisjoint(with: sample.map { $0[1] })
     }
 
     /// Returns true if the lists of `dictionary` have several words, each of which is also a key.
