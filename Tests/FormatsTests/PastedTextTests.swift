@@ -80,6 +80,42 @@ import Testing
         #expect(read.nodeCount == nodeCount)
     }
 
+    @Test("attributes that resemble a graph are read if the links join up")
+    func attributesLikeGraph() throws {
+        let text = "a b {'via': ['x'], 'x': ['via']}\nb c {'via': ['x'], 'x': ['via']}"
+        #expect(try GraphFileTests.links(in: text) == "a-b b-c")
+
+        let log = "n0 got {'n0': ['n1'], 'n1': ['n0']}\nn1 got {'n0': ['n1'], 'n1': ['n0']}"
+        #expect(throws: GraphFileError.self) { try TopologyGraph(parsing: log) }
+    }
+
+    @Test(
+        "our own tables of results are refused, also from a spreadsheet",
+        arguments: [
+            "version,node-count,topology,rate\n0.14.0,25,ring,100",
+            "\"version\";\"node-count\";\"topology\"\n0.14.0;25;ring",
+            "contender,start-seconds,end-seconds,node-count\ngrid,0,5,25",
+            "seconds,metric,value\n0,sent.count,0", "round,milliseconds,informed,live\n1,250,2,25",
+            "line,student,puzzle,result\n1,Ada,chord,solved", "student,id,solved\nAda,7,1",
+            "chapter,line,kind,claim\nmesh,4,expect,fast",
+        ])
+    func results(text: String) throws {
+        let error = try #require(throws: GraphFileError.self) { try TopologyGraph(parsing: text) }
+        #expect(error.problem.contains("table of results"))
+        #expect(try TopologyGraph.read(text, called: nil, format: .edgeList).graph.linkCount > 0)
+    }
+
+    @Test(
+        "a wide table gets a warning only if its first columns seem to be settings",
+        arguments: [
+            ("size,shape,seed,cost\n25,ring,1,7\n25,ring,2,8", true),
+            ("left,right,seed,cost\na,b,1,7\nb,c,2,8", false),
+            ("source,target,seed,cost\na,b,1,7\na,b,2,8", false),
+        ])
+    func wideTable(text: String, warns: Bool) throws {
+        #expect(try TopologyGraph.read(text, called: nil).metadata.warnings.isEmpty == !warns)
+    }
+
     @Test("a part of a hardware address is no time")
     func devices() throws {
         let text =

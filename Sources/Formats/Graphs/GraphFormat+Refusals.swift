@@ -12,6 +12,12 @@ extension GraphFormat {
         let lines = head.split(whereSeparator: \.isNewline)
         let gephiAdvice = "open it in Gephi, and export the edge table as CSV"
 
+        // version,node-count,topology,…
+        if let firstLine = lines.first, isHeaderOfResults(firstLine) {
+            return GraphFileError(
+                "it is a table of results, not a graph: give a file with one link per line, such "
+                    + "as 'a b'")
+        }
         // graph TD
         if isMermaid(firstWords: words) {
             return unsupportedFormatError(
@@ -54,6 +60,21 @@ extension GraphFormat {
             return unsupportedFormatError("UCINET DL", advice: gephiAdvice)
         }
         return nil
+    }
+
+    /// The first headings of the tables that our own programs write: of runs, of the dashboard's
+    /// statistics and curves, of a value's spread, of grades, and of a lesson's claims.
+    private static let headingsOfResults = [
+        "version node-count topology", "start-seconds end-seconds node-count",
+        "seconds metric value", "round milliseconds informed", "line student puzzle",
+        "student id solved", "chapter line kind",
+    ]
+
+    /// Returns true if `line` is the header of such a table. A spreadsheet may have changed its
+    /// separators, or put another column before it.
+    private static func isHeaderOfResults(_ line: Substring) -> Bool {
+        let headings = line.split { !$0.isLetter && $0 != "-" }.prefix(5).joined(separator: " ")
+        return headingsOfResults.contains { " \(headings) ".contains(" \($0) ") }
     }
 
     /// Returns true for the start of a flowchart, such as `graph td` or `flowchart lr;`. With a

@@ -116,6 +116,13 @@ extension EdgeListParser {
                 GraphFileError(
                     "the rows are read as links, but look like a table of nodes: if they are "
                         + "links, give '--topology-format edge-list'"))
+        } else if let header = columns.header, looksLikeMeasurements(columns) {
+            warnings.append(
+                GraphFileError(
+                    "the columns \(header[columns.source].quotedExcerpt) and "
+                        + "\(header[columns.target].quotedExcerpt) are read as links, but most "
+                        + "rows repeat one: call the columns of the nodes 'source' and 'target'",
+                    line: header.line))
         }
         return warnings
     }
@@ -207,6 +214,20 @@ extension EdgeListParser {
         let sources = Set(sample.map { Array($0[columns.source].utf8) })
         return sources.count == sample.count
             && sources.isDisjoint(with: sample.map { Array($0[columns.target].utf8) })
+    }
+
+    /// Returns true for a wide table whose header names no ends of links, and whose first columns
+    /// seem to be settings: at least half of the rows repeat a pair, and no name is in both.
+    private func looksLikeMeasurements(_ columns: EdgeListColumns) -> Bool {
+        guard let header = columns.header, header.linkColumns == nil, header.fields.count > 3
+        else { return false }
+
+        let sample = rows.prefix(Self.sampleRowCount)
+        let sources = sample.map { Array($0[columns.source].utf8) }
+        let targets = sample.map { Array($0[columns.target].utf8) }
+        let pairs = Set(zip(sources, targets).map { [$0, $1] })
+        return !pairs.isEmpty && 2 * pairs.count <= sample.count
+            && Set(sources).isDisjoint(with: targets)
     }
 
     // MARK: Names
