@@ -134,6 +134,19 @@ import Testing
         #expect(try LatencyMapParser.parseMap(from: "\(map)", fileName: "t.csv") == map)
     }
 
+    @Test(arguments: [
+        "a,b,600000\nb,c,600000", "ms,\"a|b\",z\n\"a|b\",1,5\nz,6,2", "\"[a]\",z,5", "z,sep=,5",
+        "a n0 n2\nb n1\na a 1\nb b 1\na b 5",
+    ])
+    func everyMapThatIsAcceptedCanBeReadFromAStoredRun(text: String) throws {
+        let read = try LatencyMapParser.parseMap(from: text, fileName: "t")
+        let map = read.nodeCount > 0 ? read : read.divided(among: 3)
+        #expect(LatencyMap(description: "\(map)", name: "t") == map)
+
+        let word = InlineFile(name: "t", contents: "\(map)").argument
+        #expect(try LatencyMapParser.readMap(fromFileAt: word) == map)
+    }
+
     /// Wrong files, in which a slash ends a line, and words that the error must contain.
     static let wrong: [(String, [String])] = [
         ("", ["w.map: ", "no group", "eu n0-n8"]),

@@ -13,16 +13,16 @@ extension JSONValue {
     /// begin with such an object.
     init(scenarioFileAt path: String) throws {
         // A trace may be very long, and only its first line is needed.
-        let text = try TextFile(path: path, truncatesIfTooLong: true).text
+        let bytes = Array(try TextFile(path: path, needsOnlyFirstObject: true).text.utf8)
         let advice =
             "give a file that the dashboard exported, or one that 'gossip-lab run --format json' "
             + "or 'gossip-lab trace' writes."
 
         do {
             // A trace is not one JSON value, but its first line is.
-            let firstLine = text.prefix { !$0.isNewline }
-            let valueOfFirstLine = try? JSONValue(parsing: Array(firstLine.utf8)[...])
-            self = try valueOfFirstLine ?? JSONValue(parsing: Array(text.utf8)[...])
+            let firstLine = bytes.prefix { $0.ascii != "\n" && $0.ascii != "\r" }
+            let valueOfFirstLine = try? JSONValue(parsing: firstLine)
+            self = try valueOfFirstLine ?? JSONValue(parsing: bytes[...])
         } catch {
             throw ValidationError("it is not JSON, \(error): \(advice)")
         }

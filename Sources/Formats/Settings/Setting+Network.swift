@@ -96,11 +96,11 @@ extension Setting {
                 advice: "needs a table of latencies: add '--latency-map FILE'.")
         })
 
-    /// Returns the setting with the latency map in `text`, the contents of the file called `name`.
+    /// Returns the setting with the latency map in `text`, as a run has stored it under `name`.
     ///
     /// Throws a `ValidationError` if `text` is not a latency map.
     static func latencyMap(_ text: String, called name: String) throws -> GivenSetting {
-        let map = try LatencyMapParser.parseMap(from: text, fileName: name)
+        let map = try LatencyMapParser.parseStoredMap(from: text, fileName: name)
         return GivenSetting(name: "latency-map", text: name, apply: { $0.useLatencyMap(map) })
     }
 

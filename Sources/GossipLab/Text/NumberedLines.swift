@@ -43,9 +43,15 @@ struct NumberedLines: ~Copyable {
 
     /// Returns the next line; nil at the end. Throws if it is too long for any of our formats.
     mutating func next() throws(InputFailure) -> LineReader.Line? {
-        let line = try next(maxLength: LineReader.maxLineLength)
-        if line?.end == .tooLong {
-            let mebibytes = LineReader.maxLineLength >> 20
+        let line: LineReader.Line?
+        do {
+            line = try reader.nextRecord()
+        } catch {
+            throw Self.unreadable(path, error)
+        }
+
+        if let line, line.end == .tooLong {
+            let mebibytes = line.bytes.count >> 20
             throw failure("it has more than \(mebibytes) MiB", advice: Self.wrongFileAdvice)
         }
         return line
@@ -61,7 +67,7 @@ struct NumberedLines: ~Copyable {
 
         var bytes = line.bytes
         var end = line.end
-        while bytes.count < LineReader.maxLineLength, let more = try next() {
+        while bytes.count < LineReader.maxObjectLength, let more = try next() {
             bytes.append(UInt8(ascii: "\n"))
             bytes += more.bytes
             end = more.end

@@ -62,12 +62,12 @@ package struct LineFile: ~Copyable, Sendable {
     /// Throws if a line is too long, unless it ends in the zeros that a crash may leave. Such a
     /// line comes in several parts.
     package mutating func next() throws(SystemFailure) -> LineReader.Line? {
-        let line = try reader.next()
+        let line = try reader.nextRecord()
         guard let line, line.end == .tooLong else { return line }
 
         let endsInZero = line.bytes.last == 0
         guard endsInZero else {
-            throw SystemFailure("it has a line of more than \(LineReader.maxLineLength >> 20) MiB")
+            throw SystemFailure("it has a line of more than \(line.bytes.count >> 20) MiB")
         }
         // The zeros of a stream such as `/dev/zero` may never end.
         guard !isStream else { throw SystemFailure("it is not text") }

@@ -40,11 +40,13 @@ package struct LineReader: ~Copyable, Sendable {
         }
     }
 
-    /// The default for the maximum length of a line, in bytes. It is large because the first line
-    /// of a recorded run may contain the latencies between all its nodes.
+    /// The default for the maximum length of a line, in bytes.
     ///
     /// Without a limit, an input such as `/dev/zero` would fill the memory.
     package static let maxLineLength = 64 << 20
+    /// The maximum size in bytes of a JSON object. A stored run may have a million latencies, and
+    /// its report the traffic between a million pairs of groups.
+    package static let maxObjectLength = 1 << 30
 
     private static let lineBreak = UInt8(ascii: "\n")
 
@@ -92,6 +94,16 @@ package struct LineReader: ~Copyable, Sendable {
             if isPart || !line.isBlank { return line }
         }
         return nil
+    }
+
+    /// Returns the next line like `next()`, but allows `maxObjectLength` bytes for a line that
+    /// begins like a JSON object and does not end in the zeros that a crash may leave.
+    package mutating func nextRecord() throws(SystemFailure) -> Line? {
+        guard let line = try next() else { return nil }
+        guard line.end == .tooLong, line.bytes.starts(with: "{\"".utf8), line.bytes.last != 0,
+            let rest = try next(maxLength: Self.maxObjectLength - line.bytes.count)
+        else { return line }
+        return Line(bytes: line.bytes + rest.bytes, end: rest.end)
     }
 
     private mutating func nextIncludingBlank(maxLength: Int) throws(SystemFailure) -> Line? {

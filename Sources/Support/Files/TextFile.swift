@@ -30,9 +30,9 @@ package struct TextFile {
 
     /// Reads the file at `path`; `-` is standard input.
     ///
-    /// A file of more than 16 MiB is an error, unless `truncatesIfTooLong` is true. Then only its
-    /// start is read.
-    package init(path: String, truncatesIfTooLong: Bool = false) throws(SystemFailure) {
+    /// A file of more than 16 MiB is an error, unless `needsOnlyFirstObject` is true. Then its
+    /// start is read, up to the end of a JSON object that is indented or fills the first line.
+    package init(path: String, needsOnlyFirstObject: Bool = false) throws(SystemFailure) {
         if let cached = Self.streamContents.withLock({ $0[path] }) {
             text = cached
             return
@@ -40,7 +40,7 @@ package struct TextFile {
 
         let descriptor = try FileDescriptor.openInput(path)
         defer { try? descriptor.close() }
-        text = try Self.readText(from: descriptor, truncatesIfTooLong: truncatesIfTooLong)
+        text = try Self.readText(from: descriptor, needsOnlyFirstObject: needsOnlyFirstObject)
 
         if Self.isReadableOnlyOnce(path: path) {
             Self.streamContents.withLock { [text] in $0[path] = text }
@@ -61,19 +61,31 @@ package struct TextFile {
     }
 
     private static func readText(
-        from descriptor: FileDescriptor, truncatesIfTooLong: Bool
+        from descriptor: FileDescriptor, needsOnlyFirstObject: Bool
     ) throws(SystemFailure) -> String {
         var transcoder = UTF8Transcoder()
         var bytes: [UInt8] = []
-        while bytes.count <= maxSize {
+        var limit = maxSize
+        while true {
             let block = try transcoder.next(from: descriptor)
             if block.isEmpty { break }
             bytes += block
-        }
+            guard bytes.count > limit else { continue }
 
-        guard bytes.count <= maxSize || truncatesIfTooLong else {
-            throw SystemFailure("it is longer than \(maxSize >> 20) MiB")
+            if needsOnlyFirstObject && !mayEndWithinObject(bytes) { break }
+            guard needsOnlyFirstObject, limit < LineReader.maxObjectLength else {
+                throw SystemFailure("it is longer than \(limit >> 20) MiB")
+            }
+            limit *= 2
         }
         return String(decoding: bytes, as: UTF8.self)
+    }
+
+    /// Returns true if `bytes` begin with `{`, and that brace is alone in its line, or that line
+    /// has not ended.
+    private static func mayEndWithinObject(_ bytes: [UInt8]) -> Bool {
+        guard bytes.first == UInt8(ascii: "{") else { return false }
+        guard let lineEnd = bytes.firstIndex(of: UInt8(ascii: "\n")) else { return true }
+        return lineEnd <= "{\r".utf8.count
     }
 }
