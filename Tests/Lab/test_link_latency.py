@@ -140,3 +140,15 @@ def test_stored_runs_need_no_file(folder, command):
 def test_a_missing_or_wrong_latency_is_refused(folder, text, column, advice):
     (folder / "net.csv").write_text(text)
     refusal("run", "--topology", "net.csv", "--link-latency", column, says=[advice])
+
+
+def test_a_row_of_units_scales_the_column(folder):
+    (folder / "net.csv").write_text("source,target,latency\n,,s\na,b,0.2\nb,c,0.3\n")
+    assert "200 to 300 ms" in output("topology", "net.csv", "--link-latency", "latency")
+
+
+def test_a_unit_that_is_not_applied_gets_a_warning_once_the_column_is_used(folder):
+    (folder / "net.csv").write_text("# in seconds\nsource,target,latency\na,b,2\n")
+    assert "not applied" not in run("topology", "net.csv").stderr
+    ended = run("topology", "net.csv", "--link-latency", "latency")
+    assert "net.csv:1: 'seconds' is not applied" in ended.stderr

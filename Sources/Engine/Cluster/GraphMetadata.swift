@@ -10,6 +10,10 @@ package struct GraphMetadata: Sendable {
         /// named by its number, counted from 1.
         package let name: String
         package var values: [LinkValue] = []
+        /// The unit that the file names for the column, as in a title; nil if there is none.
+        package var unit: String?
+        /// A warning for a run that uses the column, if the file names a unit that is not applied.
+        package var unitWarning: String?
 
         package init(name: String) { self.name = name }
     }

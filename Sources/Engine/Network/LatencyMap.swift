@@ -13,8 +13,8 @@ public struct LatencyMap: Hashable, Sendable {
     /// True if the map gives round-trip times, as cloud providers publish them. The mean latency is
     /// then half the round-trip time, rounded up.
     package var isRoundTrip = false
-    /// A warning about the file from which the map was read; nil if there is none. `==` ignores it.
-    package var warning: String?
+    /// The warnings about the file from which the map was read. `==` ignores them.
+    package var warnings: [String] = []
 
     /// Creates a map in which node i is in `groups[groupOfNode[i]]`, and `means[a][b]` is the mean
     /// latency from group a to group b in milliseconds, 0 or more.
@@ -41,7 +41,7 @@ public struct LatencyMap: Hashable, Sendable {
             name: name, groups: Array(groups.prefix(keptCount)),
             groupOfNode: NamedGroups.evenSplit(keptCount, among: nodeCount), means: keptTimes)
         map.isRoundTrip = isRoundTrip
-        map.warning = warning
+        map.warnings = warnings
         return map
     }
 

@@ -50,7 +50,15 @@ struct GraphBuilder {
     /// True if semicolons separate the cells, as in `a;b;1,5`. The builder only carries this for
     /// the parser: it is a hint that a comma in a latency is a decimal mark.
     var hasSemicolons = false
+    var units = GraphFileUnits()
     var warnings: [GraphFileError] = []
+
+    /// Skips a title, with a warning unless it is understood: it may give the unit of the weights.
+    mutating func skipTitle(_ row: TableRow) {
+        let mention = UnitMention(title: row)
+        units.add(mention)
+        if mention?.unitName == nil { warnings.append(.ignoredTitle(row)) }
+    }
 
     // MARK: Nodes
 
@@ -143,6 +151,10 @@ struct GraphBuilder {
     /// Sets an attribute of the link that was added last, if `text` begins like a number and the
     /// attribute is within the limits.
     mutating func setLinkAttribute(_ name: String, to text: String) {
+        if UnitMention.isUnitLabel(name[...]) && UnitMention.isUnitName(text[...]) {
+            units.add(UnitMention(names: [text[...]], isCertain: false, line: line))
+        }
+
         guard let link = links.last, Self.mayBeNumber(text),
             name.utf8.count <= Self.maximumNameLength
         else { return }

@@ -10,7 +10,17 @@ extension LinkLatencyReader {
     /// column that it does not use. Each is a *remark* with the name of the file before it.
     func warnings(in network: NetworkModel) -> [String] {
         let remarks = remarks(on: network).compactMap(\.self)
-        return remarks.map { "\(file): \($0)" }
+        var warnings = remarks.map { "\(file): \($0)" }
+        if let warning = columnInUse(in: network)?.unitWarning { warnings.append(warning) }
+        return warnings
+    }
+
+    /// Returns the column of this file from which `network` has its latencies; nil for none.
+    private func columnInUse(in network: NetworkModel) -> GraphMetadata.LinkAttribute? {
+        guard let latencies = network.linkLatencies, latencies.file == file,
+            case .arcs = latencies.basis
+        else { return nil }
+        return column(named: latencies.name)
     }
 
     /// Returns the result of each check that applies; nil for a check that finds nothing.
@@ -28,7 +38,7 @@ extension LinkLatencyReader {
             return [
                 linksWithoutValue(among: arcs, columnName: latencies.name, in: network),
                 Self.roundTripTakenAsOneWay(latencies),
-                Self.lengthTakenAsTime(columnName: latencies.name),
+                lengthTakenAsTime(columnName: latencies.name),
             ]
         }
     }
@@ -74,18 +84,19 @@ extension LinkLatencyReader {
         return "\(columnName.quotedExcerpt) is taken as one way; '--round-trip' halves it"
     }
 
-    /// Returns a remark if a heading such as `length` suggests distances, unless it ends with a
+    /// Returns a remark if a heading such as `length` suggests distances, unless its column has a
     /// unit.
-    private static func lengthTakenAsTime(columnName: String) -> String? {
-        guard heading(columnName, hasAnyOf: ["distance", "dist", "length"]),
-            microseconds(perUnitInHeading: columnName) == nil
+    private func lengthTakenAsTime(columnName: String) -> String? {
+        guard Self.heading(columnName, hasAnyOf: ["distance", "dist", "length"]),
+            LatencyUnit.microseconds(perUnitInHeading: columnName) == nil,
+            column(named: columnName)?.unit == nil
         else { return nil }
         return "\(columnName.quotedExcerpt) is taken as milliseconds; for kilometres, end the name "
             + "in '_km'"
     }
 
     private static func heading(_ heading: String, hasAnyOf hints: [String]) -> Bool {
-        words(inHeading: heading).contains(where: hints.contains)
+        LatencyUnit.words(inHeading: heading).contains(where: hints.contains)
     }
 
     // MARK: Latencies not in use
@@ -118,7 +129,7 @@ extension LinkLatencyReader {
         guard varies else { return false }
 
         return column.values.allSatisfy { value in
-            let latency = number(in: value.text[...], scale: defaultScale)
+            let latency = number(in: value.text[...], scale: LatencyUnit.defaultScale)
             return latency != nil
         }
     }

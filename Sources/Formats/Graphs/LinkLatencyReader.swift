@@ -115,7 +115,7 @@ struct LinkLatencyReader {
     }
 
     /// Returns the column called `name`, or else the first that differs only in letter case.
-    private func column(named name: String) -> GraphMetadata.LinkAttribute? {
+    func column(named name: String) -> GraphMetadata.LinkAttribute? {
         let columns = metadata.linkAttributes
         return columns.first { $0.name == name }
             ?? columns.first { $0.name.lowercased() == name.lowercased() }
@@ -125,7 +125,7 @@ struct LinkLatencyReader {
     /// fastest value that is listed for it, or else that of the opposite direction.
     private func arcs(in column: GraphMetadata.LinkAttribute) throws -> [[Arc]] {
         // The scale is the number of microseconds that a 1 without a unit stands for.
-        let scale = Self.microseconds(perUnitInHeading: column.name) ?? Self.defaultScale
+        let scale = Self.scale(of: column) ?? LatencyUnit.defaultScale
         // Ignore the links from a node to itself.
         let values = column.values.filter { $0.source != $0.target }
         let numbers = values.map { Self.number(in: $0.text[...], scale: scale) }

@@ -35,9 +35,9 @@ extension TopologyGraph {
         var builder: GraphBuilder
         let format: GraphFormat
         let graph: TopologyGraph
+        // A graph that was copied from Markdown may still have its fence of backticks.
+        let bytes = Array(text.utf8).withPlainLineBreaks.withoutCodeFence
         do throws(GraphFileError) {
-            // A graph that was copied from Markdown may still have its fence of backticks.
-            let bytes = Array(text.utf8).withPlainLineBreaks.withoutCodeFence
             (builder, format) = try parse(bytes, as: givenFormat)
             graph = try builder.finish()
         } catch {
@@ -45,6 +45,10 @@ extension TopologyGraph {
         }
 
         var metadata = builder.metadata
+        if !metadata.linkAttributes.isEmpty {
+            for remark in UnitMention.remarks(in: bytes) { builder.units.add(remark) }
+            builder.units.apply(to: &metadata.linkAttributes, file: name ?? "graph")
+        }
         metadata.hasSemicolons = builder.hasSemicolons
         metadata.format = format.rawValue
         metadata.isFormatGiven = givenFormat != nil

@@ -25,8 +25,11 @@ enum LatencyJSON {
         let opening = text.unicodeScalars.first { !$0.properties.isWhitespace }
         guard opening == "{" || opening == "[" else { return nil }
 
+        let document = try JSONValue(parsing: Array(text.utf8)[...])
+        try checkIsNoReport(document)
+
         // The first row determines the columns: at least two groups and a latency.
-        let rows = rows(in: try JSONValue(parsing: Array(text.utf8)[...]))
+        let rows = rows(in: document)
         guard let firstRow = rows.first, firstRow.count >= 3 else {
             throw LatencyMapError(
                 "this JSON has no latencies between groups, such as {\"eu\": {\"us\": 80}}")
@@ -39,7 +42,26 @@ enum LatencyJSON {
             let texts = headings.map { heading in row.first { $0.heading == heading }?.text ?? "" }
             lines.append(texts.csvRow)
         }
-        return lines
+        return lines + comments(around: document)
+    }
+
+    /// Throws for the report of a run or a test, whose counts of messages would pass for a matrix.
+    private static func checkIsNoReport(_ document: JSONValue) throws {
+        let isStoredRun =
+            document.value(at: "version") != nil && document.value(at: "scenario") != nil
+        guard isStoredRun || document.value(at: "valid?") != nil else { return }
+        throw LatencyMapError(
+            "it has the results of a run, not latencies between groups, such as "
+                + "{\"eu\": {\"us\": 80}}")
+    }
+
+    /// Returns the keys and texts around the latencies as comments, since they may name a unit:
+    /// `# rtt_us` for `{"rtt_us": {"fra": {"iad": 45000}}}`.
+    private static func comments(around document: JSONValue) -> [String] {
+        guard case .object(let object) = document, rows(ofMatrix: object) == nil else { return [] }
+        return object.members.map { member in
+            "# \(member.key) \(cellText(of: member.value) ?? "")".withSingleSpaces
+        }
     }
 
     /// Returns the rows of a matrix or of an array of records; none for any other shape.

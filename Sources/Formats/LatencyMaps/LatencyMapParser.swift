@@ -69,6 +69,7 @@ struct LatencyMapParser {
     private var ambiguousLatencies: [AmbiguousLatency] = []
     /// The way in which the file writes numbers, as far as they have been seen.
     private var notation: LatencyNotation
+    private var unitCheck: LatencyUnitCheck
 
     /// The lines of the table, starting at the first line that is neither a group nor a latency.
     private var tableLines: [LatencyMapLine] = []
@@ -77,6 +78,7 @@ struct LatencyMapParser {
         let csv = try LatencyJSON.csvLines(from: source)?.joined(separator: "\n")
         text = Array((csv ?? source).utf8).withPlainLineBreaks
         hasLineNumbers = csv == nil
+        unitCheck = LatencyUnitCheck(text, convertedFromJSON: csv == nil ? nil : source)
         notation = LatencyNotation(hasSemicolons: Self.hasSemicolonOutsideComments(text))
     }
 
@@ -251,6 +253,7 @@ struct LatencyMapParser {
         }
 
         notation.observe(number)
+        unitCheck.observe(word)
         if number.isAmbiguous {
             ambiguousLatencies.append(
                 AmbiguousLatency(direction: direction, word: word, number: number))
@@ -303,6 +306,7 @@ struct LatencyMapParser {
         guard !tableLines.isEmpty else { return }
 
         let table = try LatencyTable(tableLines)
+        unitCheck.add(table.unitMentions)
         for entry in table.entries {
             let direction = Direction(from: entry.from, to: entry.to)
             try readLatency(entry.latency, for: direction, line: entry.line)
@@ -330,7 +334,8 @@ struct LatencyMapParser {
         var map = LatencyMap(
             name: fileName, groups: groups.map(String.init), groupOfNode: groupOfNode,
             means: latencies.means)
-        map.warning = latencies.warning(fileName: fileName)
+        let unitWarning = unitCheck.warning(about: map)
+        map.warnings = [unitWarning, latencies.warning(fileName: fileName)].compactMap(\.self)
         return map
     }
 

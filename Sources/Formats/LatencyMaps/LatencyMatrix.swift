@@ -30,6 +30,8 @@ struct LatencyMatrix {
     let groups: [Substring]
     /// One entry for each latency, with its sender and its receiver.
     private(set) var entries: [LatencyTable.Entry] = []
+    /// The units that the table names, in the order of their precedence.
+    private(set) var unitMentions: [UnitMention] = []
 
     private let header: LatencyTableRow
     /// The number of columns with names of senders.
@@ -37,14 +39,14 @@ struct LatencyMatrix {
     /// The index in `groups` for each name of a group.
     private let indexByName: [Substring: Int]
 
-    /// Reads the matrix in `rows`, of which `topRows` are the titles and headers, and `unitRows`
-    /// are rows such as `unit,s,s`.
-    init(
-        _ rows: [LatencyTableRow], topRows: [LatencyTableRow], unitRows: [LatencyTableRow],
-        nameColumnCount: Int
-    ) throws {
+    /// Reads the matrix in `rows`, which begin with those of `head`.
+    init(_ rows: [LatencyTableRow], head: LatencyTable.Head, nameColumnCount: Int) throws {
+        let topRows = head.topRows
+
         // The header is the top row with the most names, since a title has few.
-        guard let header = topRows.max(by: { $0.nameCount < $1.nameCount }) else {
+        // But between spaces, each word of `Latency in s` is a name.
+        let candidates = topRows.filter { $0.line == topRows.last?.line || !$0.isSentenceWithUnit }
+        guard let header = candidates.max(by: { $0.nameCount < $1.nameCount }) else {
             throw LatencyMapError.unrecognizedLine(line: rows[0].line)
         }
         // Another top row is an alias row if it has more names than the senders' columns could
@@ -69,8 +71,13 @@ struct LatencyMatrix {
         indexByName = Self.indexByName(in: [receivers] + aliases)
 
         let senders = try body.compactMap(sender(in:))
-        try addEntries(of: senders, units: columnUnits(topRows: topRows, unitRows: unitRows))
+        let units = readUnits(in: head)
+        try addEntries(of: senders, units: units)
         try checkForMissingRows(among: senders)
+
+        let notes = body.filter { !$0.hasLatency && !isRowOfGroup($0) }
+        unitMentions += notes.compactMap { $0.unitAsTitle?.doubtful }
+        unitMentions += head.unitsInColumnOfUnits(of: body)
     }
 
     // MARK: Header
@@ -113,39 +120,39 @@ struct LatencyMatrix {
         return indexByName
     }
 
-    /// Returns the unit of each receiver's column, by the first rule that applies:
-    ///
-    /// 1. A title or header names a unit: `Latency (s),fra,iad`.
-    /// 2. A row has a unit for each column: `unit,s,ms`.
-    /// 3. A row has a single unit after the word `unit`: `unit,s`. The word is required, because
-    ///    the `us` in a row such as `Source,us` does not mean microseconds.
-    /// 4. The latencies are in milliseconds.
-    private func columnUnits(
-        topRows: [LatencyTableRow], unitRows: [LatencyTableRow]
-    ) -> [OptionText.Unit] {
-        if let unit = unit(in: topRows) { return Array(repeating: unit, count: groups.count) }
+    // MARK: Units
 
-        for row in unitRows {
-            let units = row.cells.compactMap(OptionText.Unit.init(ofLatency:))
-            if units.count >= groups.count { return Array(units.suffix(groups.count)) }
-
-            let isLabeled = ["unit", "units"].contains(row.cells[0].lowercased())
-            if isLabeled && units.count == 1 {
-                return Array(repeating: units[0], count: groups.count)
-            }
+    /// Fills `unitMentions` from `head`, and returns the unit of each receiver's column.
+    private mutating func readUnits(in head: LatencyTable.Head) -> [OptionText.Unit?] {
+        // The name of a group, such as `us`, is not a unit.
+        let corner = header.cells.filter { indexByName[$0] == nil }
+        let inHeader = corner.compactMap { UnitMention(heading: $0, line: header.line) }
+        let inUnitRows = head.unitRows.compactMap(units(inUnitRow:))
+        let titles = (head.topRows + head.notes).filter {
+            $0.line != header.line && !isRowOfGroup($0)
         }
-        return Array(repeating: .milliseconds, count: groups.count)
+        unitMentions = inHeader + inUnitRows + titles.compactMap(\.unitAsTitle)
+
+        // A row may give each column a unit of its own: `unit,s,ms`.
+        let fullRow = inUnitRows.first { $0.isCertain && $0.names.count >= groups.count }
+        if inHeader.timeUnit == nil, let fullRow {
+            return fullRow.names.suffix(groups.count).map(OptionText.Unit.init(ofLatency:))
+        }
+        return Array(repeating: unitMentions.timeUnit, count: groups.count)
     }
 
-    /// Returns the first unit that a cell such as `Latency (s)` names; nil if there is none. The
-    /// name of a group, such as `us`, is not a unit.
-    private func unit(in topRows: [LatencyTableRow]) -> OptionText.Unit? {
-        for row in topRows {
-            for cell in row.cells where indexByName[cell] == nil {
-                if let unit = cell.latencyUnit { return unit }
-            }
-        }
-        return nil
+    /// Returns the units in a row such as `unit,s,s`. If the row lacks some, they count for all
+    /// columns, but only after a label: `,us,,` may name the region of the first column.
+    private func units(inUnitRow row: LatencyTableRow) -> UnitMention? {
+        guard !isRowOfGroup(row), let mention = UnitMention(rowOfUnits: row.cells, line: row.line)
+        else { return nil }
+        let isComplete = mention.names.count >= groups.count
+        return isComplete || row.cells[0].isNameCell ? mention : mention.doubtful
+    }
+
+    /// Returns true for a row such as `us,-,-`, which begins with one of the `groups`.
+    private func isRowOfGroup(_ row: LatencyTableRow) -> Bool {
+        groups.contains(row.cells[0])
     }
 
     // MARK: Rows
@@ -176,7 +183,7 @@ struct LatencyMatrix {
         indexByName[name] ?? indexByName[Substring(name.lowercased())]
     }
 
-    private mutating func addEntries(of senders: [Sender], units: [OptionText.Unit]) throws {
+    private mutating func addEntries(of senders: [Sender], units: [OptionText.Unit?]) throws {
         let isUpperTriangle = try isUpperTriangle(senders)
         for sender in senders {
             let firstReceiver = isUpperTriangle ? groups.count - sender.latencies.count : 0

@@ -19,6 +19,8 @@
 ///     fra,0.001,0.045         the body
 ///     iad,0.045,0.001
 ///
+/// The latencies take their unit from the header, or else from a unit row, or else from a title.
+///
 /// A *name* is a cell with text. A row's `leadingNames` are those before its first number or empty
 /// cell: `fra` and `iad` in `fra,iad,45`.
 struct LatencyTable {
@@ -30,13 +32,55 @@ struct LatencyTable {
         let line: Int
     }
 
+    /// The rows above the body.
+    struct Head {
+        var topRows: [LatencyTableRow] = []
+        var unitRows: [LatencyTableRow] = []
+        /// The rows that have no part in the table's shape, but may name a unit.
+        var notes: [LatencyTableRow]
+
+        /// Divides `rows`. The first is always a top row. A later row with one or two names and
+        /// then no values is a note: it may be a pair whose latency is empty, such as `fra,fra,`.
+        init(_ rows: ArraySlice<LatencyTableRow>, below titles: ArraySlice<LatencyTableRow>) {
+            notes = Array(titles)
+            topRows = Array(rows.prefix(1))
+            for row in rows.dropFirst() {
+                if row.hasOnlyUnits && row.cells.dropFirst().contains(where: { !$0.isEmptyCell }) {
+                    unitRows.append(row)
+                } else if row.hasOnlyUnits || row.hasNamesThenBlanks {
+                    notes.append(row)
+                } else {
+                    topRows.append(row)
+                }
+            }
+        }
+
+        /// Returns the units that `rows` have below a heading such as `unit`, as doubtful mentions.
+        func unitsInColumnOfUnits(of rows: some Sequence<LatencyTableRow>) -> [UnitMention] {
+            let columns = topRows.compactMap { $0.cells.firstIndex(where: UnitMention.isUnitLabel) }
+            guard let column = columns.last else { return [] }
+
+            var seenCells: Set<Substring> = []
+            return rows.compactMap { row in
+                guard let cell = row.cells.dropFirst(column).first, column > 0,
+                    seenCells.insert(cell).inserted, UnitMention.isUnitName(cell)
+                else { return nil }
+                return UnitMention(names: [cell], isCertain: false, line: row.line)
+            }
+        }
+    }
+
     /// The groups in the order of a matrix's header; empty for a list of pairs.
     private(set) var groups: [Substring] = []
     let entries: [Entry]
+    /// The units that the table names, whether or not they were applied to the `entries`.
+    let unitMentions: [UnitMention]
 
     /// Reads the table in `lines`, of which there is at least one.
     init(_ lines: [LatencyMapLine]) throws {
-        let rows = Self.movingPairsToFront(LatencyTableRow.rows(in: lines))
+        let allRows = LatencyTableRow.rows(in: lines)
+        let rows = Self.movingPairsToFront(allRows)
+        let droppedTitles = allRows.dropLast(rows.count)
 
         // The body begins with the first latency. If there is no latency at all, the second row
         // still shows the table's shape.
@@ -44,21 +88,19 @@ struct LatencyTable {
         guard let bodyStart = rows.firstIndex(where: \.hasLatency) ?? secondRow else {
             throw LatencyMapError.unrecognizedLine(line: lines[0].number)
         }
-        let topRows = Self.topRows(among: rows[..<bodyStart])
-        let unitRows = rows[..<bodyStart].dropFirst().filter(\.hasOnlyUnits)
+        let head = Head(rows[..<bodyStart], below: droppedTitles)
 
-        if let list = try Self.pairList(
-            in: rows, bodyStart: bodyStart, topRows: topRows, unitRows: unitRows)
-        {
+        if let list = try Self.pairList(in: rows, bodyStart: bodyStart, head: head) {
             entries = list.entries
+            unitMentions = list.unitMentions
             return
         }
 
         let nameColumnCount = Self.nameColumnCount(ofMatrixBody: rows[bodyStart...])
-        let matrix = try LatencyMatrix(
-            rows, topRows: topRows, unitRows: unitRows, nameColumnCount: nameColumnCount)
+        let matrix = try LatencyMatrix(rows, head: head, nameColumnCount: nameColumnCount)
         groups = matrix.groups
         entries = matrix.entries
+        unitMentions = matrix.unitMentions
     }
 
     /// Returns the number of columns with the names of senders: 1 for `fra,1,45`, and 2 for
@@ -68,14 +110,6 @@ struct LatencyTable {
         // latency, not a second name. If no row has a latency, the first row counts.
         let fewestNames = body.filter(\.hasLatency).map(\.leadingNames.count).min()
         return max(1, fewestNames ?? body[body.startIndex].leadingNames.count)
-    }
-
-    /// Returns the titles and headers among `rows`, the rows above the body. The first row always
-    /// counts. Any other row counts unless it is a unit row, or is like `fra,fra,`: a pair that is
-    /// above the body only because its latency is empty.
-    private static func topRows(among rows: ArraySlice<LatencyTableRow>) -> [LatencyTableRow] {
-        guard let first = rows.first else { return [] }
-        return [first] + rows.dropFirst().filter { !$0.hasOnlyUnits && !$0.hasNamesThenBlanks }
     }
 
     /// Reads `rows` as a list of pairs; nil if they are a matrix. `bodyStart` is the index of the
@@ -88,8 +122,7 @@ struct LatencyTable {
     ///     from,to,ms      city,code,fra,iad
     ///     fra,iad,45      Frankfurt,fra,1,45
     private static func pairList(
-        in rows: [LatencyTableRow], bodyStart: Int, topRows: [LatencyTableRow],
-        unitRows: [LatencyTableRow]
+        in rows: [LatencyTableRow], bodyStart: Int, head: Head
     ) throws -> LatencyPairList? {
         let names = rows[bodyStart].leadingNames
         guard names.count == 2 else { return nil }
@@ -97,14 +130,15 @@ struct LatencyTable {
         // If a list begins with a mistake such as `fra,iad,slow`, that row has no latency, and so
         // is above the body. Read the list from that row on, so that the mistake is reported.
         if let wrongPair = firstPairWithoutLatency(in: rows, before: bodyStart) {
-            let rowsAbove = topRows.filter { $0.line < rows[wrongPair].line }
-            return try LatencyPairList(rows[wrongPair...], topRows: rowsAbove, unitRows: unitRows)
+            var headAbove = head
+            headAbove.topRows.removeAll { $0.line >= rows[wrongPair].line }
+            return try LatencyPairList(rows[wrongPair...], head: headAbove)
         }
 
-        let topCells = Set(topRows.flatMap(\.cells).map { $0.lowercased() })
+        let topCells = Set(head.topRows.flatMap(\.cells).map { $0.lowercased() })
         let isMatrix = names.contains { topCells.contains($0.lowercased()) }
         if isMatrix { return nil }
-        return try LatencyPairList(rows[bodyStart...], topRows: topRows, unitRows: unitRows)
+        return try LatencyPairList(rows[bodyStart...], head: head)
     }
 
     /// Returns the index of the first row before `bodyStart` that has two groups, and text in place
@@ -161,14 +195,16 @@ struct LatencyTable {
 
             let otherColumns = row.cells.indices.filter { $0 != source && $0 != target }
             let order = [source, target] + otherColumns
-            return LatencyTableRow(cells: order.map { row.cells[$0] }, line: row.line)
+            return LatencyTableRow(
+                cells: order.map { row.cells[$0] }, line: row.line,
+                isSplitAtSpaces: row.isSplitAtSpaces)
         }
     }
 }
 
 extension LatencyTableRow {
     /// The columns with headings such as `from` and `to` in this row; nil unless it has both.
-    fileprivate var linkColumns: (source: Int, target: Int)? {
+    var linkColumns: (source: Int, target: Int)? {
         TableRow(fields: cells.map { String($0) }, line: line).linkColumns
     }
 }

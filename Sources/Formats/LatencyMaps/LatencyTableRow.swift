@@ -12,6 +12,16 @@ struct LatencyTableRow {
     let cells: [Substring]
     /// The number of the row's line, counted from 1; 0 for none, as in JSON.
     let line: Int
+    /// True if the cells are the words of a line without a separator.
+    var isSplitAtSpaces = false
+
+    /// The unit that the row names as a title or a note; nil if there is none.
+    var unitAsTitle: UnitMention? { UnitMention(title: cells, line: line) }
+
+    /// True for a line without separators that ends in `in` and a unit: `Latency in s`.
+    var isSentenceWithUnit: Bool {
+        isSplitAtSpaces && cells.dropLast().last == "in" && unitAsTitle != nil
+    }
 
     /// The names at the start of the row, up to the first cell of another kind.
     var leadingNames: ArraySlice<Substring> { cells.prefix(while: \.isNameCell) }
@@ -29,7 +39,8 @@ struct LatencyTableRow {
         return (1...2).contains(names.count) && !rest.isEmpty && rest.allSatisfy(\.isEmptyCell)
     }
 
-    /// True if the row has a unit or no value in each cell after the first: `unit,ms,ms,%`.
+    /// True if the row has a unit or no value in each cell after the first: `unit,ms,ms,%`. They
+    /// may also be codes that look like units, as in `country,US,US`; `UnitMention` decides.
     var hasOnlyUnits: Bool {
         guard cells.count > 1 else { return false }
         return cells.dropFirst().allSatisfy { cell in
@@ -46,7 +57,7 @@ struct LatencyTableRow {
         removeBlankColumns(from: &grid)
 
         let rows = zip(lines, grid).map { line, cells in
-            LatencyTableRow(cells: cells, line: line.number)
+            LatencyTableRow(cells: cells, line: line.number, isSplitAtSpaces: line.separator == nil)
         }
         return rows.filter { row in !row.cells.allSatisfy(\.isEmptyCell) }
     }

@@ -33,7 +33,7 @@ extension Substring {
     /// True for NaN or infinity. In capitals, `NAN` and `INF` are airport codes.
     private var isFailedNumber: Bool { ["NaN", "nan", "Inf", "inf", "Infinity"].contains(self) }
 
-    /// The unit that the cell names; nil for none. The unit may be:
+    /// The unit that a heading names; nil for none. The unit may be:
     ///
     /// - The whole cell: `seconds`.
     /// - A word after a bracket or an underscore: `Latency (ms)`, `rtt_ms`.
@@ -60,14 +60,37 @@ extension Substring {
     }
 }
 
+extension UnitMention {
+    /// Reads the heading of the latencies; nil if it names no unit.
+    init?(heading: Substring, line: Int) {
+        if let unit = heading.latencyUnit {
+            self.init(names: [unit.rawValue[...]], isCertain: true, line: line)
+        } else if let mention = UnitMention(text: heading, line: line) {
+            self = mention
+        } else {
+            // The end of `mean-us` may be a unit, but not that of `east-us`.
+            let words = LatencyUnit.words(inHeading: String(heading.prefix(100)))
+            guard let last = words.last?[...], OptionText.Unit(ofLatency: last) != nil else {
+                return nil
+            }
+            self.init(names: [last], isCertain: false, line: line)
+        }
+    }
+}
+
+extension [UnitMention] {
+    /// The first unit that can be applied to a latency map, which has no lengths; nil for none.
+    var timeUnit: OptionText.Unit? {
+        lazy.compactMap(\.unitName).compactMap(OptionText.Unit.init(ofLatency:)).first
+    }
+}
+
 extension OptionText.Unit {
     /// Creates the unit of time that is written as `text`, such as `ms`, `(ms)` or `[ms]`. Returns
     /// nil for a unit longer than a second, because `min` in a table may mean a minimum.
     init?(ofLatency text: Substring) {
-        let isInBrackets =
-            (text.first == "(" && text.last == ")") || (text.first == "[" && text.last == "]")
-        let name = isInBrackets ? text.dropFirst().dropLast() : text
-        guard let unit = Self(name: name), unit.nanosecondCount <= Self.seconds.nanosecondCount
+        guard let unit = Self(name: text.withoutBrackets),
+            unit.nanosecondCount <= Self.seconds.nanosecondCount
         else { return nil }
         self = unit
     }

@@ -54,9 +54,8 @@ extension Scenario {
     /// The warnings about latencies in the topology's file or the latency map: those that are
     /// missing, or not used.
     package var latencyWarnings: [String] {
-        var warnings = LinkLatencyReader(overlay)?.warnings(in: network) ?? []
-        if let mapWarning = network.latencyMap?.warning { warnings.append(mapWarning) }
-        return warnings
+        let linkWarnings = LinkLatencyReader(overlay)?.warnings(in: network) ?? []
+        return linkWarnings + (network.latencyMap?.warnings ?? [])
     }
 
     /// The values of `--link-latency` that the topology's file allows.

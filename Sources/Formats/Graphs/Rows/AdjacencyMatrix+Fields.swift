@@ -16,6 +16,28 @@ extension AdjacencyMatrix {
         }
     }
 
+    /// Removes a row such as `unit,s,s` or `,s,s` below the header, and returns its units; nil if
+    /// there is no such row.
+    static func removeRowOfUnits(from rows: inout [TableRow]) -> UnitMention? {
+        for index in rows.indices.dropFirst().prefix(RowFileParser.maximumTitleRowCount + 1) {
+            let cells = rows[index].fields.map { $0[...] }
+            guard let label = cells.first, label.isEmpty || UnitMention.isUnitLabel(label),
+                let mention = UnitMention(rowOfUnits: cells, line: rows[index].line),
+                mention.names.allSatisfy(UnitMention.isUnitName)
+            else { continue }
+
+            // Below a title, `,us,s` may be the header of two nodes.
+            let namesNode = rows.contains { mention.names.contains($0[0][...]) }
+            guard !namesNode else { return nil }
+            rows.remove(at: index)
+
+            // `,us,,` may name the region of the first column.
+            let isComplete = mention.names.count >= rows.count - index
+            return isComplete || !label.isEmpty ? mention : mention.doubtful
+        }
+        return nil
+    }
+
     /// Returns true if the rows are bit strings of one length, each after an optional label, as in
     /// `a 010`, `b 101`, `c 010`. `margin` is the number of empty columns on the left.
     private static func areEntriesPacked(in rows: [TableRow], margin: Int) -> Bool {

@@ -37,6 +37,8 @@ struct AdjacencyMatrix {
     }
 
     private(set) var titleRows: [TableRow] = []
+    /// The units in the corner above the labels, and in a row such as `unit,s,s`.
+    private(set) var unitMentions: [UnitMention] = []
     /// The name of the node of each row; `0`, `1` and so on if the file has no names.
     private(set) var names: [String]
     /// The entries as text, n rows of n. The columns are in the order of the rows.
@@ -61,7 +63,8 @@ struct AdjacencyMatrix {
     init?(in rows: [TableRow]) {
         guard rows.count <= Self.rowLimit else { return nil }
         // For example, the two fields `a 010` become the four fields `a 0 1 0`.
-        let rows = Self.withOneEntryPerField(rows)
+        var rows = Self.withOneEntryPerField(rows)
+        let rowOfUnits = Self.removeRowOfUnits(from: &rows)
 
         var firstReading: AdjacencyMatrix?
         for titleCount in rows.indices.prefix(RowFileParser.maximumTitleRowCount + 1) {
@@ -72,6 +75,7 @@ struct AdjacencyMatrix {
                 else { continue }
 
                 matrix.titleRows = Array(titles)
+                if let rowOfUnits { matrix.unitMentions.append(rowOfUnits) }
                 if matrix.isUnambiguous {
                     self = matrix
                     return
@@ -115,6 +119,7 @@ struct AdjacencyMatrix {
         let hasCorner = layout.hasHeader && layout.hasLabels && top.fields.count > size
         let hasNumberInCorner = hasCorner && top[0].looksLikeNumber
         if hasNumberInCorner && !allowsNumberInCorner { return nil }
+        if hasCorner, let unit = UnitMention(text: top[0], line: top.line) { unitMentions = [unit] }
 
         // 5. Decide if the table could be an edge list too.
         isUnambiguous = hasConclusiveLabels || hasTypicalEntries

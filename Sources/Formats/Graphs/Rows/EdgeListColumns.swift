@@ -11,7 +11,6 @@ struct EdgeListColumns {
     static let headerSearchRowCount = 20
 
     private static let directionHeadings = ["type", "directed", "direction"]
-    private static let unitHeadings = ["unit", "units", "einheit"]
     /// The headings of a first column that only numbers the links.
     private static let linkNumberHeadings = [
         "id", "#", "no", "nr", "index", "edge", "link", "edge_id", "link_id",
@@ -40,7 +39,7 @@ struct EdgeListColumns {
             directionColumn = headings.firstIndex {
                 Self.directionHeadings.contains($0.lowercased())
             }
-            unitColumn = headings.firstIndex { Self.unitHeadings.contains($0.lowercased()) }
+            unitColumn = headings.firstIndex { UnitMention.isUnitLabel($0[...]) }
             header = rows[index]
             firstLinkRowIndex = index + 1
         } else {
@@ -66,6 +65,10 @@ struct EdgeListColumns {
         {
             header = rows[index]
             index += 1
+
+            // A row of units would pass for a header too.
+            let ends = rows[index - 1].nonEmptyIndices.prefix(2)
+            if Self.isRowOfUnits(rows[index], ends: Array(ends)) { break }
         }
         firstLinkRowIndex = index
     }
@@ -107,7 +110,40 @@ struct EdgeListColumns {
         return Set(sample.flatMap(\.nonEmptyIndices)).sorted()
     }
 
+    // MARK: Units
+
+    /// Returns true for a row such as `,,s`, `-,-,s` or `unit,,s`, which has units and no link.
+    func isRowOfUnits(_ row: TableRow) -> Bool {
+        Self.isRowOfUnits(row, ends: [source, target])
+    }
+
+    private static func isRowOfUnits(_ row: TableRow, ends: [Int]) -> Bool {
+        let names = ends.map { row[$0][...] }
+        // A header may have a second row that describes the columns: `name,name,s`.
+        let areDescriptions =
+            names.allSatisfy { isNodeHeading(String($0)) } && Set(names).count == 1
+        let areVacant = names.allSatisfy { $0.isEmptyCell || UnitMention.isUnitLabel($0) }
+        guard areDescriptions || areVacant, !row.fields.contains(where: \.looksLikeNumber) else {
+            return false
+        }
+        return row.fields.indices.contains {
+            !ends.contains($0) && unit(inColumn: $0, of: row) != nil
+        }
+    }
+
+    /// Returns the unit that a row of units has in `column`; nil if there is none.
+    static func unit(inColumn column: Int, of row: TableRow) -> UnitMention? {
+        let label = UnitMention.isUnitLabel(row[0][...]) ? row[0] : ""
+        return UnitMention(title: [label[...], row[column][...]], line: row.line)
+    }
+
     // MARK: Attributes
+
+    /// Returns the heading of `column`, or else its number, counted from 1.
+    func name(ofColumn column: Int) -> String {
+        let heading = header?[column] ?? ""
+        return heading.isEmpty ? "\(column + 1)" : heading
+    }
 
     /// Returns the fields of `row` other than its two nodes, named by their heading or else by
     /// their column number, counted from 1.
@@ -128,9 +164,7 @@ struct EdgeListColumns {
 
         var attributes: [NeighborList.Attribute] = []
         for column in 0..<dictionaryStart where column != source && column != target {
-            let heading = header?[column] ?? ""
-            let name = heading.isEmpty ? "\(column + 1)" : heading
-            attributes.append((name, valueWithUnit(at: column, in: row)))
+            attributes.append((name(ofColumn: column), valueWithUnit(at: column, in: row)))
         }
         attributes += ListScanner.attributes(in: dictionary)
         return attributes
@@ -160,7 +194,7 @@ struct EdgeListColumns {
         }
 
         // A unit without a column of its own follows its number: `a b 2000 km`.
-        let isNextUnit = !hasOwnHeading(column + 1, in: row) && LinkLatencyReader.isUnit(next)
+        let isNextUnit = !hasOwnHeading(column + 1, in: row) && LatencyUnit.isUnit(next)
         return isNextUnit ? "\(text) \(next)" : text
     }
 

@@ -2,17 +2,41 @@
 /// `source,target`, or the numbers of nodes and links, such as `4 3`.
 extension EdgeListParser {
     /// Removes the titles above the links. Then removes the header with all its repetitions or, in
-    /// a file without a header, a line with counts.
+    /// a file without a header, a line with counts. Notes the units that these rows name.
     mutating func removeRowsWithoutLinks(
         _ columns: EdgeListColumns
     ) throws(GraphFileError) {
         if let header = columns.header {
+            let titles = rows.prefix(columns.firstLinkRowIndex - 1)
+            for title in titles { builder.units.add(UnitMention(title: title)) }
+
             rows.removeFirst(columns.firstLinkRowIndex)
             rows.removeAll { $0.fields == header.fields }
+            removeRowsOfUnits(columns)
+            noteUnit(atEndOf: header)
         } else {
             try removeTitles(count: columns.firstLinkRowIndex)
             try removeCounts()
         }
+    }
+
+    private mutating func removeRowsOfUnits(_ columns: EdgeListColumns) {
+        let unitRows = rows.prefix(while: columns.isRowOfUnits)
+        for row in unitRows {
+            for column in row.nonEmptyIndices {
+                builder.units.add(
+                    EdgeListColumns.unit(inColumn: column, of: row),
+                    toColumn: columns.name(ofColumn: column))
+            }
+        }
+        rows.removeFirst(unitRows.count)
+    }
+
+    /// Notes the unit in `source target latency (s)`, where a space has split it from its heading.
+    private mutating func noteUnit(atEndOf header: TableRow) {
+        guard isSplitAtSpaces, let first = rows.first, header.fields.count > first.fields.count
+        else { return }
+        builder.units.add(UnitMention(title: header))
     }
 
     /// Removes the first `count` rows, each of which fills only one field.
@@ -29,7 +53,7 @@ extension EdgeListParser {
 
             // A row with only a node is half of a link.
             if nodes.contains(title) { throw missingNodeError(in: row) }
-            builder.warnings.append(.ignoredTitle(row))
+            builder.skipTitle(row)
         }
         rows.removeFirst(count)
     }

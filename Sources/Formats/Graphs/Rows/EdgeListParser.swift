@@ -78,7 +78,10 @@ struct EdgeListParser {
             }
 
             // A sheet may have notes beside its links, and a sum below them.
-            if names == ["", ""] || names == ["Total", ""] { continue }
+            if names == ["", ""] || names == ["Total", ""] {
+                builder.units.add(UnitMention(title: row)?.doubtful)
+                continue
+            }
 
             // `alignedWords` may have found fewer than two names.
             guard names.count > 1, !names.contains("") else { throw missingNodeError(in: row) }

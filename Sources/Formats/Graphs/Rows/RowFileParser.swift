@@ -370,7 +370,11 @@ struct RowFileParser {
     mutating func warn(about titles: [TableRow], above graph: NeighborListGraph) {
         for row in titles where !graph.matchesCounts(row) {
             let isCaption = row.fields.last?.hasSuffix(":") ?? false
-            if !isCaption { builder.warnings.append(.ignoredTitle(row)) }
+            if isCaption {
+                builder.units.add(UnitMention(title: row))
+            } else {
+                builder.skipTitle(row)
+            }
         }
     }
 }

@@ -23,6 +23,8 @@ struct StackedTables {
     private var nodeHeader: TableRow?
     /// The column of `nodeRows` with the names that the links use.
     private var nameColumn = 0
+    /// The units in the titles.
+    private var unitMentions: [UnitMention] = []
     private var warnings: [GraphFileError] = []
 
     /// Divides `rows`; nil if they are one table, perhaps below titles.
@@ -57,11 +59,31 @@ struct StackedTables {
             guessKindOfRows(body, columns: columns, linkedNames: linkedNames)
         }
         warnAboutUnlistedNodes(among: linkedNames)
+        findUnits(in: otherRows, linkedNames: linkedNames)
+    }
+
+    /// Notes the units in the first and last `rows` that are neither nodes nor links. They are
+    /// doubtful unless the rows are only a title, since they may be about the nodes.
+    private mutating func findUnits(in rows: [TableRow], linkedNames: Set<String>) {
+        if rows.count == 1, warnings == [.ignoredTitle(rows[0])],
+            let mention = UnitMention(title: rows[0]), mention.unitName != nil
+        {
+            unitMentions = [mention]
+            warnings = []
+            return
+        }
+
+        let limit = RowFileParser.maximumTitleRowCount
+        let titles = (rows.prefix(limit) + rows.suffix(limit)).filter { row in
+            row != nodeHeader && !Self.isName(row[nameColumn], in: linkedNames)
+        }
+        unitMentions = titles.compactMap { UnitMention(title: $0)?.doubtful }
     }
 
     /// Adds the nodes, with their labels and positions, and the warnings.
     func addNodes(to builder: inout GraphBuilder) throws(GraphFileError) {
         builder.warnings += warnings
+        for mention in unitMentions { builder.units.add(mention) }
         guard let nodeHeader else {
             // Without headings, two numbers after a name are its position, and words its label.
             try NodeSection.add(nodeRows, to: &builder)
@@ -138,9 +160,8 @@ struct StackedTables {
 
     /// Returns the names in the source and target columns, below any header.
     private static func linkedNames(in rows: [TableRow], columns: EdgeListColumns) -> Set<String> {
-        let ends = rows.dropFirst(columns.firstLinkRowIndex).flatMap {
-            [$0[columns.source], $0[columns.target]]
-        }
+        let links = rows.dropFirst(columns.firstLinkRowIndex).drop(while: columns.isRowOfUnits)
+        let ends = links.flatMap { [$0[columns.source], $0[columns.target]] }
         return Set(ends.filter(canBeName))
     }
 

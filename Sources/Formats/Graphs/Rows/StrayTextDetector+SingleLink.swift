@@ -114,7 +114,7 @@ extension StrayTextDetector {
         if dictionary.utf8.count(where: openingBrackets.contains) > 2 { return true }
 
         // Numbers and units, as in `a b 5 ms`, are attributes. Only the other columns are in doubt.
-        let textColumns = plainColumns.filter { Double($0) == nil && !LinkLatencyReader.isUnit($0) }
+        let textColumns = plainColumns.filter { Double($0) == nil && !LatencyUnit.isUnit($0) }
 
         // A column with nested brackets may hold a graph too.
         if textColumns.contains(where: hasNestedBrackets) { return true }

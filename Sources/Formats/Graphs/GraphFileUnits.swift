@@ -1,0 +1,51 @@
+import Engine
+
+/// The units that a graph file names apart from its numbers, for `--link-latency`.
+///
+/// A column of numbers takes its unit from its heading, or else from a row of units, or else from
+/// a title. A title cannot say which column it means, so it applies only to a file's sole column.
+struct GraphFileUnits {
+    /// The most mentions that are kept for the file, and for each column.
+    private static var maximumMentionCount: Int { 40 }
+
+    private var fileMentions: [UnitMention] = []
+    private var mentionsByColumn: [String: [UnitMention]] = [:]
+
+    /// Notes a unit for the whole file, unless `mention` is nil.
+    mutating func add(_ mention: UnitMention?) {
+        guard let mention, fileMentions.count < Self.maximumMentionCount else { return }
+        fileMentions.append(mention)
+    }
+
+    /// Notes a unit for the column called `name`, unless `mention` is nil.
+    mutating func add(_ mention: UnitMention?, toColumn name: String) {
+        guard let mention, mentionsByColumn[name, default: []].count < Self.maximumMentionCount
+        else { return }
+        mentionsByColumn[name, default: []].append(mention)
+    }
+
+    /// Sets the `unit` and the `unitWarning` of the `columns` of the file called `file`.
+    func apply(to columns: inout [GraphMetadata.LinkAttribute], file: String) {
+        for index in columns.indices {
+            let name = columns[index].name
+            let endsInUnit = LatencyUnit.microseconds(perUnitInHeading: name) != nil
+
+            var mentions = mentionsByColumn[name] ?? []
+            if !endsInUnit, let heading = UnitMention(text: name, line: 0) {
+                mentions.insert(heading, at: 0)
+            }
+            let hasOwnUnit = endsInUnit || mentions.unitName != nil
+            if columns.count == 1 {
+                mentions += fileMentions
+            } else if !hasOwnUnit {
+                mentions += fileMentions.map(\.doubtful)
+            }
+
+            columns[index].unit = mentions.unitName.map(String.init)
+            let scale = LinkLatencyReader.scale(of: columns[index]) ?? LatencyUnit.defaultScale
+            columns[index].unitWarning = mentions.warning(
+                about: columns[index].values.lazy.map { $0.text[...] }, defaultScale: scale,
+                file: file)
+        }
+    }
+}

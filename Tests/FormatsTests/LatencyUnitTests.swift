@@ -1,0 +1,144 @@
+import Engine
+import Testing
+
+@testable import Formats
+
+/// A unit in a latency map or a graph file is applied or gets a warning, and a code is no unit.
+@Suite struct LatencyUnitTests {
+    private static let matrix = "\na,0,2,3\nb,2,0,4\nc,3,4,0"
+    private static let pairs = "\na,b,2\nb,c,3\na,c,4"
+
+    /// The longest latency in milliseconds, and whether a warning says that a unit is not applied.
+    struct Reading: Equatable {
+        let longest: Int
+        var warns = false
+
+        static let seconds = Reading(longest: 4_000)
+        static let milliseconds = Reading(longest: 4)
+        static let warning = Reading(longest: 4, warns: true)
+    }
+
+    private static func readMap(_ text: String) throws -> Reading {
+        let map = try LatencyMapParser.parseMap(from: text, fileName: "t")
+        #expect(map.groups == ["a", "b", "c"])
+        #expect(map.warnings.allSatisfy { $0.contains("is not applied") }, "\(map.warnings)")
+        return Reading(longest: map.meanMilliseconds.upperBound, warns: !map.warnings.isEmpty)
+    }
+
+    private static func readGraph(_ text: String, column name: String) throws -> Reading {
+        let (graph, metadata) = try TopologyGraph.read(text, called: "t")
+        #expect(graph.names == ["a", "b", "c"])
+        let column = try #require(metadata.linkAttributes.first { $0.name == name })
+        let scale = LinkLatencyReader.scale(of: column) ?? LatencyUnit.defaultScale
+        let latencies = column.values.compactMap {
+            LinkLatencyReader.number(in: $0.text[...], scale: scale)?.milliseconds
+        }
+        return Reading(longest: latencies.max() ?? 0, warns: column.unitWarning != nil)
+    }
+
+    static let titles: [(String, Reading)] = [
+        ("Latency in seconds", .seconds), ("Latency in s", .seconds),
+        ("Latency (s)", .seconds), ("Seconds", .seconds), ("Unit,s", .seconds),
+        ("RTT between sites, s", .seconds), ("Latency in ms", .milliseconds),
+        ("Latency of US sites", .milliseconds), ("The second run", .milliseconds),
+        ("Measured link(s)", .milliseconds), ("Latency (US)", .warning),
+        ("Latency in NS", .warning), ("Latency in us-east", .warning),
+        ("Latency in minutes", .warning), ("Averaged over ten seconds", .warning),
+        ("# latency in seconds", .warning), ("# measured for 60 seconds", .milliseconds),
+    ]
+
+    @Test(arguments: titles)
+    func aTitleMeansTheSameAboveEveryTable(title: String, expected: Reading) throws {
+        let matrix = title + "\n,a,b,c" + Self.matrix
+        let pairs = title + "\nfrom,to,latency" + Self.pairs
+        #expect(try Self.readMap(matrix) == expected)
+        #expect(try Self.readMap(pairs) == expected)
+        #expect(try Self.readMap(title + "\nlatency,to,from\n2,b,a\n3,c,b\n4,c,a") == expected)
+        #expect(try Self.readGraph(matrix, column: "weight") == expected)
+        #expect(try Self.readGraph(pairs, column: "latency") == expected)
+    }
+
+    static let rowsBelowHeader: [(String, Reading)] = [
+        ("country,US,US,US", .milliseconds), ("state,MS,NS,MS", .milliseconds),
+        ("size,S,S,S", .milliseconds), ("country,US,DE,US", .milliseconds),
+        ("country,us,us,us", .warning), (",US,US,US", .warning), ("unit,s,s", .seconds),
+        ("unit,s,,s", .seconds), ("Unit:,S,S,S", .seconds), (",s,s,s", .seconds),
+        ("latency,s,s,s", .seconds), ("mean,(s),(s),(s)", .seconds), ("unit,s,ms", .warning),
+        (",us,,", .warning), ("unit,min,min,min", .warning), ("unit,Sekunden", .warning),
+    ]
+
+    @Test(arguments: rowsBelowHeader)
+    func aRowBelowTheHeaderOfAMatrixHasUnitsOrCodes(row: String, expected: Reading) throws {
+        let text = "site,a,b,c\n" + row + Self.matrix
+        #expect(try Self.readMap(text) == expected)
+        #expect(try Self.readGraph(text, column: "weight") == expected)
+    }
+
+    static let headsOfPairs: [(String, Reading)] = [
+        ("from,to,latency\n,,s", .seconds), ("from,to,latency\nunit,,s", .seconds),
+        ("from,to,latency\n-,-,[s]", .seconds), ("left,right,latency\n,,s", .seconds),
+        ("from,to,latency\n,,US", .warning), ("from,to,latency\n,,min", .warning),
+        ("from,to,latency\nunit,,Sekunden", .warning),
+        ("Latency in ms\nfrom,to,latency\n,,s", Reading(longest: 4_000, warns: true)),
+    ]
+
+    @Test(arguments: headsOfPairs)
+    func aRowOfUnitsMeansTheSameInAMapAndInAnEdgeList(head: String, expected: Reading) throws {
+        #expect(try Self.readMap(head + Self.pairs) == expected)
+        #expect(try Self.readGraph(head + Self.pairs, column: "latency") == expected)
+    }
+
+    @Test(arguments: ["latency in s", "latency/s", "latency (s) one way", "meanSeconds"])
+    func aHeadingMeansTheSameInAMapAndInAGraph(heading: String) throws {
+        let pairs = "from,to," + heading + Self.pairs
+        let matrix = heading + ",a,b,c" + Self.matrix
+        #expect(try Self.readMap(pairs) == .seconds)
+        #expect(try Self.readMap(matrix) == .seconds)
+        #expect(try Self.readGraph(pairs, column: heading) == .seconds)
+        #expect(try Self.readGraph(matrix, column: "weight") == .seconds)
+    }
+
+    static let otherMaps: [(String, Reading)] = [
+        ("Latency in s\nx a b c\na 0 2 3\nb 2 0 4\nc 3 4 0", .seconds),
+        ("from to latency (s)\na b 2\nb c 3\na c 4", .seconds),
+        ("Latency of US sites\na b 2\nb c 3\na c 4", .milliseconds),
+        ("from,to,latency\ncountry,US,US\(pairs)", .milliseconds),
+        ("from,to,latency\nunit,s\(pairs)", .seconds), ("from,to,ms\n,,s\(pairs)", .warning),
+        (",a,b,c\(matrix)\nAll in seconds", .warning),
+        ("from,to,latency\(pairs)\nAll in seconds", .warning),
+        ("from,to,latency,country\na,b,2,US\nb,c,3,DE\na,c,4,US", .milliseconds),
+        ("from,to,latency,size\na,b,2,s\nb,c,3,l\na,c,4,s", .warning),
+        ("a,b,2,S\nb,c,3,S\na,c,4,S", .seconds), ("a,b,2,US\nb,c,3,US\na,c,4,US", .warning),
+        ("a,b,2,min\nb,c,3,min\na,c,4,min", .warning),
+        ("site,unit,a,b,c\na,s,0,2,3\nb,s,2,0,4\nc,s,3,4,0", .warning),
+        (#"{"meta":{"unit":"s"},"data":{"a":{"b":2,"c":4},"b":{"c":3}}}"#, .warning),
+        (#"{"rtt_us":{"a":{"b":2,"c":4},"b":{"c":3}}}"#, .warning),
+    ]
+
+    @Test(arguments: otherMaps)
+    func aMapMayNameItsUnitInOtherPlaces(text: String, expected: Reading) throws {
+        #expect(try Self.readMap(text) == expected)
+    }
+
+    static let otherGraphs: [(String, Reading)] = [
+        ("source target d (s)\na b 2\nb c 4", .seconds),
+        ("Latency in s\nsource target d\na b 2\nb c 4", .seconds),
+        ("left,right,d,loss\n,,s,%\na,b,2,1\nb,c,4,1", .seconds),
+        ("d,source,target\ns,,\n2,a,b\n4,b,c", .seconds),
+        ("source,target,d,timeout\n,,ms,s\na,b,2,1\nb,c,4,1", .milliseconds),
+        ("Times in seconds\nsource,target,d,timeout\na,b,2,1\nb,c,4,1", .warning),
+        ("source,target,d,loss,unit\na,b,2,1,s\nb,c,4,1,s", .warning),
+        ("graph { a -- b -- c [d=4, unit=s] }", .warning),
+    ]
+
+    @Test(arguments: otherGraphs)
+    func aGraphMayNameItsUnitInOtherPlaces(text: String, expected: Reading) throws {
+        #expect(try Self.readGraph(text, column: "d") == expected)
+    }
+
+    @Test(arguments: [("a b 0.2", true), ("a b 0", false), ("a b 0.6", false)])
+    func aMapWhoseLatenciesAllRoundToZeroGetsAWarning(text: String, warns: Bool) throws {
+        let map = try LatencyMapParser.parseMap(from: text, fileName: "t")
+        #expect(map.warnings.contains { $0.contains("rounds to 0 ms") } == warns)
+    }
+}
