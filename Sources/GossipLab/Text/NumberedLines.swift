@@ -50,10 +50,7 @@ struct NumberedLines: ~Copyable {
             throw Self.unreadable(path, error)
         }
 
-        if let line, line.end == .tooLong {
-            let mebibytes = line.bytes.count >> 20
-            throw failure("it has more than \(mebibytes) MiB", advice: Self.wrongFileAdvice)
-        }
+        if let line, line.end == .tooLong { throw tooLong(line.bytes.count) }
         return line
     }
 
@@ -67,12 +64,19 @@ struct NumberedLines: ~Copyable {
 
         var bytes = line.bytes
         var end = line.end
-        while bytes.count < LineReader.maxObjectLength, let more = try next() {
+        while let more = try next(maxLength: LineReader.maxObjectLength - bytes.count) {
+            guard bytes.count + more.bytes.count < LineReader.maxObjectLength else {
+                throw tooLong(LineReader.maxObjectLength)
+            }
             bytes.append(UInt8(ascii: "\n"))
             bytes += more.bytes
             end = more.end
         }
         return LineReader.Line(bytes: bytes, end: end)
+    }
+
+    private func tooLong(_ byteCount: Int) -> InputFailure {
+        failure("it has more than \(byteCount >> 20) MiB", advice: Self.wrongFileAdvice)
     }
 
     private static func unreadable(_ path: String, _ failure: SystemFailure) -> InputFailure {
