@@ -39,9 +39,9 @@ import Testing
     static let titles: [(String, Reading)] = [
         ("Latency in seconds", .seconds), ("Latency in s", .seconds),
         ("Latency (s)", .seconds), ("Seconds", .seconds), ("Unit,s", .seconds),
-        ("RTT between sites, s", .seconds), ("Latency in ms", .milliseconds),
+        ("Round-trip times in seconds", .seconds), ("Latency in ms", .milliseconds),
         ("Latency of US sites", .milliseconds), ("The second run", .milliseconds),
-        ("Measured link(s)", .milliseconds), ("Latency (US)", .warning),
+        ("Measured link(s)", .milliseconds), ("Backbone in us", .warning),
         ("Latency in NS", .warning), ("Latency in us-east", .warning),
         ("Latency in minutes", .warning), ("Averaged over ten seconds", .warning),
         ("# latency in seconds", .warning), ("# measured for 60 seconds", .milliseconds),
@@ -56,6 +56,22 @@ import Testing
         #expect(try Self.readMap(title + "\nlatency,to,from\n2,b,a\n3,c,b\n4,c,a") == expected)
         #expect(try Self.readGraph(matrix, column: "weight") == expected)
         #expect(try Self.readGraph(pairs, column: "latency") == expected)
+    }
+
+    @Test(arguments: [
+        "Probe interval in seconds: 5", "Test duration (s)", "Cable lengths in km", "Latency (US)",
+        "RTT between sites, s",
+    ])
+    func aTitleWithAnotherSubjectIsNotAppliedToLinks(title: String) throws {
+        let pairs = title + "\nfrom,to,latency" + Self.pairs
+        #expect(try Self.readMap(pairs) == .warning)
+        #expect(try Self.readGraph(pairs, column: "latency") == .warning)
+    }
+
+    @Test func theTitleOfAMatrixOfLatenciesIsItsHeading() throws {
+        #expect(try Self.readMap("Our regions (s)\n,a,b,c" + Self.matrix) == .seconds)
+        let microseconds = "LATENCY (US)\n,a,b,c\na,0,2000,3000\nb,2000,0,4000\nc,3000,4000,0"
+        #expect(try Self.readMap(microseconds) == .milliseconds)
     }
 
     static let rowsBelowHeader: [(String, Reading)] = [
@@ -129,6 +145,8 @@ import Testing
         ("Times in seconds\nsource,target,d,timeout\na,b,2,1\nb,c,4,1", .warning),
         ("source,target,d,loss,unit\na,b,2,1,s\nb,c,4,1,s", .warning),
         ("graph { a -- b -- c [d=4, unit=s] }", .warning),
+        ("graph {\n  // latency in seconds\n  a -- b -- c [d=4] }", .warning),
+        ("graph { label=\"latency in seconds\"; a -- b -- c [d=4] }", .warning),
     ]
 
     @Test(arguments: otherGraphs)

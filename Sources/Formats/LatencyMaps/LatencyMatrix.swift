@@ -131,7 +131,7 @@ struct LatencyMatrix {
         let titles = (head.topRows + head.notes).filter {
             $0.line != header.line && !isRowOfGroup($0)
         }
-        unitMentions = inHeader + inUnitRows + titles.compactMap(\.unitAsTitle)
+        unitMentions = inHeader + inUnitRows + titles.compactMap(unit(inTitle:))
 
         // A row may give each column a unit of its own: `unit,s,ms`.
         let fullRow = inUnitRows.first { $0.isCertain && $0.names.count >= groups.count }
@@ -139,6 +139,20 @@ struct LatencyMatrix {
             return fullRow.names.suffix(groups.count).map(OptionText.Unit.init(ofLatency:))
         }
         return Array(repeating: unitMentions.timeUnit, count: groups.count)
+    }
+
+    /// Returns the unit in a title. Above a matrix, the title is also the heading of all latencies,
+    /// so it may have any subject: `Our regions (s)`.
+    private func unit(inTitle row: LatencyTableRow) -> UnitMention? {
+        guard let mention = UnitMention(inCells: row.cells, line: row.line) else { return nil }
+
+        let namesUnitAsHeading = row.cells.contains { $0.latencyUnit != nil }
+        // `(US)` is microseconds, as in a heading. If it meant the country, the map gets the
+        // warning that all latencies round to 0.
+        guard namesUnitAsHeading, mention.isCertain || mention.names == ["US"] else {
+            return row.unitAsTitle
+        }
+        return UnitMention(names: mention.names, isCertain: true, line: row.line)
     }
 
     /// Returns the units in a row such as `unit,s,s`. If the row lacks some, they count for all

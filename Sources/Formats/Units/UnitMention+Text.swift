@@ -47,9 +47,21 @@ extension UnitMention {
         return mentions
     }
 
+    /// Returns the comment in `line`, or else the `label=` of a whole graph in DOT.
     private static func comment(in line: ArraySlice<UInt8>) -> String? {
-        let isWholeLine = line.starts(with: "%".utf8) || line.starts(with: "//".utf8)
-        let start = isWholeLine ? line.startIndex : line.firstIndex(of: UInt8(ascii: "#"))
+        var start = line.starts(with: "%".utf8) ? line.startIndex : nil
+        var isInAttributes = false
+        for index in line.indices where start == nil {
+            switch line[index].ascii {
+            case "#": start = index
+            case "[": isInAttributes = true
+            case "/" where line[index...].starts(with: "//".utf8): start = index
+            case "/" where line[index...].starts(with: "/*".utf8): start = index
+            case "l" where !isInAttributes && line[index...].starts(with: "label=".utf8):
+                start = index
+            default: break
+            }
+        }
         return start.map { String(decoding: line[$0...].prefix(searchedLength), as: UTF8.self) }
     }
 

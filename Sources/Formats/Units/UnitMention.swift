@@ -18,6 +18,12 @@ struct UnitMention {
     /// The words that announce a unit: `in s`, `unit: s` or `latency / s`.
     static let announcements = unitLabels.union(latencyWords).union(["in", "time", "times"])
 
+    /// The words with which a title says no more than that the table has latencies.
+    private static let wordsOfPlainTitles = announcements.union([
+        "round", "one", "way", "link", "mean", "median", "average", "all", "values", "are",
+        "from", "to",
+    ])
+
     /// The units as the file spells them, without brackets. There is at least one.
     let names: [Substring]
     let isCertain: Bool
@@ -90,7 +96,21 @@ extension UnitMention {
     }
 
     /// Reads a title or a note, which may have been split into cells; nil if it names no unit.
+    ///
+    /// The unit of `Probe interval in seconds` is not that of the latencies. So the mention is
+    /// certain only if the title has no other subject, as in `Round-trip times in seconds`.
     init?(title cells: [Substring], line: Int) {
+        guard let mention = UnitMention(inCells: cells, line: line) else { return nil }
+
+        let words = cells.flatMap { $0.split { !$0.isLetter && !$0.isNumber } }
+        let hasOtherSubject = words.contains { word in
+            !mention.names.contains(word) && !Self.wordsOfPlainTitles.contains(word.lowercased())
+        }
+        self = hasOtherSubject ? mention.doubtful : mention
+    }
+
+    /// Reads the unit that `cells` name, whatever it is for; nil if they name none.
+    init?(inCells cells: [Substring], line: Int) {
         let asRow = UnitMention(rowOfUnits: cells, line: line)
         let asText = UnitMention(text: cells.joined(separator: " "), line: line)
         let readings = [asRow, asText].compactMap(\.self)
@@ -128,9 +148,11 @@ extension [UnitMention] {
             guard let unused else { continue }
             let place = mention.line > 0 ? "\(file):\(mention.line)" : file
             let name = String(unused.unicodeScalars.prefix(40)).terminalEscaped
-            return "\(place): '\(name)' is not applied as a unit: "
-                + "latencies are in milliseconds unless their heading has a unit, as in "
-                + "'latency_s', or each number has one, as in '0.2s'"
+            let isDefault = scalesInUse.allSatisfy { $0 == LatencyUnit.defaultScale }
+            let outcome = isDefault ? "are read in milliseconds" : "have another unit"
+            return "\(place): '\(name)' is not applied as a unit, and the latencies \(outcome): "
+                + "to choose their unit, put it in their heading, as in 'latency_s', or after each "
+                + "number, as in '0.2s'"
         }
         return nil
     }

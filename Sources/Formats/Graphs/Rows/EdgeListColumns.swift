@@ -134,7 +134,7 @@ struct EdgeListColumns {
     /// Returns the unit that a row of units has in `column`; nil if there is none.
     static func unit(inColumn column: Int, of row: TableRow) -> UnitMention? {
         let label = UnitMention.isUnitLabel(row[0][...]) ? row[0] : ""
-        return UnitMention(title: [label[...], row[column][...]], line: row.line)
+        return UnitMention(inCells: [label[...], row[column][...]], line: row.line)
     }
 
     // MARK: Attributes

@@ -36,7 +36,7 @@ extension EdgeListParser {
     private mutating func noteUnit(atEndOf header: TableRow) {
         guard isSplitAtSpaces, let first = rows.first, header.fields.count > first.fields.count
         else { return }
-        builder.units.add(UnitMention(title: header))
+        builder.units.add(UnitMention(inCells: header.fields.map { $0[...] }, line: header.line))
     }
 
     /// Removes the first `count` rows, each of which fills only one field.
