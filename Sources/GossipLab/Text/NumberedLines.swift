@@ -80,7 +80,8 @@ struct NumberedLines: ~Copyable {
     }
 
     private static func unreadable(_ path: String, _ failure: SystemFailure) -> InputFailure {
-        InputFailure("'\(path)' cannot be read: \(failure): \(wrongFileAdvice).")
+        if failure.isStandardOutput { return InputFailure("'\(path)': \(failure).") }
+        return InputFailure("'\(path)' cannot be read: \(failure): \(wrongFileAdvice).")
     }
 
     // MARK: Errors about a line

@@ -15,7 +15,7 @@ package enum InputFiles {
     static func add(_ descriptor: FileDescriptor, path: String) throws(SystemFailure) {
         guard let status = try? descriptor.stat(), status.type == .regular else { return }
         guard status.identity != FileIdentity.standardOutput else {
-            throw SystemFailure("it and standard output are the same file: name another")
+            throw SystemFailure.inputIsStandardOutput
         }
         paths.withLock { $0[status.identity] = path == "-" ? "/dev/stdin" : path }
     }

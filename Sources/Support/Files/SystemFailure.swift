@@ -11,6 +11,16 @@ package struct SystemFailure: Error, CustomStringConvertible {
     package private(set) var isMissing = false
     /// True if another program removed or changed the file while we were writing it.
     package private(set) var isExternalChange = false
+    /// True if nothing is wrong with the file, but standard output has been sent to it.
+    package private(set) var isStandardOutput = false
+
+    /// The refusal to read a file that the program would change while reading it.
+    static var inputIsStandardOutput: SystemFailure {
+        var failure = SystemFailure(
+            "it and standard output are the same file, so send the output to another")
+        failure.isStandardOutput = true
+        return failure
+    }
 
     package init(_ description: String) {
         self.description = description
