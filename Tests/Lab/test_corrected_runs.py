@@ -75,7 +75,7 @@ def test_a_session_of_this_version_must_fit_its_digest(opener):
 
 def test_a_session_of_a_later_version_opens_too():
     (notice,) = notices([*OPENERS[1], store("session", "99.0.0", differs=True)])
-    assert "corrected by version 99.0.0" in notice
+    assert "between this version and 99.0.0" in notice
 
 
 def test_each_run_of_a_series_is_compared():
@@ -110,7 +110,7 @@ def test_a_trace_is_explained_from_its_own_events(is_piped):
 @pytest.mark.parametrize("name", ["report.json", "session.json", "trace.ndjson", "sweep.ndjson"])
 def test_replay_names_the_version_and_advises_no_overwriting(name):
     shutil.copy(STORED / "0.13.0/corrected" / name, ".")
-    error = refusal("replay", name, says=["version 0.13.0 repeats it exactly"])
+    error = refusal("replay", name, says=["replay it with version 0.13.0"])
     assert "--output" not in error
 
 
@@ -133,6 +133,23 @@ def test_a_finished_run_keeps_its_verdict_with_todays_figures():
     stored, today = json.loads(path.read_text()), json.loads(ended.stdout)
     assert today["valid?"] is True and today["scenario"] == stored["scenario"]
     assert [each["do"] for each in today["commands"]] == [each["do"] for each in stored["commands"]]
+
+
+def test_a_race_says_that_a_stored_contender_differs():
+    race = [LABORATORY, "race", "heap", *SMALL, "--runs", "1"]
+    assert notices([*race, store("report", "0.14.0")]) == []
+    (notice,) = notices([*race, store("report", "0.14.0", differs=True)])
+    assert "'stored': the simulation was corrected after version 0.14.0" in notice
+
+
+def test_a_printed_line_opens_although_its_message_is_no_longer_sent():
+    # Version 0.14.0 sent 719 messages in this run.
+    line = (
+        "run --preset default-node --node-count 5 --rate 50 --time-limit 8 --seed 42 "
+        "--do 'loss 0.3 n0|*@1 heal@5 drop message 718@6'")
+    (notice,) = notices([LABORATORY, *shlex.split(line)])
+    assert "there is no message 718" in notice
+    refusal(*shlex.split(line.replace("@6", "@6s")), says=["there is no message 718"])
 
 
 def test_a_line_of_an_earlier_version_may_name_a_message_that_has_changed():

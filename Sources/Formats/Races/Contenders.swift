@@ -27,7 +27,7 @@ package struct Contenders: Hashable, Sendable {
     /// A note that the commands in a contender's file, such as `kill n3` in a stored session, are
     /// ignored; nil if there are none.
     package let ignoredCommandsNote: String?
-    /// The warnings about options without an effect, and about ambiguous values.
+    /// The warnings about options without an effect, ambiguous values and corrected runs.
     package let warnings: [String]
     /// The challenge that was named for all contenders, as with `--challenge 3b`; nil for none.
     package let challenge: BroadcastChallenge?
@@ -63,7 +63,8 @@ package struct Contenders: Hashable, Sendable {
         let ownWarnings = zip(contenders, scenarios).flatMap { contender, scenario in
             contender.ownSettings.warnings(in: [scenario], hasCommands: hasCommands)
         }
-        warnings = commonWarnings + Set(ownWarnings).sorted()
+        let changeWarnings = contenders.compactMap(\.changeWarning)
+        warnings = commonWarnings + Set(ownWarnings + changeWarnings).sorted()
 
         let words = arguments.contenders
         try Self.checkFairness(of: scenarios, called: words)

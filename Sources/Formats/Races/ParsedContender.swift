@@ -23,6 +23,8 @@ struct ParsedContender {
     /// The number of commands, such as `kill n3`, in a file with a stored session; otherwise 0. A
     /// race ignores them.
     private(set) var commandCount = 0
+    /// The notice if the file has a run of another release, which may differ today; otherwise nil.
+    private(set) var changeWarning: String?
 
     /// Returns the contender that `word` stands for. Throws a `ValidationError` if there is none.
     static func read(_ word: String, common: [RaceArguments.Option], base: Scenario) throws
@@ -81,6 +83,10 @@ struct ParsedContender {
             let json = try Self.json(inFileAt: word)
             commandCount = json.list(at: "commands").count
             scenario = try Self.scenario(in: json, common: common)
+
+            // A race needs only the scenario, so a session that cannot be read is no error.
+            let stored = try? Session(fileAt: word).checkedByRunning()
+            changeWarning = stored?.changeWarning.map { "'\(word)': \($0)" }
         }
     }
 

@@ -13,6 +13,37 @@ extension Session {
     /// The simulated time between two checks of whether the message has been sent.
     private static let searchStep = TimeSpan.milliseconds(100)
 
+    /// Returns the session of `line` after `checkMessageCommands`.
+    ///
+    /// A correction may have changed the numbers of the messages since an earlier release printed
+    /// the line, which must still open. Printed lines seldom name their release, but their times
+    /// have no unit. For such a line with further faults, a failed check is only a warning.
+    func checkingMessageCommands(of line: SessionLine) throws -> Session {
+        let isOfOtherRelease = changeWarning != nil
+        if isOfOtherRelease { return self }
+
+        do {
+            try checkMessageCommands()
+            return self
+        } catch {
+            let hasPrintedTimes = line.timedCommands.allSatisfy {
+                $0.time?.text.contains(where: \.isLetter) == false
+            }
+            let messageCommandCount = entries.count {
+                if case .message = $0.liveCommand { true } else { false }
+            }
+            let losesMessages = plannedRun.successiveScenarios.contains { $0.network.loss > 0 }
+            let hasFurtherFaults = plannedRun.hasFaults || losesMessages || messageCommandCount > 1
+            guard hasPrintedTimes, hasFurtherFaults else { throw error }
+
+            var session = self
+            session.changeWarning =
+                "\(error); if an earlier version printed this line, the simulation was corrected "
+                + "since, so details may differ"
+            return session
+        }
+    }
+
     /// Throws a `ValidationError` if a command names the number of a message that is no longer
     /// in flight, or is not sent in time. Only a run can tell, so this simulates the session.
     func checkMessageCommands() throws {

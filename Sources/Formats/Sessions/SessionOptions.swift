@@ -141,12 +141,10 @@ extension GivenSettings {
         checksMessages: Bool = true
     ) throws -> Session {
         do {
-            let session = try SessionLine(commands).sessionChoosingModels(
+            let line = try SessionLine(commands)
+            let session = try line.sessionChoosingModels(
                 in: scenario, given: self, mayGuessRelease: mayGuessRelease)
-            // A correction since the line's release may have changed the numbers of its messages.
-            let isOfThisRelease = session.changeWarning == nil
-            if checksMessages && isOfThisRelease { try session.checkMessageCommands() }
-            return session
+            return checksMessages ? try session.checkingMessageCommands(of: line) : session
         } catch {
             throw ValidationError("'--do': \(error)")
         }

@@ -75,7 +75,8 @@ extension Provenance {
         if scenario.protocolFile != nil { return protocolFileMismatchCause }
 
         guard release != .current else { return nil }
-        return MismatchCause(reason: release.mismatchNotice, advice: originalVersionAdvice)
+        return MismatchCause(
+            reason: release.mismatchNotice, advice: "replay it with version \(version)")
     }
 
     /// The engine as the cause of a difference; nil if it gives the same events as today's.

@@ -9,8 +9,8 @@ import Maelstrom
 ///
 /// - `verify` runs the scenario again, and compares every line. `gossip-lab explain` prefers this,
 ///   because it then trusts no edited line, and need not rebuild the nodes' state from text.
-/// - `read` takes the lines as they are. It is for a trace that may not be repeatable, such as a trace
-///   from a protocol file, or from another version.
+/// - `read` takes the lines as they are. It is for a trace that may not be repeatable: one from a
+///   protocol file, or from another version.
 ///
 /// The file is read during the run, so it may be a pipe and have any length.
 struct TraceFile: ~Copyable {

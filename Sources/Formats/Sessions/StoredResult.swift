@@ -4,7 +4,7 @@ package import JSON
 /// The result of a run as another release stored it, which today's simulation may not reproduce.
 ///
 /// Any release may correct the simulation, so no list says which runs have changed. A stored run
-/// is made again and compared. If it differs, or if nothing can be compared, it opens with a notice.
+/// is made again and compared. If it differs, or nothing can be compared, it opens with a notice.
 package struct StoredResult: Equatable {
     /// The events after which `noticeAfterRunning` gives up, so that opening a file stays quick.
     private static let maxCheckedEvents = 500_000
@@ -96,7 +96,9 @@ extension ReleaseNumber {
     /// The notice for a run that cannot be compared with today's.
     package var uncheckedNotice: String { "the simulation may have been \(correctionClause)" }
 
+    /// The words that both notices share, from `corrected` on.
     package var correctionClause: String {
-        "corrected \(self < .current ? "after" : "by") version \(self), so details may differ"
+        let time = self < .current ? "after version \(self)" : "between this version and \(self)"
+        return "corrected \(time), so details may differ"
     }
 }
