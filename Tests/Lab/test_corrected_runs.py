@@ -135,8 +135,11 @@ def test_a_finished_run_keeps_its_verdict_with_todays_figures():
     assert [each["do"] for each in today["commands"]] == [each["do"] for each in stored["commands"]]
 
 
-def test_a_race_says_that_a_stored_contender_differs():
-    race = [LABORATORY, "race", "heap", *SMALL, "--runs", "1"]
+@pytest.mark.parametrize(
+    "program, options", [(LABORATORY, ["--runs", "1"]), (DASHBOARD, ["--print", "80x24"])],
+    ids=["laboratory", "dashboard"])
+def test_a_race_says_that_a_stored_contender_differs(program, options):
+    race = [program, "race", "heap", *SMALL, *options]
     assert notices([*race, store("report", "0.14.0")]) == []
     (notice,) = notices([*race, store("report", "0.14.0", differs=True)])
     assert "'stored': the simulation was corrected after version 0.14.0" in notice

@@ -63,10 +63,11 @@ struct WatchRaceCommand: FirstWordCommand {
         // For large clusters, a debug build may replace itself here with an optimized build.
         UnoptimizedBuild.relaunchOptimized(ifLarge: scenarios)
         let names = Race.names(of: scenarios, given: contenders.names)
-        let topologyRemark = unusedTopologyRemark(about: contenders)
+        let notes = [unusedTopologyRemark(about: contenders), contenders.ignoredCommandsNote]
+        let remarks = notes.compactMap(\.self) + contenders.warnings
 
         if try output.printIfRequested(race: scenarios, names: names, configuration) {
-            if let topologyRemark { StandardError.writeLine("gossip-tui: \(topologyRemark)") }
+            for remark in remarks { StandardError.writeLine("gossip-tui: \(remark)") }
             return
         }
 
@@ -77,9 +78,6 @@ struct WatchRaceCommand: FirstWordCommand {
                 with: .run(.race(scenarios, names: names)), speed: configuration.speed)
             model.state.run.views.open(configuration.view ?? .map)
 
-            let remarks =
-                [topologyRemark, contenders.ignoredCommandsNote].compactMap(\.self)
-                + contenders.warnings
             guard !remarks.isEmpty else { return }
             model.announce(.long(remarks.joined(separator: "; ")))
         }
