@@ -41,7 +41,7 @@ import Testing
         ("Latency (s)", .seconds), ("Seconds", .seconds), ("Unit,s", .seconds),
         ("Round-trip times in seconds", .seconds), ("Latency in ms", .milliseconds),
         ("Latency of US sites", .milliseconds), ("The second run", .milliseconds),
-        ("Measured link(s)", .milliseconds), ("Backbone in us", .warning),
+        ("Backbone in us", .warning),
         ("Latency in NS", .warning), ("Latency in us-east", .warning),
         ("Latency in minutes", .warning), ("Averaged over ten seconds", .warning),
         ("# latency in seconds", .warning), ("# measured for 60 seconds", .milliseconds),
@@ -70,8 +70,17 @@ import Testing
 
     @Test func theTitleOfAMatrixOfLatenciesIsItsHeading() throws {
         #expect(try Self.readMap("Our regions (s)\n,a,b,c" + Self.matrix) == .seconds)
-        let microseconds = "LATENCY (US)\n,a,b,c\na,0,2000,3000\nb,2000,0,4000\nc,3000,4000,0"
-        #expect(try Self.readMap(microseconds) == .milliseconds)
+        #expect(try Self.readMap("site,a,b,c\nmean,s,s,s" + Self.matrix) == .seconds)
+    }
+
+    @Test(arguments: [("Lag(s)", "2", 2_000), ("LATENCY (US)", "2000", 2)])
+    func aUnitThatMayBeAPluralOrACodeIsAppliedWithAWarning(
+        title: String, cell: String, milliseconds: Int
+    ) throws {
+        let text = "\(title)\n,a,b\na,0,\(cell)\nb,\(cell),0"
+        let map = try LatencyMapParser.parseMap(from: text, fileName: "t")
+        #expect(map.meanMilliseconds.upperBound == milliseconds)
+        #expect(map.warnings.map { $0.contains("is taken for the unit") } == [true])
     }
 
     static let rowsBelowHeader: [(String, Reading)] = [

@@ -144,15 +144,19 @@ struct LatencyMatrix {
     /// Returns the unit in a title. Above a matrix, the title is also the heading of all latencies,
     /// so it may have any subject: `Our regions (s)`.
     private func unit(inTitle row: LatencyTableRow) -> UnitMention? {
-        guard let mention = UnitMention(inCells: row.cells, line: row.line) else { return nil }
+        guard let cell = row.cells.first(where: { $0.latencyUnit != nil }),
+            let unit = cell.latencyUnit
+        else { return row.unitAsTitle }
 
-        let namesUnitAsHeading = row.cells.contains { $0.latencyUnit != nil }
-        // `(US)` is microseconds, as in a heading. If it meant the country, the map gets the
-        // warning that all latencies round to 0.
-        guard namesUnitAsHeading, mention.isCertain || mention.names == ["US"] else {
-            return row.unitAsTitle
+        if let mention = UnitMention(inCells: row.cells, line: row.line), mention.isCertain {
+            return mention
         }
-        return UnitMention(names: mention.names, isCertain: true, line: row.line)
+
+        // `Lag(s)` and `Latency (US)` have their unit where a heading would. But so do the plural
+        // `Region(s)` and the country in `Sites (US)`.
+        guard cell.contains(where: "([_".contains) else { return row.unitAsTitle }
+        return UnitMention(
+            names: [unit.rawValue[...]], isCertain: true, line: row.line, isAssumed: true)
     }
 
     /// Returns the units in a row such as `unit,s,s`. If the row lacks some, they count for all

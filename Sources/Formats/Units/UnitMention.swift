@@ -29,6 +29,8 @@ struct UnitMention {
     let isCertain: Bool
     /// The line number, counted from 1; 0 for none.
     let line: Int
+    /// True if the unit is applied, with a warning, although it may be a plural or a code.
+    var isAssumed = false
 
     /// The unit to apply; nil if the mention is doubtful, names different units, or names one that
     /// latencies cannot have, such as `min`.
@@ -79,7 +81,7 @@ extension UnitMention {
         guard !names.isEmpty, areKnown || Self.isUnitLabel(label) else { return nil }
 
         let labelWords = label.lowercased().split { !$0.isLetter }
-        let isOtherSubject = !labelWords.allSatisfy { Self.announcements.contains(String($0)) }
+        let isOtherSubject = !labelWords.allSatisfy { Self.wordsOfPlainTitles.contains(String($0)) }
         let isCertain: Bool
         if Self.isUnitLabel(label) {
             isCertain = areKnown
@@ -130,8 +132,9 @@ extension [UnitMention] {
     /// The unit of the first mention that can be applied; nil if there is none.
     var unitName: Substring? { lazy.compactMap(\.unitName).first }
 
-    /// Returns a warning about the first unit that none of the `latencies` has; nil if there is
-    /// none. A latency has the unit at its end, as `80us` does, or else that of `defaultScale`.
+    /// Returns a warning about the first unit that none of the `latencies` has, or that
+    /// `isAssumed`; nil if there is none. A latency has the unit at its end, as `80us` does, or
+    /// else that of `defaultScale`.
     func warning(about latencies: some Sequence<Substring>, defaultScale: Double, file: String)
         -> String?
     {
@@ -145,14 +148,19 @@ extension [UnitMention] {
             let unused = mention.names.first { name in
                 !scalesInUse.contains { $0 == LatencyUnit.microseconds(per: name) }
             }
-            guard let unused else { continue }
             let place = mention.line > 0 ? "\(file):\(mention.line)" : file
+            guard let unused else {
+                guard mention.isAssumed else { continue }
+                return "\(place): '\(mention.names[0])' is taken for the unit of the latencies: "
+                    + "if it is no unit, remove it from the title"
+            }
+
             let name = String(unused.unicodeScalars.prefix(40)).terminalEscaped
             let isDefault = scalesInUse.allSatisfy { $0 == LatencyUnit.defaultScale }
             let outcome = isDefault ? "are read in milliseconds" : "have another unit"
             return "\(place): '\(name)' is not applied as a unit, and the latencies \(outcome): "
-                + "to choose their unit, put it in their heading, as in 'latency_s', or after each "
-                + "number, as in '0.2s'"
+                + "give only one unit, in their heading ('latency_s'), in a row that begins with "
+                + "'unit', or after each number ('0.2s')"
         }
         return nil
     }
