@@ -15,4 +15,6 @@ def test_a_partition_of_a_large_cluster_is_announced_with_its_limit(start, comma
 
 
 def test_a_single_crash_is_not():
-    assert run("run", *LARGE, "--do", "engine=3 kill n3@0.1 end@0.2").stderr == ""
+    assert run("run", *LARGE, "--do", "engine=3 kill n3@0.1 end@0.2").stderr == (
+        "gossip-lab: the simulation may have been corrected after version 0.6.0, "
+        "so details may differ\n")

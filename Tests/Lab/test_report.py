@@ -46,10 +46,13 @@ def test_lines_may_be_as_an_editor_or_another_version_leaves_them(summary, lines
     whole = "".join(lines)
     for text in (
         whole[:-1], whole.replace("\n", "\n\n", 3), whole.replace("\n", "\r\n"),
-        re.sub(r"\d+\.\d+\.\d+", "99.0.0", whole, count=1),
     ):
         write("edited.ndjson", text)
         assert output("report", "edited.ndjson") == summary
+    write("edited.ndjson", re.sub(r"\d+\.\d+\.\d+", "99.0.0", whole, count=1))
+    ended = run("report", "edited.ndjson")
+    assert (ended.returncode, ended.stdout) == (0, summary)
+    assert "may have been corrected between this version and 99.0.0" in ended.stderr
     for encoding in ("utf-8-sig", "utf-16"):
         pathlib.Path("edited.ndjson").write_text(whole, encoding)
         assert output("report", "edited.ndjson") == summary

@@ -107,7 +107,9 @@ def test_a_sweep_goes_on_from_the_lines_of_another_version():
     lines = sweep(*SMALL).splitlines(keepends=True)
     old = [re.sub(r"\d+\.\d+\.\d+", "0.4.0", line, count=1) for line in lines[:5]]
     pathlib.Path("runs.ndjson").write_text("".join(old))
-    sweep(*SMALL, "--output", "runs.ndjson")
+    ended = run("sweep", *SMALL, "--output", "runs.ndjson")
+    assert ended.returncode == 0
+    assert "may have been corrected after version 0.4.0" in ended.stderr
     assert read("runs.ndjson") == "".join(old + lines[5:])
 
 

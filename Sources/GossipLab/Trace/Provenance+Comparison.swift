@@ -111,10 +111,12 @@ extension Sequence<Provenance> {
     /// A notice if these origins, whose runs are combined, are of several releases; otherwise nil.
     var mixedReleasesNotice: String? {
         let releases = Set(map(\.release)).sorted()
-        guard releases.count > 1 else { return nil }
+        guard releases.count > 1, let oldestOther = releases.first(where: { $0 != .current }) else {
+            return nil
+        }
 
         let list = releases.map(\.description).joined(separator: " and ")
-        return "the runs are from versions \(list): \(releases[0].uncheckedNotice); "
+        return "the runs are from versions \(list): \(oldestOther.uncheckedNotice); "
             + "'gossip-lab replay FILE' checks stored runs"
     }
 }
