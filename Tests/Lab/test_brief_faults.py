@@ -34,6 +34,9 @@ def test_an_answer_does_not_acknowledge_a_later_report(line, seconds):
      "84cdafe43047ebbf"),
     ("default-node --latency 100 --latency-dist exponential --node-count 9",
      "15368b28acfb5a2a"),
+    # A batch overtakes an answer, which requests an entry of that batch.
+    ("default-node --latency 200 --latency-dist exponential --seed 1",
+     "cf0b3ac3b59d41ac"),
     ("hub --latency 300 --node-count 5",
      "e1bac8759db11871"),
     ("hub --batch-interval 100ms --latency 200 --latency-dist uniform --node-count 5",

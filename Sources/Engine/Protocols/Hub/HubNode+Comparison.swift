@@ -60,9 +60,11 @@ extension HubNode {
         // Queue all entries that the sender lacks for the next report. They can replace the queue,
         // because `log` has the queued entries too. No budget of bytes is needed here, because the
         // answer proves that its sender receives reports.
-        if let sendersVector = answer.request {
-            queuedEntries = log.entries(missingFrom: sendersVector)
-            if isFromHub { confirmations.expectHubToGet(requested: queuedEntries, at: host.now) }
+        let requested = answer.request.map { log.entries(missingFrom: $0) }
+        if let requested { queuedEntries = requested }
+        if isFromHub {
+            confirmations.recordRequestOfHub(
+                for: requested ?? [], answering: reportTime, at: host.now)
         }
     }
 

@@ -56,7 +56,7 @@ extension HubNode {
         // A version vector is a compact set of entries.
         let relayed = VersionVector(of: entries)
         unacknowledged.removeAll(where: relayed.contains)
-        confirmations.confirm(relayed, at: now)
+        confirmations.confirm(entries, relayed: relayed, at: now)
 
         // Anti-entropy (exchanges with random peers) can take a queued entry to the hub. The hub
         // relays an entry only once, so it would not come back if this node reported it later.

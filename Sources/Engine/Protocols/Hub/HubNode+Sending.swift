@@ -135,7 +135,10 @@ extension HubNode {
         unacknowledged += queuedEntries
         queuedEntries = []
         latestReportTime = host.now
-        isAwaitingVectorAnswer = isAwaitingVectorAnswer || compares
+        if compares {
+            isAwaitingVectorAnswer = true
+            confirmations.recordRequest(at: host.now)
+        }
         if !isTimeoutRunning { startTimeout(on: &host) }
     }
 

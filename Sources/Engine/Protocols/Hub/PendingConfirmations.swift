@@ -33,16 +33,25 @@ struct PendingConfirmations: Sendable {
         var isWatched = false
     }
 
+    /// The time from a request for a comparison until the hub has answered the latest request.
+    private struct OpenComparison {
+        var latestRequestTime: Instant
+        /// The entries of the batches in that time. A batch can overtake the answer, which then
+        /// requests entries that the hub has got since, and will not relay again.
+        var relayed = VersionVector()
+    }
+
     /// The items, oldest first.
     private var items: [Item] = []
     /// The highest number of a batch that has arrived; nil once the hub has restarted, and so uses
     /// numbers again.
     private var highestBatch: Int? = -1
+    private var comparison: OpenComparison?
     private var waits = ConfirmationTimes()
 
-    var isEmpty: Bool { items.isEmpty }
+    var isEmpty: Bool { items.isEmpty && comparison == nil }
 
-    var estimatedBytes: Int { items.bufferBytes }
+    var estimatedBytes: Int { items.bufferBytes + (comparison?.relayed.estimatedBytes ?? 0) }
 
     // MARK: Recording
 
@@ -51,10 +60,10 @@ struct PendingConfirmations: Sendable {
         items.append(Item(subject: .entry(entry), since: now))
     }
 
-    /// Records `entries` that the hub has requested, unless they are recorded already.
-    mutating func expectHubToGet(requested entries: [SequencedValue], at now: Instant) {
-        let recorded = VersionVector(of: Self.entries(of: items))
-        for entry in entries where !recorded.contains(entry) { expectHubToGet(entry, at: now) }
+    /// Records that the spoke has sent a report with a request for a comparison.
+    mutating func recordRequest(at now: Instant) {
+        let relayed = comparison?.relayed ?? VersionVector()
+        comparison = OpenComparison(latestRequestTime: now, relayed: relayed)
     }
 
     /// Watches the answer that the spoke awaits.
@@ -85,18 +94,22 @@ struct PendingConfirmations: Sendable {
     mutating func recordChangeOfHub(at now: Instant) {
         items = [Item(subject: .unknownGaps, since: now)]
         highestBatch = -1
+        comparison = nil
     }
 
     /// Records that the hub has restarted, and may have lost any entry.
     mutating func recordRestartOfHub(at now: Instant) {
         items.append(Item(subject: .unknownGaps, since: now))
         highestBatch = nil
+        comparison?.relayed = VersionVector()
     }
 
     // MARK: Confirming
 
-    /// Confirms the entries that the hub has `relayed` in a batch.
-    mutating func confirm(_ relayed: VersionVector, at now: Instant) {
+    /// Confirms the `entries` of a batch, whose vector is `relayed`.
+    mutating func confirm(_ entries: [SequencedValue], relayed: VersionVector, at now: Instant) {
+        for entry in entries { _ = comparison?.relayed.insert(entry.number, of: entry.origin) }
+
         guard let oldest = items.first(where: { Self.isEntry($0, in: relayed) }) else { return }
         waits.record(now - oldest.since)
         forget(relayed)
@@ -116,6 +129,21 @@ struct PendingConfirmations: Sendable {
         waits.recordAnswer(after: now - reportTime, isFromHub: isFromHub)
         items.removeAll { $0.subject == .answer || (isFromHub && $0.since <= reportTime) }
         for index in items.indices { items[index].isWatched = true }
+    }
+
+    /// Records the `entries` that the hub requests in its answer to the report from `reportTime`,
+    /// unless they are recorded already, or the hub has got them in the meantime.
+    mutating func recordRequestOfHub(
+        for entries: [SequencedValue], answering reportTime: Instant, at now: Instant
+    ) {
+        // Without an open comparison, a later answer has overtaken this one.
+        guard let open = comparison else { return }
+        if reportTime >= open.latestRequestTime { comparison = nil }
+
+        let recorded = VersionVector(of: Self.entries(of: items))
+        for entry in entries where !recorded.contains(entry) && !open.relayed.contains(entry) {
+            expectHubToGet(entry, at: now)
+        }
     }
 
     /// Records that the spoke has the entries that the hub had at the heartbeat with this `number`.
@@ -141,6 +169,8 @@ struct PendingConfirmations: Sendable {
         // The younger entries were probably in the same lost report.
         let watched = Self.entries(of: items.filter(\.isWatched))
         items = [Item(subject: .unknownGaps, since: now, isWatched: true)]
+        // Begin afresh, or the gaps in `relayed` would pile up behind a lasting cut.
+        comparison = OpenComparison(latestRequestTime: now)
         return watched
     }
 
