@@ -101,6 +101,7 @@ import Testing
 
     static let headsOfPairs: [(String, Reading)] = [
         ("from,to,latency\n,,s", .seconds), ("from,to,latency\nunit,,s", .seconds),
+        ("from,to,latency\nunit,s,s", .seconds),
         ("from,to,latency\n-,-,[s]", .seconds), ("left,right,latency\n,,s", .seconds),
         ("from,to,latency\n,,US", .warning), ("from,to,latency\n,,min", .warning),
         ("from,to,latency\nunit,,Sekunden", .warning),
@@ -121,6 +122,33 @@ import Testing
         #expect(try Self.readMap(matrix) == .seconds)
         #expect(try Self.readGraph(pairs, column: heading) == .seconds)
         #expect(try Self.readGraph(matrix, column: "weight") == .seconds)
+    }
+
+    @Test(arguments: [
+        ("seconds", "2seconds", "2seconds"), ("us", "2us", "2us"), ("km", nil, "2km"),
+        ("minutes", nil, nil),
+    ])
+    func theAdviceOnAnIgnoredUnitFitsTheFile(unit: String, inMap: String?, inList: String?) throws {
+        let comment = "# latency in \(unit)\n"
+        func mapWarning(_ rows: String) throws -> String? {
+            try LatencyMapParser.parseMap(from: comment + rows, fileName: "t").warnings.first
+        }
+        func graphWarning(_ rows: String) throws -> String? {
+            let (_, metadata) = try TopologyGraph.read(comment + rows, called: "t")
+            return try #require(metadata.linkAttributes.first).unitWarning
+        }
+        func advice(_ example: String?) -> String {
+            example.map { "as in '\($0)'" } ?? "convert the numbers to milliseconds"
+        }
+
+        let pairs = "from,to,latency" + Self.pairs
+        #expect(try mapWarning(pairs)?.hasSuffix(advice(inMap)) == true)
+        #expect(try graphWarning(pairs)?.hasSuffix(advice(inList)) == true)
+        #expect(try graphWarning(",a,b,c" + Self.matrix)?.hasSuffix(advice(nil)) == true)
+
+        let followed = "from,to,latency\na,b,2000\(unit)\nb,c,3000\(unit)\na,c,4000\(unit)"
+        if inMap != nil { #expect(try mapWarning(followed) == nil) }
+        if inList != nil { #expect(try graphWarning(followed) == nil) }
     }
 
     static let otherMaps: [(String, Reading)] = [

@@ -8,6 +8,9 @@ struct GraphFileUnits {
     /// The most mentions that are kept for the file, and for each column.
     private static var maximumMentionCount: Int { 40 }
 
+    /// False for an adjacency matrix, whose entries are bare numbers.
+    var mayNumbersEndInUnits = true
+
     private var fileMentions: [UnitMention] = []
     private var mentionsByColumn: [String: [UnitMention]] = [:]
 
@@ -45,7 +48,8 @@ struct GraphFileUnits {
             let scale = LinkLatencyReader.scale(of: columns[index]) ?? LatencyUnit.defaultScale
             columns[index].unitWarning = mentions.warning(
                 about: columns[index].values.lazy.map { $0.text[...] }, defaultScale: scale,
-                file: file)
+                file: file,
+                mayEndNumber: { mayNumbersEndInUnits && LatencyUnit.microseconds(per: $0) != nil })
         }
     }
 }

@@ -42,7 +42,8 @@ struct LatencyUnitCheck {
                 !remark.names.contains { map.groups.contains(String($0)) }
             }
         let unusedUnit = mentions.warning(
-            about: suffixes, defaultScale: LatencyUnit.defaultScale, file: map.name)
+            about: suffixes, defaultScale: LatencyUnit.defaultScale, file: map.name,
+            mayEndNumber: { OptionText.Unit(ofLatency: $0) != nil })
         if let unusedUnit { return unusedUnit }
 
         if suffixes.isEmpty { return "\(map.name): no latency was found, so all are 0 ms" }

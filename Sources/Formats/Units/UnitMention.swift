@@ -134,10 +134,11 @@ extension [UnitMention] {
 
     /// Returns a warning about the first unit that none of the `latencies` has, or that
     /// `isAssumed`; nil if there is none. A latency has the unit at its end, as `80us` does, or
-    /// else that of `defaultScale`.
-    func warning(about latencies: some Sequence<Substring>, defaultScale: Double, file: String)
-        -> String?
-    {
+    /// else that of `defaultScale`. `mayEndNumber` says which units the file's numbers can have.
+    func warning(
+        about latencies: some Sequence<Substring>, defaultScale: Double, file: String,
+        mayEndNumber: (Substring) -> Bool
+    ) -> String? {
         guard !isEmpty else { return nil }
         let suffixes = Set(latencies.lazy.map(\.trailingLetters))
         let scalesInUse = suffixes.compactMap { suffix in
@@ -151,16 +152,23 @@ extension [UnitMention] {
             let place = mention.line > 0 ? "\(file):\(mention.line)" : file
             guard let unused else {
                 guard mention.isAssumed else { continue }
-                return "\(place): '\(mention.names[0])' is taken for the unit of the latencies: "
-                    + "if it is no unit, remove it from the title"
+                return "\(place): a word of the title is taken for the unit of the latencies, "
+                    + "'\(mention.names[0])': if it is no unit, remove it"
             }
 
             let name = String(unused.unicodeScalars.prefix(40)).terminalEscaped
             let isDefault = scalesInUse.allSatisfy { $0 == LatencyUnit.defaultScale }
-            let outcome = isDefault ? "are read in milliseconds" : "have another unit"
-            return "\(place): '\(name)' is not applied as a unit, and the latencies \(outcome): "
-                + "give only one unit, in their heading ('latency_s'), in a row that begins with "
-                + "'unit', or after each number ('0.2s')"
+            let start = "\(place): '\(name)' is not applied as a unit"
+            guard isDefault else {
+                return "\(start), because the latencies have another unit: name only one"
+            }
+
+            let advice =
+                mayEndNumber(unused)
+                ? "write it after each number, as in '2\(name.lowercased())'"
+                : "convert the numbers to milliseconds"
+            return "\(start), so the latencies are read in milliseconds: if it is their unit, "
+                + advice
         }
         return nil
     }

@@ -112,7 +112,7 @@ struct EdgeListColumns {
 
     // MARK: Units
 
-    /// Returns true for a row such as `,,s`, `-,-,s` or `unit,,s`, which has units and no link.
+    /// Returns true for a row such as `,,s`, `-,-,s` or `unit,s,s`, which has units and no link.
     func isRowOfUnits(_ row: TableRow) -> Bool {
         Self.isRowOfUnits(row, ends: [source, target])
     }
@@ -122,7 +122,11 @@ struct EdgeListColumns {
         // A header may have a second row that describes the columns: `name,name,s`.
         let areDescriptions =
             names.allSatisfy { isNodeHeading(String($0)) } && Set(names).count == 1
-        let areVacant = names.allSatisfy { $0.isEmptyCell || UnitMention.isUnitLabel($0) }
+        let hasLabel = UnitMention.isUnitLabel(row[0][...])
+        let areVacant = names.allSatisfy {
+            $0.isEmptyCell || UnitMention.isUnitLabel($0)
+                || (hasLabel && UnitMention.isUnitName($0))
+        }
         guard areDescriptions || areVacant, !row.fields.contains(where: \.looksLikeNumber) else {
             return false
         }

@@ -53,6 +53,7 @@ extension RowFileParser {
     mutating func add(_ matrix: AdjacencyMatrix) throws(GraphFileError) -> GraphFormat {
         // `entryWarning` reports a guess, such as that -1 stands for a missing link.
         let (graph, entryWarning) = matrix.graph(isFormatGiven: !isGuessing)
+        builder.units.mayNumbersEndInUnits = false
         for mention in matrix.unitMentions { builder.units.add(mention) }
         warn(about: matrix.titleRows, above: graph)
 
