@@ -52,7 +52,7 @@ def test_lines_may_be_as_an_editor_or_another_version_leaves_them(summary, lines
     write("edited.ndjson", re.sub(r"\d+\.\d+\.\d+", "99.0.0", whole, count=1))
     ended = run("report", "edited.ndjson")
     assert (ended.returncode, ended.stdout) == (0, summary)
-    assert "may have been corrected between this version and 99.0.0" in ended.stderr
+    assert " and 99.0.0: the simulation may have been corrected" in ended.stderr
     for encoding in ("utf-8-sig", "utf-16"):
         pathlib.Path("edited.ndjson").write_text(whole, encoding)
         assert output("report", "edited.ndjson") == summary

@@ -90,15 +90,17 @@ package struct StoredResult: Equatable {
 extension ReleaseNumber {
     /// The notice for a run that differs today.
     package var mismatchNotice: String {
-        "the simulation was \(correctionClause) (or the file was edited)"
+        "the simulation was corrected \(timeOfCorrection), so details may differ "
+            + "(or the file was edited)"
     }
 
     /// The notice for a run that cannot be compared with today's.
-    package var uncheckedNotice: String { "the simulation may have been \(correctionClause)" }
+    package var uncheckedNotice: String {
+        "the simulation may have been corrected \(timeOfCorrection), so details may differ"
+    }
 
-    /// The words that both notices share, from `corrected` on.
-    package var correctionClause: String {
-        let time = self < .current ? "after version \(self)" : "between this version and \(self)"
-        return "corrected \(time), so details may differ"
+    /// The words after `corrected`, such as `after version 0.13.0`.
+    package var timeOfCorrection: String {
+        self < .current ? "after version \(self)" : "between this version and \(self)"
     }
 }

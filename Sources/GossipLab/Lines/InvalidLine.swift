@@ -50,7 +50,8 @@ struct InvalidLine: Error, Equatable {
         case .changedByEngine(let other):
             "it is the same run as \(other), with the result of another engine"
         case .corrected(let other, let release):
-            "it is the same run as \(other), but the simulation was \(release.correctionClause)"
+            "it is the same run as \(other), with another result, because the simulation was "
+                + "corrected \(release.timeOfCorrection)"
         case .otherEngine(let origin):
             "it is from engine \(origin.engine.number), and engine \(EngineVersion.current.number) "
                 + "may give other results, which would be mixed with them"

@@ -111,12 +111,11 @@ extension Sequence<Provenance> {
     /// A notice if these origins, whose runs are combined, are of several releases; otherwise nil.
     var mixedReleasesNotice: String? {
         let releases = Set(map(\.release)).sorted()
-        guard releases.count > 1, let oldestOther = releases.first(where: { $0 != .current }) else {
-            return nil
-        }
+        guard releases.count > 1, let latest = releases.last else { return nil }
 
-        let list = releases.map(\.description).joined(separator: " and ")
-        return "the runs are from versions \(list): \(oldestOther.uncheckedNotice); "
+        let earlier = releases.dropLast().map(\.description).joined(separator: ", ")
+        return "the runs are from versions \(earlier) and \(latest): the simulation may have been "
+            + "corrected after version \(releases[0]), so details may differ; "
             + "'gossip-lab replay FILE' checks stored runs"
     }
 }

@@ -17,7 +17,7 @@ package struct SystemFailure: Error, CustomStringConvertible {
     /// The refusal to read a file that the program would change while reading it.
     static var inputIsStandardOutput: SystemFailure {
         var failure = SystemFailure(
-            "it and standard output are the same file, so send the output to another")
+            "it and standard output are the same file, so send the output to another file")
         failure.isStandardOutput = true
         return failure
     }
