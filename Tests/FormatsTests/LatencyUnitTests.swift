@@ -125,7 +125,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("seconds", "2seconds", "2seconds"), ("us", "2us", "2us"), ("km", nil, "2km"),
+        ("seconds", "s", "s"), ("us", "us", "us"), ("km", nil, "km"), ("miles", nil, "miles"),
         ("minutes", nil, nil),
     ])
     func theAdviceOnAnIgnoredUnitFitsTheFile(unit: String, inMap: String?, inList: String?) throws {
@@ -137,8 +137,8 @@ import Testing
             let (_, metadata) = try TopologyGraph.read(comment + rows, called: "t")
             return try #require(metadata.linkAttributes.first).unitWarning
         }
-        func advice(_ example: String?) -> String {
-            example.map { "as in '\($0)'" } ?? "convert the numbers to milliseconds"
+        func advice(_ suffix: String?) -> String {
+            suffix.map { "as in '2\($0)'" } ?? "convert the numbers to milliseconds"
         }
 
         let pairs = "from,to,latency" + Self.pairs
@@ -146,9 +146,11 @@ import Testing
         #expect(try graphWarning(pairs)?.hasSuffix(advice(inList)) == true)
         #expect(try graphWarning(",a,b,c" + Self.matrix)?.hasSuffix(advice(nil)) == true)
 
-        let followed = "from,to,latency\na,b,2000\(unit)\nb,c,3000\(unit)\na,c,4000\(unit)"
-        if inMap != nil { #expect(try mapWarning(followed) == nil) }
-        if inList != nil { #expect(try graphWarning(followed) == nil) }
+        func followed(_ suffix: String) -> String {
+            "from,to,latency\na,b,700\(suffix)\nb,c,800\(suffix)\na,c,900\(suffix)"
+        }
+        if let inMap { #expect(try mapWarning(followed(inMap)) == nil) }
+        if let inList { #expect(try graphWarning(followed(inList)) == nil) }
     }
 
     static let otherMaps: [(String, Reading)] = [
@@ -184,11 +186,42 @@ import Testing
         ("graph { a -- b -- c [d=4, unit=s] }", .warning),
         ("graph {\n  // latency in seconds\n  a -- b -- c [d=4] }", .warning),
         ("graph { label=\"latency in seconds\"; a -- b -- c [d=4] }", .warning),
+        (
+            """
+            graph [ comment "latency in s"
+              node [ id "a" ] node [ id "b" ] node [ id "c" ]
+              edge [ source "a" target "b" d 2 ] edge [ source "b" target "c" d 4 ] ]
+            """, .warning
+        ),
+        (
+            """
+            {"comment": "latency in s",
+             "nodes": [{"id": "a"}, {"id": "b"}, {"id": "c"}],
+             "links": [{"source": "a", "target": "b", "d": 2},
+                       {"source": "b", "target": "c", "d": 4}]}
+            """, .warning
+        ),
+        (
+            """
+            <graphml><!-- latency in s -->
+              <key id="d" for="edge" attr.name="d" attr.type="double"/>
+              <graph edgedefault="undirected"><node id="a"/><node id="b"/><node id="c"/>
+                <edge source="a" target="b"><data key="d">2</data></edge>
+                <edge source="b" target="c"><data key="d">4</data></edge>
+              </graph></graphml>
+            """, .warning
+        ),
     ]
 
     @Test(arguments: otherGraphs)
     func aGraphMayNameItsUnitInOtherPlaces(text: String, expected: Reading) throws {
         #expect(try Self.readGraph(text, column: "d") == expected)
+    }
+
+    @Test func anUnlabelledMatrixHasNoUnitButThoseOfItsNumbers() throws {
+        let map = try LatencyMapParser.parseMap(from: "0s,2s\n2s,0s", fileName: "t")
+        #expect(map.meanMilliseconds.upperBound == 2_000)
+        #expect(map.warnings == [])
     }
 
     @Test(arguments: [("a b 0.2", true), ("a b 0", false), ("a b 0.6", false)])

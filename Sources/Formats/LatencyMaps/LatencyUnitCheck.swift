@@ -7,9 +7,12 @@ struct LatencyUnitCheck {
     /// The units at the ends of the latencies, with an empty text for milliseconds.
     private var suffixes: Set<Substring> = []
     private var hasNonzeroLatency = false
+    /// True if the map is JSON, whose numbers cannot end in a unit.
+    private let isJSON: Bool
 
     /// Looks for units in the comments of `text`, and in the `json` from which it was converted.
     init(_ text: [UInt8], convertedFromJSON json: String?) {
+        isJSON = json != nil
         guard let json else {
             remarks = UnitMention.remarks(in: text)
             return
@@ -43,12 +46,14 @@ struct LatencyUnitCheck {
             }
         let unusedUnit = mentions.warning(
             about: suffixes, defaultScale: LatencyUnit.defaultScale, file: map.name,
-            mayEndNumber: { OptionText.Unit(ofLatency: $0) != nil })
+            mayEndNumber: { !isJSON && OptionText.Unit(ofLatency: $0) != nil })
         if let unusedUnit { return unusedUnit }
 
         if suffixes.isEmpty { return "\(map.name): no latency was found, so all are 0 ms" }
         guard hasNonzeroLatency, map.meanMilliseconds == 0...0 else { return nil }
-        return "\(map.name): every latency rounds to 0 ms: if the unit is mistaken, write it after "
-            + "each number, as in '0.2s'"
+        let advice =
+            isJSON
+            ? "convert the numbers to milliseconds" : "write it after each number, as in '0.2s'"
+        return "\(map.name): every latency rounds to 0 ms: if the unit is mistaken, \(advice)"
     }
 }

@@ -1,7 +1,7 @@
 /// A matrix of latencies between groups of nodes, without the groups' names, as programs print it.
 /// It is given labels, so that it can be read like any other table:
 ///
-///                                ms;group-1;group-2;group-3
+///                                from;group-1;group-2;group-3
 ///     0   45  116     becomes    group-1;0;45;116
 ///     45  0   78                 group-2;45;0;78
 ///     116 78  0                  group-3;116;78;0
@@ -21,7 +21,7 @@ enum UnlabeledMatrix {
 
         let labels = rows.indices.map { "group-\($0 + 1)" }
         // The new header gets the number of the line above the first row.
-        var labeledLines = [makeLine(["ms"] + labels, number: firstRow.line - 1)]
+        var labeledLines = [makeLine(["from"] + labels, number: firstRow.line - 1)]
         for (label, row) in zip(labels, rows) {
             labeledLines.append(makeLine([label] + row.cells.map(String.init), number: row.line))
         }

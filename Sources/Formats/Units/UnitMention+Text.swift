@@ -47,7 +47,8 @@ extension UnitMention {
         return mentions
     }
 
-    /// Returns the comment in `line`, or else the `label=` of a whole graph in DOT.
+    /// Returns the comment in `line`. That may also be the key `comment` of GML or JSON, or the
+    /// `label=` of a whole graph in DOT.
     private static func comment(in line: ArraySlice<UInt8>) -> String? {
         var start = line.starts(with: "%".utf8) ? line.startIndex : nil
         var isInAttributes = false
@@ -57,6 +58,9 @@ extension UnitMention {
             case "[": isInAttributes = true
             case "/" where line[index...].starts(with: "//".utf8): start = index
             case "/" where line[index...].starts(with: "/*".utf8): start = index
+            case "<" where line[index...].starts(with: "<!--".utf8): start = index
+            case "c" where line[index...].starts(with: "comment \"".utf8): start = index
+            case "c" where line[index...].starts(with: "comment\":".utf8): start = index
             case "l" where !isInAttributes && line[index...].starts(with: "label=".utf8):
                 start = index
             default: break

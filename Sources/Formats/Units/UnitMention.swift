@@ -163,9 +163,10 @@ extension [UnitMention] {
                 return "\(start), because the latencies have another unit: name only one"
             }
 
+            let symbol = OptionText.Unit(ofLatency: unused)?.rawValue ?? name.lowercased()
             let advice =
                 mayEndNumber(unused)
-                ? "write it after each number, as in '2\(name.lowercased())'"
+                ? "write it after each number, as in '2\(symbol)'"
                 : "convert the numbers to milliseconds"
             return "\(start), so the latencies are read in milliseconds: if it is their unit, "
                 + advice
