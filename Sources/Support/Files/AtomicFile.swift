@@ -36,8 +36,9 @@ package struct AtomicFile: ~Copyable {
     private var partFile: LockedFile
     /// True if the `.part` file must be deleted on deinitialization.
     private var deletesPartFile = true
-    /// The error of the first write that has failed.
-    private var writeFailure: SystemFailure?
+    /// The error of the first write that has failed. With `?`, it would have a default value, and
+    /// Swift 6.2 would crash on the throwing initializer.
+    private var writeFailure: Optional<SystemFailure>
 
     /// Creates a file that will be at `path`, or at the target of a symbolic link there.
     ///
@@ -65,6 +66,7 @@ package struct AtomicFile: ~Copyable {
         self.replaceableKinds = kinds
         self.ownFiles = ownFiles
         self.partFile = partFile
+        self.writeFailure = nil
     }
 
     /// Throws unless `path` is free, or has a file that may be replaced. `isUnfinished` is true for
