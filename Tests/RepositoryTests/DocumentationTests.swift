@@ -21,7 +21,7 @@ import Testing
 
     @Test func theExampleOfAProtocolIsRealCode() throws {
         let page = try SourceFile.read("docs/development/architecture.md").text
-        let example = try #require(page.firstMatch(of: /```swift([^`]+)```/)).1
+        let example = try #require(page.firstMatch(of: #/```swift([^`]+)```/#)).1
         let code = try SourceFile.read("Sources/Engine/Protocols/DirectNode.swift").text
         #expect(code.filter { !$0.isWhitespace }.contains(example.filter { !$0.isWhitespace }))
     }
