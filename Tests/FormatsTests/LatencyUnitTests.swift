@@ -101,7 +101,7 @@ import Testing
 
     static let headsOfPairs: [(String, Reading)] = [
         ("from,to,latency\n,,s", .seconds), ("from,to,latency\nunit,,s", .seconds),
-        ("from,to,latency\nunit,s,s", .seconds),
+        ("from,to,latency\nunit,s,s", .seconds), ("from,to,latency\nname,name,s", .seconds),
         ("from,to,latency\n-,-,[s]", .seconds), ("left,right,latency\n,,s", .seconds),
         ("from,to,latency\n,,US", .warning), ("from,to,latency\n,,min", .warning),
         ("from,to,latency\nunit,,Sekunden", .warning),
@@ -112,6 +112,15 @@ import Testing
     func aRowOfUnitsMeansTheSameInAMapAndInAnEdgeList(head: String, expected: Reading) throws {
         #expect(try Self.readMap(head + Self.pairs) == expected)
         #expect(try Self.readGraph(head + Self.pairs, column: "latency") == expected)
+    }
+
+    @Test(arguments: [",,s", "unit,s,s", "name,name,s", "name,name,[sec]"])
+    func aRowOfUnitsIsNoHeaderOfNodes(row: String) throws {
+        let links = "from,to,latency\n" + row + Self.pairs
+        for text in [links, links + "\nid,x,y\na,0,0\nb,0,1\nc,1,1"] {
+            #expect(try TopologyGraph.read(text, called: "t").metadata.warnings.isEmpty)
+            #expect(try Self.readGraph(text, column: "latency") == .seconds)
+        }
     }
 
     @Test(arguments: ["latency in s", "latency/s", "latency (s) one way", "meanSeconds"])

@@ -119,8 +119,13 @@ struct StackedTables {
         if start == nil, let nodeHeaderAtTop { start = endOfNodes(in: rows[nodeHeaderAtTop...]) }
         guard let start else { return nil }
 
+        // The row of units `name,name,s` would pass for a header of nodes.
+        let firstRows = rows[start...].prefix(EdgeListColumns.headerSearchRowCount)
+        let columns = EdgeListColumns(of: Array(firstRows))
+        let links = rows[(start + 1)...].drop(while: columns.isRowOfUnits)
+
         // Among links, a header of nodes needs both a first cell such as `id` and further headings.
-        let nodeHeaderBelow = rows[(start + 1)...].firstIndex {
+        let nodeHeaderBelow = links.firstIndex {
             EdgeListColumns.isNodeHeading($0[0]) && hasPositionOrLabelHeadings($0)
         }
         return start..<(nodeHeaderBelow ?? rows.count)
