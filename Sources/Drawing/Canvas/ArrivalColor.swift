@@ -22,9 +22,8 @@ package struct ArrivalColor: Hashable, Sendable {
     /// The grey of a node at which the value has not arrived.
     static let absent = ArrivalColor(
         paletteIndex: 238, ansiNumber: 7, dotDensity: 0, isBright: false)
-    /// The turquoise of a message whose batch includes the value that the dashboard follows. With
-    /// 256 colours, no node has this colour.
-    static let batch = ArrivalColor(paletteIndex: 50, ansiNumber: 6, dotDensity: 0, isBright: true)
+    /// The dark turquoise of the batch that fills in a node.
+    static let batch = ArrivalColor(paletteIndex: 23, ansiNumber: 6, dotDensity: 0, isBright: false)
     /// All colours that serve as backgrounds.
     package static let backgrounds = all + [absent, batch]
 

@@ -63,7 +63,9 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case crossing = "G"
     /// The sender and the receiver of a `crossing` message, if no line joins them on the map.
     case crossingEnd = "E"
-    /// A message with a batch of values that includes the value in focus.
+    /// The mark of a message while no value is in focus, and the values queued for the next batch.
+    case message = "m"
+    /// Text on a dark shade of `message`, as where queued values fill a node.
     case batch = "B"
 
     // MARK: Results and interaction

@@ -14,6 +14,7 @@ package enum Theme: String, CaseIterable, Hashable, Sendable {
 /// In the theme `terminal`, the colours have these main meanings:
 ///
 ///     cyan       the value that the dashboard follows, and the bars of charts
+///     turquoise  messages under load
 ///     yellow     delayed, paused or suspect
 ///     red        broken or missing
 ///     green      complete or passed
@@ -92,6 +93,7 @@ extension Theme {
         // Bold text in the terminal's own colour stands out on both dark and light backgrounds.
         case .useful, .addedLink: Appearance(nil, .bold)
         case .focus, .tree: Appearance(.cyan, .bold)
+        case .message: Appearance(.turquoise, .bold)
         case .best: Appearance(.green, .bold)
         case .repair: Appearance(.magenta)
         case .crossing: Appearance(.magenta, .bold)
@@ -110,7 +112,7 @@ extension Theme {
         switch style {
         case .plain, .label, .lagging, .bar, .pass, .comparison, .tile: []
         case .title, .metric, .key, .informed, .cut, .useful, .tree, .addedLink: .bold
-        case .focus, .best, .crossing: .bold
+        case .focus, .best, .crossing, .message: .bold
         case .frame, .faint, .missing, .link, .redundant: .dim
         case .repair, .warning, .notice, .paused: .underline
         case .fail, .crashed: [.bold, .underline]
@@ -143,13 +145,17 @@ package struct Appearance: Hashable {
         self.background = background
     }
 
-    /// The basic ANSI colours, with their ANSI numbers.
+    /// The colours of text. The raw values are ANSI numbers, of which `turquoise` takes blue's.
     package enum Color: Int16, CaseIterable, Hashable {
         case red = 1
         case green = 2
         case yellow = 3
+        case turquoise = 4
         case magenta = 5
         case cyan = 6
+
+        /// The number to use on a terminal with eight colours, whose blue is too dark on black.
+        package var basicNumber: Int16 { self == .turquoise ? Self.cyan.rawValue : rawValue }
 
         /// The number to use on a terminal with 256 colours. The basic yellow, green and cyan are
         /// often too light on a white background, so darker shades replace them.
@@ -158,6 +164,7 @@ package struct Appearance: Hashable {
             case .yellow: 136
             case .green: 34
             case .cyan: 31
+            case .turquoise: 37
             case .red, .magenta: rawValue
             }
         }

@@ -56,7 +56,7 @@ extension ClusterPane {
         of layout: ClusterLayout, on canvas: inout Canvas, in area: Rect
     ) {
         let minColumns =
-            snapshot.sendsBatches
+            marksAllMessages
             ? Self.minColumnsForLongCountWithBatches : Self.minColumnsForLongCount
         let isNarrow = area.columns < minColumns
         // In a narrow pane, the legend of a failure detector's symbols gets the whole row.

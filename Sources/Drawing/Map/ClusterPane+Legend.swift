@@ -16,7 +16,7 @@ extension ClusterPane {
     // MARK: The brief legend
 
     /// Returns the brief legend for a picture in `area`, at most `columns` wide. It explains
-    /// arrival times, numbers such as the `[3]` of a batch, and protocol symbols such as `* hub`.
+    /// arrival times, the sizes of marks, and protocol symbols such as `* hub`.
     package func briefLegend(ofPictureIn area: Rect, within columns: Int) -> StyledText {
         let layout = layoutWithoutAnimation(in: area)
         // A protocol that colours the nodes itself has its own legend.

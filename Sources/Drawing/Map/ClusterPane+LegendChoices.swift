@@ -2,24 +2,20 @@ import Engine
 
 /// The ways to word the part of the map's legend that explains numbers and symbols.
 ///
-/// An *entry* explains one sign in the picture: `[3] batch`. A *wording* is a line of one or more
-/// entries: `-8 lacks 8  [3] batch`. Each list of wordings holds alternatives, best first, of which
+/// An *entry* explains one sign in the picture: `* hub`. A *wording* is a line of one or more
+/// entries: `-8 lacks 8  * hub`. Each list of wordings holds alternatives, best first, of which
 /// the legend shows at most one.
 extension ClusterPane {
     // MARK: Numbers
 
     /// Returns the wordings for the numbers in the picture; empty if it has none. These are the
-    /// counts of missing values that nodes show, such as `-8`, and the sizes of batches.
+    /// counts of missing values that nodes show, such as `-8`, and the sizes of marks.
     func numberWordings(in layout: ClusterLayout) -> [StyledText] {
         let counts = countWordings(in: layout)
-        let batches = canShowBatches(in: layout) ? batchWordings(in: layout) : []
+        let batches = canShowBatches(in: layout) ? markWordings(in: layout) : []
         guard let longBatch = batches.first, let shortBatch = batches.last else { return counts }
 
-        // The entry for counts is shortened first, and then that for batches:
-        //
-        //     -8 lacks 8 values  [3] batch of 3
-        //     -8 lacks 8  [3] batch of 3
-        //     -8 lacks 8  [3] batch
+        // The entry for counts is shortened first, and then that for marks.
         let longCount = counts.first ?? .empty
         let shortCount = counts.last ?? .empty
         let longest = StyledText.joining([longCount, longBatch])
@@ -30,10 +26,7 @@ extension ClusterPane {
         // wording does not get it. That wording is told by its width, as it may be repeated.
         let tersestColumns = shortCount.columns + LegendRow.gapColumns + shortBatch.columns
         let allButTersest = wordings.filter { $0.columns > tersestColumns }
-        let withAntiEntropy = allButTersest.each(followedBy: antiEntropyWordings)
-
-        // Of the wordings with that entry, the widest says most, and goes first.
-        return withAntiEntropy.sorted { $0.columns > $1.columns } + wordings
+        return allButTersest.each(followedBy: Array(antiEntropyWordings.suffix(1))) + wordings
     }
 
     /// Returns the wordings for counts such as `-8`; empty if the nodes list their values instead,

@@ -3,7 +3,7 @@ import Engine
 /// Fitting the legend below the map into its row.
 ///
 /// ```
-/// reached after 0 ██████ 800 ms  [3] batch of 3  * hub  ▷ redundant
+/// reached after 0 ██████ 800 ms  -12 lacks 12    * hub  ▷ redundant
 /// └─ heading ─┘                                  marks
 /// └────────── scale ──────────┘  └─ numbers ──┘  └──── symbols ───┘
 ///                                └─────────── entries ────────────┘
@@ -44,7 +44,7 @@ extension ClusterPane {
 
     /// Returns a scale with as many entries as fit; empty if nothing has room.
     func scaleWithEntries(of layout: ClusterLayout, in row: LegendRow) -> StyledText {
-        // The entry for repair messages may come with the numbers: `[3] batch of 3  ◆ gossip`.
+        // The entry for repair messages may come with the numbers: `■ 4-7  ▇ 8+  ◆ gossip`.
         // The symbols must not repeat it then.
         let numbers = numberWordings(in: layout)
         let numbersExplainRepair = numbers.first?.hasRepairSign ?? false
@@ -115,7 +115,7 @@ extension ClusterPane {
         var choices = row.fittingBesideHeading(numbersBesideSymbols.each(followedBy: symbols))
 
         // 2. The marks, if any, and clear numbers, if the scale keeps its heading. The last wording
-        //    of the numbers, such as `[3] batch`, is left out: clarity beats the heading.
+        //    of the numbers, such as `•▇ messages`, is left out: clarity beats the heading.
         let marks = [nodeMarkEntries]
         let clearNumbers = Array(numbers.dropLast())
         choices += row.fittingBesideHeading(marks.each(followedBy: clearNumbers))

@@ -21,7 +21,8 @@ package import Engine
 /// If the nodes do not fit, the layout is a *territory*, in which each node is a patch of colour.
 /// Unless it is divided into groups, it has no links, and `TerritoryPicture` does steps 2 and 3.
 ///
-/// Most pictures are about one broadcast value, the `focus`.
+/// With one value at a time, the picture is about that value, the `focus`. Under load, it is about
+/// the messages.
 package struct ClusterPane {
     @Indirect package var snapshot: ClusterSnapshot
     package var glyphs: GlyphSet
@@ -62,7 +63,9 @@ package struct ClusterPane {
     package var valueForm = ValueForm.sets
     /// The statuses that the failure detector gives the nodes; nil to show a value instead.
     package var membership: MembershipOverlay?
-    /// The real nodes, which are external programs under test, that have made mistakes.
+    /// True if the nodes are real: external programs under test.
+    package var hasRealNodes = false
+    /// The real nodes that have made mistakes.
     package var nodesWithMistakes = NodeSet()
 
     // MARK: Links and messages

@@ -108,7 +108,7 @@ package struct ValueSetChart {
         // A real program is only *presumed* to hold a value if it was sent the value, but none of
         // its replies to clients has shown the value yet. The square is then hollow.
         let isPresumed = entry.ranges.contains { $0.presumedHolders.contains(node) }
-        return Cell(glyph: isPresumed ? clusterGlyphs.pick("□", "o", "o") : "■", style: style)
+        return Cell(glyph: isPresumed ? clusterGlyphs.presumedValue : "■", style: style)
     }
 
     /// Writes the `cornerHeading` right-aligned in `corner`, if there is room.

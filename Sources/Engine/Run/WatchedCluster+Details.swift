@@ -31,11 +31,52 @@ extension WatchedCluster {
     /// Returns the same statistics for a caller that already has the `states` of the values.
     func statistics(_ states: ValueStates) -> RunFigures {
         var statistics = measurements.statistics(at: now, in: phase)
-        statistics.valueCost = valueCost(of: statistics.traffic, since: statistics.since, states)
+        let cost = valueCost(of: statistics.traffic, since: statistics.since, states)
+        statistics.valueCost = cost
+        if let cost, hasSteadyBatches(costing: cost) {
+            statistics.valueCost = steadyMessageCount.map {
+                ValueCost(messageCount: $0, sharedAs: statistics.traffic, like: cost)
+            }
+        }
         return statistics
     }
 
     // MARK: Cost per value
+
+    /// Returns true if clients keep sending values, and those share messages. The batches of real
+    /// nodes and protocol files show only in the `cost`.
+    private func hasSteadyBatches(costing cost: ValueCost) -> Bool {
+        let workload = current.workload
+        guard phase == .operating, workload.mayOverlapValues else { return false }
+
+        // Rare values hardly share batches, and would take long to give a steady figure.
+        let leastValueRate = 4.0
+        let sharesMessages =
+            current.broadcastProtocol.batching != .eager || cost.hasNotableBatches
+        return sharesMessages && workload.valueRate >= leastValueRate
+    }
+
+    /// The messages per value once the traffic had built up: from the moment when the first value
+    /// since the last change had finished. Nil until enough values have begun since then.
+    private var steadyMessageCount: Double? {
+        let ledger = measurements.ledger
+        let costs = watchLog.costs
+        let sinceChange = costs.firstValueSinceChange.index..<Int.max
+        let values = costs.entries.indices.clamped(to: sinceChange).lazy.map(ValueID.init)
+        guard let first = values.first(where: ledger.hasOrigin) else { return nil }
+
+        // A fault may keep that value from finishing. A dozen hops then stand in for its time.
+        let hopTime =
+            current.network.meanLatencies.upperBound
+            + (current.broadcastProtocol.batching.interval ?? .zero)
+        let latestEnd = ledger.spread(of: first).acceptedAt + hopTime * 12
+        let firstSteady = values.first { value in
+            guard ledger.hasOrigin(value) else { return false }
+            let time = ledger.spread(of: value).acceptedAt
+            return time >= latestEnd || ledger.hasCompleted(first, by: time)
+        }
+        return firstSteady.flatMap { costs.steadyMessageCount(from: $0.index) }
+    }
 
     /// Returns the cost per value of `traffic`, the messages and broadcasts since `start`. Until
     /// the run ends, values that are still spreading are left out, because only a part of their

@@ -42,6 +42,25 @@ extension WatchedRun {
         return withBodies(found.filter { $0.eventNumber >= firstShown })
     }
 
+    /// Returns the numbers of values in the newest messages that have forwarded values from `source`
+    /// to `destination` under the present settings, newest first. They add up to at most
+    /// `valueCount`, for which the oldest message may count only in part.
+    package func newestMessageSizes(from source: NodeID, to destination: NodeID, valueCount: Int)
+        -> [Int]
+    {
+        var sizes: [Int] = []
+        var remaining = valueCount
+        let searchedCount = 4_000
+        log.forEachNewest(searchedCount, since: currentPeriod.start, while: { remaining > 0 }) {
+            guard $0.source == source, $0.destination == destination,
+                $0.content.kind == .dissemination, $0.content.valueCount > 0
+            else { return }
+            sizes.append(min(remaining, $0.content.valueCount))
+            remaining -= $0.content.valueCount
+        }
+        return sizes
+    }
+
     /// Returns the time for which the first value listed in a batch had waited at its sender; nil
     /// for other messages, and if it is unknown.
     package func batchWait(of record: MessageRecord) -> TimeSpan? {

@@ -217,10 +217,16 @@ package struct MessageLog: Sendable {
     }
 
     /// Calls `body` with the last `count` messages between nodes that were sent at `instant` or
-    /// later, newest first.
-    func forEachNewest(_ count: Int, since instant: Instant, _ body: (MessageRecord) -> Void) {
+    /// later, newest first, for as long as `shouldContinue` returns true.
+    func forEachNewest(
+        _ count: Int, since instant: Instant, while shouldContinue: () -> Bool = { true },
+        _ body: (MessageRecord) -> Void
+    ) {
         let first = max(messages.end - count, messages.firstNumber { $0.sentAt >= instant })
-        for number in (first..<messages.end).reversed() { body(messages[number]) }
+        for number in (first..<messages.end).reversed() {
+            guard shouldContinue() else { return }
+            body(messages[number])
+        }
     }
 
     /// Returns the number of the first event that sent a message at `instant` or later; `Int.max`

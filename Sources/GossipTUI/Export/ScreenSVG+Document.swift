@@ -127,6 +127,7 @@ extension ScreenSVG {
         case .yellow: "#e0b83c"
         case .magenta: "#cf7ae0"
         case .cyan: "#2fa8d5"
+        case .turquoise: "#1fc7c7"
         }
     }
 }

@@ -69,6 +69,8 @@ struct RunDetails: Hashable {
     /// The progress of the first values under the present settings, for as long as none of them
     /// has reached every node; nil afterwards.
     @Indirect var firstValues: ComparedValues?
+    /// The newest batches on one link; nil unless batch intervals are being compared.
+    var closeUp: LinkCloseUp?
     /// The run before the user changed its past; nil if there is none.
     var earlierRun: EarlierRun?
     /// The values in ascending ranges, each with the nodes that hold it; nil if unknown.

@@ -184,7 +184,7 @@ struct ControlRunTests {
     {
         var player = try player(pressing: " ")
         player.model.press("i")
-        #expect(try player.text(of: .changeSummary).contains("unbatched pending 50 ms pending"))
+        #expect(try player.text(of: .changeSummary).contains("unbatched – – 50 ms – –"))
         let start = player.model.wallClock.now
         #expect(
             player.model.nextTurnTime(since: start) ?? start + .seconds(1) <= start
@@ -192,7 +192,7 @@ struct ControlRunTests {
         )
 
         player.takeTurn()
-        #expect(try player.text(of: .changeSummary).hasPrefix("batches save messages"))
+        #expect(try player.text(of: .changeSummary).hasPrefix("batches: fewer messages"))
     }
 
     @Test(.needsOptimizedEngine, arguments: LongTests.sample(0..<60, oneIn: 7))

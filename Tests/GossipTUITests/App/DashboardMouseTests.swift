@@ -188,9 +188,10 @@ import Testing
             (area.column..<area.endColumn).map { Point(column: $0, row: row) }
         }
         let pane = NodesView.valueSetsPane(of: state, in: ScreenLayout(state))
-        let point = try #require(cells.first { pane.value(at: $0, in: area) == ValueID(1_239) })
+        // The raster has every second value.
+        let point = try #require(cells.first { pane.value(at: $0, in: area) == ValueID(1_238) })
         _ = state.perform(.mouse(Mouse(gesture: .press, column: point.column, row: point.row)))
-        #expect(state.run.selection.followedValue == ValueID(1_239))
+        #expect(state.run.selection.followedValue == ValueID(1_238))
     }
 
     @Test func theWheelScrollsWhatIsUnderIt() throws {

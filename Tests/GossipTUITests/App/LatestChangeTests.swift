@@ -22,7 +22,9 @@ struct LatestChangeTests {
     }
 
     @Test(arguments: [(80, 24), (120, 40), (200, 55)])
-    func `The three keys answer in one pane, and move no other`(columns: Int, rows: Int) throws {
+    func `The three keys answer in one pane, and only the raster of i moves another`(
+        columns: Int, rows: Int
+    ) throws {
         var player = Self.player(columns: columns, rows: rows)
         let frames = ScreenLayout(player.state).slots.map(\.frame)
         player.press("t")
@@ -39,9 +41,9 @@ struct LatestChangeTests {
         player.play(to: player.now + .seconds(6))
         try Self.expect("ms later", "got across by gossip", on: player)
         player.press("i")
-        try Self.expect("batches save messages", "messages per value", "50 ms", on: player)
-        #expect(ScreenLayout(player.state).slots.map(\.frame) == frames)
-        try Self.expect(rows > 24 ? "at 50 values a second" : "at 50/s", on: player)
+        try Self.expect("fewer messages, but slower", "per value", "50 ms", on: player)
+        let framesUnderLoad = ScreenLayout(player.state).slots.map(\.frame)
+        #expect(framesUnderLoad[0] == frames[0] && framesUnderLoad.count == frames.count)
         let header = render(player.state).text.prefix { $0 != "\n" }
         #expect(
             header.contains(/heap · (batches every 50 ms|50 ms batches) · 50 values.s · gossip/))
@@ -55,7 +57,12 @@ struct LatestChangeTests {
         var player = Player(scenario)
         player.play(to: .zero + .seconds(1))
         player.type("batch-interval 500ms")
-        try Self.expect("500 ms on average", on: player)
+        #expect(try player.text(of: .cluster).contains("about every 500 ms"))
+
+        // During a cut, no table shows the price.
+        player.press("p")
+        player.type("batch-interval 200ms")
+        try Self.expect("batches about every 200 ms", on: player)
     }
 
     @Test func `If nothing repairs a value, the pane says what would`() throws {

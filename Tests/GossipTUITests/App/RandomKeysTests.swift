@@ -52,7 +52,7 @@ struct RandomKeysTests {
         player.state.run.exploration.enablesAntiEntropyAtFault = load != .challenge
         player.state.preferences.latencyMeasure = .delivery
         player.play(to: .zero + .milliseconds(Int64(1 + random.integer(below: 2_000))))
-        let frames = ScreenLayout(player.state).slots.map(\.frame)
+        let map = ScreenLayout(player.state).mapFrame
 
         var outcomes: [String] = []
         for _ in 0..<6 where player.state.run.cluster.phase == .operating {
@@ -64,7 +64,7 @@ struct RandomKeysTests {
                 guard player.state.run.cluster.phase == .operating else { break }
                 var audit = try Audit(player, seed: seed)
                 try audit.check(after: key, earlier: earlier)
-                #expect(ScreenLayout(player.state).slots.map(\.frame) == frames)
+                #expect(ScreenLayout(player.state).mapFrame == map)
                 outcomes += audit.outcomes
             }
         }
@@ -203,9 +203,8 @@ private struct Audit {
         ].reduce(0) { $0 + Int(number($1, in: heading) ?? 0) }
         let pendingCount = shown.backlog.pending.deliveryCount
         // Of an earlier value, the nodes that the cut does not affect belong to neither side.
-        let caughtCount = heldUpCount + pendingCount - late.count - part.missingCount
-        let lackingCount = part.caughtPaths.reduce(0) { $0 + 25 - $1.arrivals.count }
-        #expect((0...lackingCount).contains(caughtCount), note)
+        #expect(
+            heldUpCount + pendingCount == late.count + part.missingCount + part.caughtCount, note)
         if maximum == nil, heldUpCount == 0, pendingCount > 0 {
             #expect(
                 number(/(\d+) (?:pending|unfinished)/, in: heading) == Double(pendingCount), note)
@@ -282,7 +281,9 @@ private struct Audit {
                 "\(titles[0]) (needs )?\(hops[0]) (hops? and )?\(titles[1]) \(hops[1])")
             #expect(plain.contains(own), note)
         } else {
-            #expect(forms.contains(where: plain.contains) || plain.contains("gossip"), note)
+            // Only the sentence on a shortcut of gossip may take the place of the hops.
+            let isLuck = plain.contains(/(is|are) luck: gossip found (a shortcut|shortcuts)\./)
+            #expect(isLuck || forms.contains(where: plain.contains), note)
         }
 
         // The key lets a value arrive first, unless it has met the cut or the run has restarted.
@@ -304,24 +305,21 @@ private struct Audit {
             return #expect(answer.hasPrefix("no batches") && !answer.contains("per value"), note)
         }
 
-        let bars = try player.lines(of: .changeSummary)[2...3]
-        for (part, bar) in zip(parts, bars) {
+        let screen = try BatchScreen(player)
+        for part in parts {
             let interval = part.scenario.broadcastProtocol.batching.interval
-            #expect(
-                bar.hasPrefix(interval.map { "\(Int($0.inMilliseconds)) ms" } ?? "unbatched"), note)
+            let label = interval.map { "\(Int($0.inMilliseconds)) ms" } ?? "unbatched"
+            let bar = try #require(screen.bars.first { $0.label == label }, note)
 
             // Without batches, the cost of a flood follows from the graph. A value that has come by
             // gossip is sent to one neighbour more.
             guard interval == nil, !player.state.getsVerdict,
-                let cost = number(/([\d.]+)$/, in: bar),
                 let counts = FloodProfile(part.scenario).hops?.floodMessageCounts
             else { continue }
             let extra = replay.run.currentScenario.broadcastProtocol.antiEntropy == nil ? 0 : 6
-            #expect((counts.lowerBound...counts.upperBound + extra).contains(Int(cost)), note)
+            #expect((counts.lowerBound...counts.upperBound + extra).contains(Int(bar.number)), note)
         }
-        #expect(
-            answer.contains(/same load|values a second|\d\/s/) && !answer.contains("hops"),
-            note)
+        #expect(!answer.contains("hops"), note)
         #expect(!canvas.text.contains(/\d (messages )?per value/), note)
     }
 
@@ -355,9 +353,9 @@ private struct Audit {
             note)
 
         // Once the repair is over, the bar is the slowest value that the cut has met.
-        guard let cut = replay.cut, let bar = number(/since cut (\d+) ms/, in: answer) else {
-            return
-        }
+        let bar = number(/since cut (\d+) ms/, in: answer)
+        guard hasAgreed || bar != nil else { return }
+        let cut = try #require(replay.cut)
         let since = replay.part(sinceCut: cut.mark)
         let paths = since.paths + since.caughtPaths.filter { !$0.lateNodes.isEmpty }
         let durations = paths.filter { $0.arrivals.count == 25 }.compactMap(\.duration)

@@ -12,6 +12,8 @@ struct ReplayedRun {
         var heldUpValues = Set<ValueID>()
         /// Earlier values, of which only the deliveries that a cut has held up belong to the part.
         var caughtPaths: [ValueArrivals] = []
+        /// Those of these deliveries that have not happened yet.
+        var caughtCount = 0
 
         /// The same values, without those that have met a fault.
         var undisturbed: Part {
@@ -113,6 +115,14 @@ struct ReplayedRun {
         let earlier = part(from: settings[0], to: cut)
         var since = part(from: cut)
         since.caughtPaths = earlier.paths.compactMap { $0.caught(at: cut.instant) }
+        let snapshot = run.snapshot(newest: 0)
+        for path in since.caughtPaths {
+            let value = path.value.index
+            let backlog = run.backlog(of: 0..<0, andDelaysOf: value..<value + 1, in: snapshot)
+            since.caughtCount +=
+                backlog.pending.deliveryCount + backlog.blocked.deliveryCount
+                + backlog.missing.deliveryCount
+        }
         since.heldUpValues.formUnion(earlier.heldUpValues)
         return since
     }

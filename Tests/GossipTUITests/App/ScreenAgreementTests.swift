@@ -68,7 +68,8 @@ struct ScreenAgreementTests {
             player.state.run.cluster.snapshot.valueOnceSpread(.messagesPerValue))
         #expect(cost == player.clusters.first.report.traffic.messagesPerBroadcast)
         player.state.run.views.current = .statistics
-        #expect(try player.text(of: .traffic).contains("78.5 messages per value"))
+        #expect(abs(cost - 78.5) < 0.05)
+        #expect(try player.text(of: .traffic).contains("\(cost.asMessageCount) messages per value"))
     }
 
     @Test(.needsOptimizedEngine)
@@ -82,12 +83,13 @@ struct ScreenAgreementTests {
                 == run.report.deliveryLatencies.count)
     }
 
-    @Test func `Under load, the values of each side have a row`() throws {
+    @Test func `Under load, each recent value is on one side of a partition`() throws {
         let player = try Self.player(
             "\(Self.halves)@2 end@5", in: Preset.maelstromGrid.scenario, rows: 24)
-        let text = render(player.state).text
-        #expect(
-            text.contains(/side [■▒]{10}·{15}/) && text.contains(/side ·{10}[■▒]{15}/), "\(text)")
+        let dots = try RasterReading(player).holders
+        let sides = [0..<10, 10..<25].map { Set($0) }
+        #expect(dots.values.allSatisfy { holders in sides.contains(where: holders.isSubset) })
+        #expect(sides.allSatisfy(dots.values.contains))
     }
 
     @Test(.needsOptimizedEngine)

@@ -23,7 +23,7 @@ struct SteadyLoadTests {
 
     @Test(
         .needsOptimizedEngine, arguments: ["grid", "heap"], ["none", "push"])
-    func `Each interval keeps its figure, and the sentence has the maxima`(
+    func `Each interval keeps its figure, and the table has the maxima`(
         topology: String, gossip: String
     ) throws {
         for seed in 0..<(LongTests.areWanted ? 10 : 1) {
@@ -42,16 +42,18 @@ struct SteadyLoadTests {
         var priceCount = 0
 
         player.play(for: 1 + random.integer(below: 2_000))
-        for _ in 0..<5 {
+        for keyCount in 1...5 {
             player.press("i")
             for least in [1, 1_000, 3_500] {
                 player.play(for: least + random.integer(below: 1_500))
                 let screen = try BatchScreen(player)
                 for bar in screen.bars { figures[bar.label, default: []].append(bar.number) }
 
-                #expect(screen.title.contains("save messages"), screen.note)
-                #expect(screen.times == screen.maxima, screen.note)
-                if !screen.times.isEmpty { priceCount += 1 }
+                #expect(screen.bars.count == keyCount + 1, screen.note)
+                #expect(screen.title.contains("messages"), screen.note)
+                #expect(screen.bars.allSatisfy { $0.seconds > 0 }, screen.note)
+                #expect(screen.maxima.isEmpty || screen.hasMaxima, screen.note)
+                if screen.hasMaxima { priceCount += 1 }
             }
         }
 
@@ -74,9 +76,8 @@ struct SteadyLoadTests {
         // An unbatched flood of the heap needs 49 messages, and gossip half a message more.
         #expect(screen.bars.map(\.label) == ["unbatched", "50 ms"])
         #expect(abs(screen.bars[0].number - 49.5) <= 1 && abs(screen.bars[1].number - 18.5) <= 1)
-        #expect(
-            try player.text(of: .changeSummary).contains("share a message. In return, the slowest"))
-        #expect(screen.times.first == 500 && screen.times == screen.maxima)
+        #expect(try player.text(of: .changeSummary).contains("wait together share a message."))
+        #expect(screen.bars.map(\.seconds) == [0.5, 0.7] && screen.hasMaxima)
         #expect(render(player.state).text.contains("50 ms batches · 50 values/s · gossip"))
     }
 
@@ -171,7 +172,7 @@ struct SteadyLoadTests {
         var player = try player(pressing: " ", "i")
         for line in ["value-interval 20ms", "batch-interval 0ms"] { player.type(line) }
         #expect(player.pace == .interval(.milliseconds(20)))
-        #expect(try player.text(of: .changeSummary).contains("at 50 values a second"))
+        #expect(try BatchScreen(player).bars.map(\.label) == ["unbatched", "50 ms"])
     }
 
     @Test(arguments: ["--value-interval 20ms", "--rate 30"], ["p", "i"] as [Key])
@@ -231,38 +232,10 @@ struct SteadyLoadTests {
     @Test func `A stored line with batches keeps its bursts`() throws {
         let player = try Player(options: "", doing: "batch-interval 50ms@1 broadcast n0@1 end@1.1")
         #expect(player.pace == Scenario.interactiveDefault.workload.pace)
-        #expect(try player.text(of: .changeSummary).contains("8 values at a time"))
+        #expect(render(player.state).text.contains("8 values at a time"))
     }
 }
 
 extension Player {
     fileprivate var pace: Workload.Pace? { clusters.first.scenario.workload.pace }
-}
-
-/// The answer to `i`, as a student reads it.
-private struct BatchScreen {
-    let title: String
-    let bars: [(label: String, number: Double)]
-    /// The old and the new time in the sentence, and in the histograms; empty until both are there.
-    let times: [Int]
-    let maxima: [Int]
-    let note: Comment
-
-    init(_ player: Player) throws {
-        let lines = try player.lines(of: .changeSummary).map { $0.replacing(",", with: "") }
-        let note: Comment = "\(render(player.state).text)"
-        self.note = note
-        title = lines[0]
-        bars = try lines[2...3].map { line in
-            let match = try #require(line.wholeMatch(of: /(.+) ([\d.]+)/), note)
-            return (String(match.1), try #require(Double(match.2)))
-        }
-
-        let price = lines.joined(separator: " ").firstMatch(of: /needs (\d+) ms \D+ (\d+)/)
-        times = [price?.2, price?.1].compactMap { $0.flatMap { Int($0) } }
-        let found = try player.histogramHeadings().compactMap { heading in
-            heading.firstMatch(of: /max (\d+)/).flatMap { Int($0.1) }
-        }
-        maxima = found.count == 2 ? found : []
-    }
 }

@@ -63,7 +63,8 @@ struct TourTests {
             #expect(player.state.run.clock.pacing == .usual)
         }
         let text = render(player.state).text
-        #expect(["next: r races", "batches save messages"].allSatisfy(text.contains), "\(text)")
+        #expect(
+            ["next: r races", "fewer messages, but slower"].allSatisfy(text.contains), "\(text)")
     }
 
     @Test(arguments: LongTests.sample(UInt64(0)..<8, oneIn: 3))

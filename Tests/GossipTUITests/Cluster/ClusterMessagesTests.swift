@@ -72,8 +72,7 @@ struct ClusterMessagesTests {
         #expect(look(.useful, [1], .braille) == "·•▶ u")
         #expect(look(.useful, [1], .braille, from: 1) == "◀•· u")
         for (source, size, glyphs, text) in [
-            (0, 12, GlyphSet.braille, "─[12]▸─"), (1, 2, .braille, "─◂[2]─"),
-            (0, 2, .ascii, "─[2]>─"),
+            (0, 12, GlyphSet.braille, "─▇▸─"), (1, 2, .braille, "─◂▪─"), (0, 2, .ascii, "─o>─"),
         ] {
             let batch = pair.sending(
                 .useful, from: source, to: 1 - source, hundredths: 50, values: Array(1...size))
@@ -96,21 +95,6 @@ struct ClusterMessagesTests {
             #expect(
                 picture.cells(styled: style).map { "\(picture[$0].glyph)" }.joined().contains(text))
         }
-    }
-
-    @Test func `A link under load is heavy, and stays visible between its messages`() {
-        let busy = (0..<100).reduce(pair) { $0.sending(.useful, from: 0, to: 1, hundredths: $1) }
-        #expect(busy.picture(40, 1).text.contains("━•━•━•"))
-        #expect(
-            !pair.sending(.useful, from: 0, to: 1, hundredths: 9).picture(40, 1).text.contains("━"))
-    }
-
-    @Test func `Among many messages, batches without the value in focus leave the link visible`() {
-        let busy = (0..<30).reduce(pair) { busy, _ in
-            busy.sending(.useful, from: 0, to: 1, hundredths: 50, values: [1, 2, 3])
-        }
-        let text = busy.picture(40, 1).text
-        #expect(text.contains("━") && text.ranges(of: "[3]").count == 1)
     }
 
     @Test func `A click finds the message below it, and the selected message is marked`() throws {

@@ -4,11 +4,22 @@ import Drawing
 @testable import GossipTUI
 
 extension ClusterSnapshot {
+    /// A rate of requests at which the pictures are about single values.
+    static let lightRate = 6.0
+
+    /// Returns the same cluster under the article's load.
+    var underLoad: ClusterSnapshot {
+        var snapshot = self
+        snapshot.scenario.workload.rate = 100
+        return snapshot
+    }
+
     /// Returns a cluster without faults at 1 s, before the first broadcast.
     static func example(_ topology: Overlay, nodeCount: Int) -> ClusterSnapshot {
         var scenario = Scenario()
         scenario.nodeCount = nodeCount
         scenario.overlay = topology
+        scenario.workload.rate = lightRate
         return ClusterSnapshot(
             now: Instant(microseconds: 1_000_000), phase: .operating, scenario: scenario,
             neighbors: topology.neighbors(nodeCount: nodeCount),

@@ -30,8 +30,13 @@ struct TileValuesTests {
         #expect(values(of: [], newest: 101, within: 3).texts == ["-…", "all"])
     }
 
-    @Test func `Under load, narrow tiles keep to one form`() {
-        #expect(values(of: [0, 1, 2], newest: 30, within: 7, rate: 100).texts == ["-28", "all"])
+    @Test func `Under load, a narrow tile has a number only for values that it has missed`() {
+        #expect(values(of: [0, 1, 2], newest: 30, within: 7, rate: 100).texts == ["", ""])
+
+        var snapshot = ClusterSnapshot.example(.line, nodeCount: 2).underLoad
+        for _ in 0..<30 { snapshot = snapshot.knowing([0]) }
+        snapshot.loseValues(12)
+        #expect(TileValues(snapshot, heldRanges: nil, columns: 7).texts == ["", "-12"])
     }
 
     @Test(.needsOptimizedEngine, arguments: [1.0, 100])
@@ -43,7 +48,8 @@ struct TileValuesTests {
                 let text = values.texts[0]
                 #expect(text.count <= columns)
                 guard !values.areCounts else {
-                    #expect(text == (held.count == 14 ? "all" : "\(held.count - 14)"))
+                    let count = held.count == 14 ? "all" : "\(held.count - 14)"
+                    #expect(text == (rate == 100 ? "" : count))
                     continue
                 }
 

@@ -18,17 +18,18 @@ struct PlainLabelsTests {
             rows: area.rows)
 
         #expect(picture.plan.labels.count >= 12)
+        #expect(picture.plan.labels.contains { picture.canvas[$0.markCell].style == .message })
         for label in picture.plan.labels {
             let cells = label.area.columnRange.map { picture.canvas[$0, label.area.row] }
             #expect(String(String.UnicodeScalarView(cells.map(\.glyph))) == label.text)
-            #expect([.useful, .batch].contains(cells[0].style))
+            #expect([.message, .faint].contains(cells[0].style))
             let before = picture.canvas[label.area.column - 1, label.area.row]
             #expect(!GlyphSet.digits.contains(before.glyph))
         }
     }
 
     @Test func `The values of a side are not named like a node`() throws {
-        var player = try Player(options: "--preset blog-fault-tolerant")
+        var player = try Player(options: "--preset blog-fault-tolerant --rate 8")
         player.play(for: 8_000)
         #expect(try player.lines(of: .values)[1].hasPrefix("value from n0-n3 from n4"))
     }

@@ -4,7 +4,7 @@ import Engine
 
 /// Hand-built states for tests of the screen.
 enum Scene {
-    /// Returns a cluster of `nodeCount` at 12.34 s, before the first broadcast.
+    /// Returns a cluster of `nodeCount` at 12.34 s, before the first broadcast. It is under load.
     static func quiet(nodeCount: Int = 25) -> ClusterSnapshot {
         var scenario = Scenario()
         scenario.nodeCount = nodeCount
@@ -13,6 +13,13 @@ enum Scene {
             now: Instant(microseconds: 12_345_678), phase: .operating, scenario: scenario,
             neighbors: scenario.topology.neighbors(nodeCount: nodeCount),
             sides: [Int](repeating: 0, count: nodeCount), valueCount: 0)
+    }
+
+    /// Returns the same cluster with clients whose values seldom overlap.
+    static func calm(nodeCount: Int = 25) -> ClusterSnapshot {
+        var snapshot = quiet(nodeCount: nodeCount)
+        snapshot.scenario.workload.rate = 1
+        return snapshot
     }
 
     /// Returns a busy cluster with 1,240 values, the newest of which are still spreading, and with

@@ -8,7 +8,7 @@ import Testing
     /// Four nodes and three values: the first is at all nodes, the second at n0 and n3, the third
     /// at n1.
     private static var snapshot: ClusterSnapshot {
-        var snapshot = Scene.quiet(nodeCount: 4)
+        var snapshot = Scene.calm(nodeCount: 4)
         snapshot.valueCount = 3
         snapshot.recentValues = [[0, 1, 2, 3], [0, 3], [1]].enumerated().map { index, holders in
             ValueSpread(
@@ -38,7 +38,7 @@ import Testing
     private static func spreading(nodeCount: Int) -> ValuesPane {
         let holders = { NodeSet((0..<$0).map(NodeID.init)) }
         return ValuesPane(
-            snapshot: Scene.quiet(nodeCount: nodeCount), glyphs: .braille,
+            snapshot: Scene.calm(nodeCount: nodeCount), glyphs: .braille,
             ranges: [
                 HeldRange(values: 0...30, holders: holders(nodeCount)),
                 HeldRange(values: 31...31, holders: holders(8)),
@@ -63,7 +63,7 @@ import Testing
     }
 
     private static func text(names: [String], holders: Int) -> String {
-        var snapshot = Scene.quiet(nodeCount: names.count)
+        var snapshot = Scene.calm(nodeCount: names.count)
         snapshot.names = NodeNames(names)
         let nodes = NodeSet((0..<holders).map(NodeID.init))
         let pane = ValuesPane(
@@ -123,9 +123,11 @@ import Testing
             #expect(
                 ranges.flatMap { range in range.values.map { _ in range.holders } }
                     == spreads.map(\.holders))
-            // However many ranges there are, a selected value has a row to itself.
+            // However many ranges there are, the chart gives a selected value a row to itself.
+            var snapshot = run.snapshot(newest: 9)
+            snapshot.scenario.workload.rate = 0
             let pane = ValuesPane(
-                snapshot: run.snapshot(newest: 9), glyphs: .braille, ranges: ranges,
+                snapshot: snapshot, glyphs: .braille, ranges: ranges,
                 selected: ValueID(20), node: NodeID(3))
             let text = drawn(pane, columns: 32, rows: 8).text
             #expect(text.contains("\n    20 ") && text.hasSuffix("}"), "\(text)")
@@ -145,7 +147,7 @@ import Testing
     }
 
     @Test func `What all live nodes know is known to all that can`() {
-        var snapshot = Scene.quiet(nodeCount: 4)
+        var snapshot = Scene.calm(nodeCount: 4)
         snapshot.valueCount = 1
         snapshot.recentValues = [Scene.spread(of: 0, to: 3)]
         snapshot.nodeStates[3] = .down

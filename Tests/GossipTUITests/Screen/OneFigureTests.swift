@@ -111,9 +111,9 @@ struct OneFigureTests {
     func `The values of each side are labelled as such`(columns: Int, rows: Int, labels: [String])
         throws
     {
-        var player = try Player(options: "--rate 40", columns: columns, rows: rows)
+        var player = try Player(options: "--rate 8", columns: columns, rows: rows)
         player.press("p")
-        player.play(for: 1_500)
+        player.play(for: 7_500)
         let text = try player.text(of: .values)
         #expect(text.matches(of: /from \S+|side\b/).map { "\($0.0)" } == labels)
     }
@@ -146,12 +146,12 @@ struct OneFigureTests {
         #expect(text.contains("median limit┊") && text.contains(/┊max limit|max limit┊/))
     }
 
-    @Test func `The hub's star has counts in its tiles, and an axis that fits its latencies`()
+    @Test func `The hub's star has no numbers in its tiles, and an axis that fits its latencies`()
         throws
     {
         var player = try Player(options: "--preset default-node")
         player.play(for: 1_500)
-        #expect(try player.text(of: .cluster).matches(of: /-\d+|all/).count >= 25)
+        #expect(try player.text(of: .cluster).matches(of: /\s-\d+|all/).isEmpty)
         let latency = try player.text(of: .latency)
         #expect(latency.contains("3d max limit 600 ▶") && latency.contains("300 400 ms"))
     }
@@ -179,7 +179,7 @@ struct OneFigureTests {
         let text = Self.text(of: player)
         #expect(
             text.contains("challenge  3d NOT PASSED") && text.contains("3d asks for low latency"))
-        #expect(text.contains("• message  ◦ redundant") && !text.contains("per value"))
+        #expect(text.contains("• a message with one value") && !text.contains("per value"))
     }
 
     @Test func `The first result explains the sets in its tiles`() throws {
@@ -187,14 +187,18 @@ struct OneFigureTests {
     }
 
     @Test func `The followed value has a row, and the title explains merged rows`() throws {
-        var player = try Player(options: "--preset default-node", columns: 80, rows: 24)
-        player.play(for: 1_000)
-        player.play(for: 500)
-        let lines = try player.lines(of: .values)
-        let value = try #require(player.state.run.selection.value)
-        #expect(
-            lines[0].contains("▒ some")
-                && lines.contains { $0.split(separator: " ").first == "\(value)" })
+        var player = try Player(options: "--rate 9", columns: 80, rows: 24)
+        let screens = try (0..<20).map { _ in
+            player.play(for: 250)
+            return (lines: try player.lines(of: .values), value: player.state.run.selection.value)
+        }
+        let merged = screens.filter { $0.lines.dropFirst().joined().contains("▒") }
+        #expect(!merged.isEmpty)
+        for (lines, value) in merged {
+            let name = "\(try #require(value))"
+            #expect(lines[0].contains("▒ some"))
+            #expect(lines.contains { $0.split(separator: " ").first == name[...] })
+        }
     }
 
     // MARK: Protocols without a topology

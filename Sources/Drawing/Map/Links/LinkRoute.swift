@@ -146,7 +146,7 @@ struct LinkRoute: Sendable {
     private static let extraSamplesPerColumnOfBulge = 6.0
 
     /// The bits of a cell's dots, row by row.
-    private static let brailleBits: [UInt8] = [0x01, 0x08, 0x02, 0x10, 0x04, 0x20, 0x40, 0x80]
+    static let brailleBits: [UInt8] = [0x01, 0x08, 0x02, 0x10, 0x04, 0x20, 0x40, 0x80]
 
     /// Returns the steps without the corners of a staircase: those whose neighbours touch
     /// diagonally.

@@ -21,6 +21,8 @@ package struct ClusterGlyphs {
     package var paused: Unicode.Scalar { pick("‖", "║", "\"") }
     /// A value that a node lacks.
     package var missingValue: Unicode.Scalar { pick("·", "·", ".") }
+    /// A value that a real node has received, but not yet returned in a read.
+    package var presumedValue: Unicode.Scalar { pick("□", "o", "o") }
     /// A real node (the user's own program) that made a mistake.
     package var mistake: Unicode.Scalar { pick("!", "?", "?") }
     /// The symbols for a useful message with one value and with several.
@@ -28,8 +30,6 @@ package struct ClusterGlyphs {
     package var batch: Unicode.Scalar { pick("■", "■", "#") }
     /// A dot that stands out among the small ones, `·`, in the picture of a very large cluster.
     var boldDot: Unicode.Scalar { useful }
-    /// A batch that was sent without any values.
-    package var emptyBatch: Unicode.Scalar { pick("•", "•", "o") }
     /// A redundant message in lists and charts. The map itself uses `redundantHead`.
     package var redundant: Unicode.Scalar { pick("◦", "·", ".") }
     /// A message that brings a node values which it has missed, as anti-entropy does.
@@ -89,12 +89,6 @@ package struct ClusterGlyphs {
         case .ascii: ascii
         }
     }
-
-    /// Returns the notation for a batch of `size` values.
-    package static func batch(of size: Int) -> String { "[\(batchSize(size))]" }
-
-    /// Returns the size of a batch without brackets: `3`, or `12k` for 12,345.
-    static func batchSize(_ size: Int) -> String { size < 1_000 ? "\(size)" : "\(size / 1_000)k" }
 }
 
 extension NodeState {

@@ -1,16 +1,13 @@
 import Engine
 import Text
 
-/// The state of the links in this frame: traffic, the selection, faults, and the tree of links over
-/// which the value that the user follows has spread.
+/// The state of the links in this frame: the selection, faults, and the tree of links over which
+/// the value that the user follows has spread.
 ///
 /// The canvas already has the plain lines of the `LinkPlan`, so most of this only restyles them. A
 /// *mutual* link is one line for both directions. A link is *travelled* if it is on the followed
 /// value's tree. A *cut* is a set of blocked links, such as a partition.
 extension ClusterPicture {
-    /// The number of messages in flight from which a link is drawn heavy.
-    private static let heavyTraffic = 4
-
     /// The glyphs of a line that stands out. Without braille, most heavy lines (`┃`) would become
     /// `█` or `#`, so double lines (`║`) stand in for them.
     var emphasizedLineGlyphs: [Unicode.Scalar] {
@@ -20,7 +17,6 @@ extension ClusterPicture {
     /// Draws the states in order of importance. Each pass covers the earlier ones, also in cells
     /// that several links share.
     mutating func drawLinks() {
-        drawTraffic()
         if needsLinesBeyondPlan { drawOmittedLinks() }
         for link in plan.links where isSelected(link) {
             restyle(link, .title, weight: LineWeight.double)
@@ -32,17 +28,6 @@ extension ClusterPicture {
         }
         for link in plan.links where showsCut(link) { drawCut(link) }
         for link in plan.links { drawArrowheads(of: link) }
-    }
-
-    /// Emphasizes the links that have several messages in flight.
-    private mutating func drawTraffic() {
-        for (index, link) in plan.links.enumerated() {
-            if messageCountsByLink[index] >= Self.heavyTraffic {
-                restyle(link, .link, weight: emphasizedLineGlyphs)
-            } else if messageCountsByLink[index] > 1 {
-                restyle(link, .label)  // brighter than a link at rest
-            }
-        }
     }
 
     // MARK: States
@@ -164,7 +149,8 @@ extension ClusterPicture {
     /// Returns the style of a line or an arrowhead that is drawn over the plan.
     func highlightStyle(of link: LinkPlan.Link, isTravelled: Bool) -> Style {
         if isTravelled { return .tree }
-        return isSelected(link) ? .title : .label
+        if isSelected(link) { return .title }
+        return isAboutMessages ? .link : .label
     }
 
     // MARK: Arrowheads

@@ -13,8 +13,7 @@ extension ClusterPicture {
     }
 
     /// Returns the place of a message; nil if it is hidden or will be stopped by a blocked link.
-    /// A prominent message, such as the selected one, keeps its exact place on a crowded link.
-    func place(of message: InFlightMessage, keepsExactPlace isProminent: Bool) -> MessagePlace? {
+    func place(of message: InFlightMessage) -> MessagePlace? {
         guard message.fate != .cut else { return nil }
         let source = message.source
         let destination = message.destination
@@ -26,22 +25,11 @@ extension ClusterPicture {
                 head: Point(column: box.endColumn - 1, row: box.row - 1), heading: .down)
         }
 
-        // A batch, which is a message with several values, keeps its exact place too.
-        let mayBeThinned = !isProminent && message.content.valueCount <= 1
-        return place(
-            from: source, to: destination, at: message.progress(at: snapshot.now),
-            mayBeThinned: mayBeThinned)
+        return place(from: source, to: destination, at: message.progress(at: snapshot.now))
     }
 
     /// Returns the place at a fraction, 0...1, of the way between two nodes; nil if it is hidden.
-    ///
-    /// With `mayBeThinned`, a message on a crowded link goes to every second cell and has no tail.
-    /// The line stays visible, and few cells change from frame to frame.
-    func place(
-        from source: NodeID, to destination: NodeID, at progress: Double, mayBeThinned: Bool = false
-    )
-        -> MessagePlace?
-    {
+    func place(from source: NodeID, to destination: NodeID, at progress: Double) -> MessagePlace? {
         // In a picture of groups, nodes share the line between their groups. Services, whose
         // indices come after those of the nodes, are in no group.
         let isBetweenNodes = max(source.index, destination.index) < layout.positions.count
@@ -60,8 +48,7 @@ extension ClusterPicture {
         }
 
         if let index = plan.link(from: source, to: destination) {
-            return placeOnLine(
-                ofLink: index, from: source, at: progress, mayBeThinned: mayBeThinned)
+            return placeOnLine(ofLink: index, from: source, at: progress)
         }
 
         // Without a line, the message flies straight.
@@ -74,28 +61,14 @@ extension ClusterPicture {
     }
 
     /// Returns the place on the line of `plan.links[index]`, seen from its end `source`.
-    private func placeOnLine(
-        ofLink index: Int, from source: NodeID, at progress: Double, mayBeThinned: Bool
-    )
-        -> MessagePlace?
+    private func placeOnLine(ofLink index: Int, from source: NodeID, at progress: Double)
+        -> MessagePlace
     {
         let steps = plan.links[index].route.steps
         let isForward = plan.links[index].source == source
         let position = Self.position(at: progress, count: steps.count)
         let stepIndex = isForward ? position : steps.count - 1 - position
         let heading = isForward ? steps[stepIndex].forward : steps[stepIndex].backward
-
-        // A link is crowded if it has more than two messages, and more than one for every three
-        // cells, which is what a head with its two cells of tail takes.
-        let isCrowded = messageCountsByLink[index] > max(2, steps.count / 3)
-        if mayBeThinned && isCrowded {
-            // Move from an even step to the next odd one or, at the end of the line, the previous.
-            // A line of one cell has no odd step.
-            guard steps.count > 1 else { return nil }
-            var oddIndex = stepIndex.isMultiple(of: 2) ? stepIndex + 1 : stepIndex
-            if oddIndex >= steps.count { oddIndex = stepIndex - 1 }
-            return MessagePlace(head: steps[oddIndex].cell, heading: heading)
-        }
         return Self.placeAlongCells(at: progress, count: steps.count, heading: heading) {
             steps[isForward ? $0 : steps.count - 1 - $0].cell
         }
@@ -103,7 +76,7 @@ extension ClusterPicture {
 
     /// Returns the index of the head among `count` cells. If there are more than two, the first
     /// cell is left to the tail.
-    static func position(at progress: Double, count: Int) -> Int {
+    private static func position(at progress: Double, count: Int) -> Int {
         let first = count > 2 ? 1 : 0
         return min(count - 1, first + Int(progress * Double(count - first)))
     }

@@ -5,11 +5,10 @@ import Engine
 ///
 /// ```
 /// ──·7▶───   the value in focus       ──·8•───   another value
-/// ──·◆────   anti-entropy             ━•━◦━━━━   a link under load
+/// ──·◆────   anti-entropy
 /// ```
 ///
-/// A *batch* forwards several values at once, and is drawn as its size, such as `[3]`. Some
-/// protocols send one on schedule even without values. Such an *empty batch* is a dot.
+/// Under load and with batches, most messages are a `MessageMark` instead.
 extension ClusterPicture {
     /// The tail of a message whose head has been drawn.
     private struct PendingTail {
@@ -42,24 +41,30 @@ extension ClusterPicture {
     mutating func drawMessages() {
         guard !messages.isEmpty else { return }
         let ranks = messages.map(importanceRank)
-        let allButEmptyBatches = ranks.indices.filter { !isUnselectedEmptyBatch(messages[$0]) }
-        let mostImportantFirst = ImportanceRank.allCases.flatMap { rank in
-            allButEmptyBatches.filter { ranks[$0] == rank }
-        }
-
-        // A batch that finds no room for its size gets a head, like any other message.
-        let needingHeads = drawBatches(among: mostImportantFirst, ranks: ranks)
-        let tails = drawHeads(of: needingHeads, ranks: ranks)
-
-        let isCrowdedWithBatches = hasManyMessages && sendsBatches
-        if !isCrowdedWithBatches {
-            for tail in tails {
-                drawTail(of: tail.index, tail.rank, at: tail.place, style: tail.style)
+        var needingHeads: [Int] = []
+        var marks: [(index: Int, mark: MessageMark)] = []
+        var quietMarks: [(index: Int, mark: MessageMark)] = []
+        for index in orderedByImportance(ranks) {
+            switch mark(of: messages[index], ranks[index]) {
+            case nil: needingHeads.append(index)
+            case let mark? where mark == .emptyBatch || mark == .control:
+                quietMarks.append((index, mark))
+            case let mark?: marks.append((index, mark))
             }
         }
 
-        let hasEmptyBatches = allButEmptyBatches.count < messages.count
-        if hasEmptyBatches { drawEmptyBatches() }
+        let tails = drawHeads(of: needingHeads, ranks: ranks)
+        drawMarks(marks + quietMarks)
+        for tail in tails {
+            drawTail(of: tail.index, tail.rank, at: tail.place, style: tail.style)
+        }
+    }
+
+    /// Returns the indices of `ranks`, the highest rank first.
+    private func orderedByImportance(_ ranks: [ImportanceRank]) -> [Int] {
+        var indicesByRank = [[Int]](repeating: [], count: ImportanceRank.allCases.count)
+        for index in ranks.indices { indicesByRank[ranks[index].rawValue].append(index) }
+        return indicesByRank.reduce([], +)
     }
 
     /// Draws the heads of the messages at `indices`, where there is room, and returns their tails.
@@ -78,9 +83,7 @@ extension ClusterPicture {
                 continue
             }
 
-            guard let place = place(of: message, keepsExactPlace: rank.isProminent) else {
-                continue
-            }
+            guard let place = place(of: message) else { continue }
             var head = headCell(of: message, rank, heading: place.heading)
             if duplicated.contains(message.number) { head.glyph = glyphs.duplication }
             let hasRoom = isQuiet ? isVacantAndUncluttered(place.head) : isVacant(place.head)
@@ -146,7 +149,7 @@ extension ClusterPicture {
     // MARK: Duplicates
 
     /// The numbers of messages with two copies in flight.
-    private var duplicatedNumbers: Set<Int> {
+    var duplicatedNumbers: Set<Int> {
         let mayDuplicate = snapshot.faults.contains { fault in
             if case .duplication = fault { true } else { false }
         }

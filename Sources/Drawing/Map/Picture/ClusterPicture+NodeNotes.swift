@@ -5,30 +5,17 @@ import Text
 /// that of a node.
 ///
 /// ```
-///     (3)        +3
-/// █ n10 █   █ n11 █
+///      +3
+/// █ n11 █
 /// ```
 ///
-/// Here, n10 has queued three values for its next batch. The note of n11 tells when it got the
-/// value in focus, the value whose spread the picture shows: after about three units of time, whose
-/// length the legend gives.
+/// Here, n11 got the value in focus after about three units of time, whose length the legend gives.
 extension ClusterPicture {
-    /// Draws the length of the node's queue or, failing that, its arrival time. The time needs a
-    /// note only if the terminal has too few colours to show it by the colour of the tile.
+    /// Draws the node's arrival time, if the terminal has too few colours to show it by the colour
+    /// of the tile.
     mutating func drawNote(at index: Int, _ appearance: NodeAppearance) {
-        if drawQueueLength(at: index) { return }
         let isShownWithValue = appearance.isFilled
         if isShownWithValue, appearance.needsArrivalAsText { drawArrival(at: index) }
-    }
-
-    /// Draws the number of values that are queued for the node's next batch, such as `(3)`. Returns
-    /// false if it draws nothing, as in a picture with many messages or very small nodes.
-    private mutating func drawQueueLength(at index: Int) -> Bool {
-        guard !hasManyMessages, !layout.shortensNamesToNumbers,
-            index < snapshot.queuedValueCounts.count,
-            snapshot.queuedValueCounts[index] > 0
-        else { return false }
-        return annotate(index, with: "(\(snapshot.queuedValueCounts[index]))", style: .label)
     }
 
     /// Draws the arrival time, such as `+3`, outside the tile, where it cannot be taken for a name

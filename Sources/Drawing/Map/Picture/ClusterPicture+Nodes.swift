@@ -26,7 +26,7 @@ extension ClusterPicture {
                 drawDot(of: index, appearance)
             } else {
                 drawTile(of: index, values: values?.texts[index], appearance)
-                drawNote(at: index, appearance)  // its queue length or arrival time
+                drawNote(at: index, appearance)
             }
         }
     }
@@ -58,6 +58,8 @@ extension ClusterPicture {
             canvas.write(values, column: column, row: row + 1, style: style)
         }
 
+        if appearance.sign == nil { drawGauge(of: index, in: area.bottomRows(1)) }
+
         if let sign = appearance.sign {
             let cell: Point
             if start > area.column {
@@ -75,6 +77,24 @@ extension ClusterPicture {
             // The hop takes the tile's last column or, if the name has that, the cell after it.
             let column = max(area.endColumn - 1, start + name.displayWidth)
             canvas[column, row] = Cell(glyph: hop, style: column < area.endColumn ? style : .tree)
+        }
+    }
+
+    /// Fills `row` from the left with the values that are queued for the node's next batch: one
+    /// cell for a single value, and another whenever they double. Text in the row stays legible.
+    private mutating func drawGauge(of index: Int, in row: Rect) {
+        guard index < snapshot.queuedValueCounts.count, snapshot.queuedValueCounts[index] > 0,
+            index != pane.selectedNode?.index || layout.nodeSize.rows > 1
+        else { return }
+
+        let length = 1 + MessageMark.doublings(of: snapshot.queuedValueCounts[index])
+        for column in row.leftColumns(min(length, row.columns)).columnRange {
+            let glyph = canvas[column, row.row].glyph
+            if glyph == " " || glyph == "░" {
+                canvas[column, row.row] = Cell(glyph: "▒", style: .message)
+            } else if glyph.displayWidth == 1, glyph != Cell.rightHalf {
+                canvas[column, row.row].style = .batch
+            }
         }
     }
 

@@ -89,16 +89,19 @@ extension ClusterPicture {
     mutating func drawHiddenLinksNote() {
         guard plan.omitsLinks else { return }
         for lines in [["some links", "are hidden"], ["some links are hidden"]] {
-            if drawInFreeCorner(lines) { return }
+            if drawInFreeCorner(lines.map(StyledText.faint)) { return }
         }
     }
 
-    /// Draws lines of equal length, and returns true, if a corner has room for them.
-    private mutating func drawInFreeCorner(_ lines: [String]) -> Bool {
-        let width = lines[0].count
+    /// Draws `lines`, and returns true, if a corner has room for them. With `atTop`, only the upper
+    /// corners count.
+    mutating func drawInFreeCorner(_ lines: [StyledText], atTop: Bool = false) -> Bool {
+        let width = lines.map(\.columns).reduce(0, max)
         let right = canvas.columns - width
         let bottom = canvas.rows - lines.count
-        let corners = [(0, bottom), (0, 0), (right, bottom), (right, 0)]
+        let corners = [(0, bottom), (0, 0), (right, bottom), (right, 0)].filter {
+            !atTop || $0.1 == 0
+        }
         // The text needs a blank cell on either side too.
         let free = corners.first { column, row in
             (-1...width).allSatisfy { across in
@@ -109,7 +112,7 @@ extension ClusterPicture {
         guard let (column, row) = free, isPictureLargerThanText else { return false }
 
         let corner = Rect(column: column, row: row, columns: width, rows: lines.count)
-        canvas.write(lines.map(StyledText.faint), in: corner)
+        canvas.write(lines, in: corner)
         return true
     }
 }

@@ -215,3 +215,15 @@ extension ArrivalDisplay {
     /// True if the terminal has colours, even if only a few.
     var hasColors: Bool { self != .digits }
 }
+
+extension Range<Int> {
+    /// Returns the numbers by their distance from `start`; of two equally distant, the higher
+    /// first. For `0..<5` and a start of 2, that is 2, 3, 1, 4, 0.
+    fileprivate func ordered(from start: Int) -> some Sequence<Int> {
+        (0...2 * count).lazy.map { turn in
+            // The turns 0, 1, 2, 3, 4 have the offsets 0, +1, -1, +2, -2.
+            turn.isMultiple(of: 2) ? start - turn / 2 : start + turn / 2 + 1
+        }
+        .filter { contains($0) }
+    }
+}

@@ -39,9 +39,10 @@ struct ClusterPicture {
     let sendsBatches: Bool
     /// The number of `messages` that are not empty batches.
     let nonemptyMessageCount: Int
-    /// Entry i is the number of messages on `plan.links[i]`, without those that a cut will stop.
-    /// All entries are 0 if the protocol `sendsBatches`.
-    private(set) var messageCountsByLink: [Int]
+    /// True if messages are drawn as a `MessageMark`, and not only those with several values.
+    let marksAllMessages: Bool
+    /// True if the nodes stay grey, because the picture is about the messages.
+    let isAboutMessages: Bool
     /// The index in `messages` of the message that is drawn in a cell, or else `noMessage`.
     var messageIndexAt: CellMap<Int32>
     /// The sender and the receiver of a repair that has no room for its heavy line; usually empty.
@@ -64,7 +65,9 @@ struct ClusterPicture {
         wall = layout.isGrouped ? nil : Self.wall(in: pane.snapshot, plan)
         isolatedNodes =
             wall == nil ? Self.isolatedNodes(in: pane.snapshot, layout, plan) : NodeSet()
-        holderNodes = pane.holderNodes
+        marksAllMessages = pane.marksAllMessages
+        isAboutMessages = pane.isAboutMessages && !layout.isTerritory
+        holderNodes = isAboutMessages ? NodeSet() : pane.holderNodes
 
         canvas = Self.initialCanvas(with: plan, layout, columns: columns, rows: rows)
 
@@ -73,8 +76,6 @@ struct ClusterPicture {
         nonemptyMessageCount =
             sendsBatches ? messages.count { !$0.content.isEmptyBatch } : messages.count
         messageIndexAt = CellMap(Self.noMessage, columns: columns, rows: rows)
-        messageCountsByLink = Array(repeating: 0, count: plan.links.count)
-        if !sendsBatches { countMessagesByLink() }
 
         drawLayers()
     }
@@ -89,14 +90,6 @@ struct ClusterPicture {
         var canvas = Canvas(columns: columns, rows: rows)
         canvas.draw(plan.canvas, column: 0, row: 0)
         return canvas
-    }
-
-    private mutating func countMessagesByLink() {
-        for message in messages where message.fate != .cut {
-            if let link = plan.link(from: message.source, to: message.destination) {
-                messageCountsByLink[link] += 1
-            }
-        }
     }
 
     /// Draws the layers from bottom to top. Where two share a cell, the later one is usually seen.
@@ -123,10 +116,11 @@ struct ClusterPicture {
         drawFaultsOnLabels()
         if let groups = layout.groups { drawFaultMarks(between: groups) }
 
-        // 4. Nodes and services, and last a note that needs a corner which is still free.
+        // 4. Nodes and services, and last the notes that need a corner which is still free.
         drawNodes()
         drawServices()
         drawHiddenLinksNote()
+        drawNoteOnLabels()
     }
 
     /// True unless the nodes are in groups, or the picture highlights a single message instead: the

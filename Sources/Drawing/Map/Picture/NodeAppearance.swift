@@ -62,6 +62,9 @@ struct NodeAppearance {
         glyphStyle = isHolder ? .informed : .frame
 
         if isHolder { showArrival(at: node, in: picture) }
+        if picture.isAboutMessages, picture.snapshot.outdatedNodes.contains(node) {
+            showMissedValues()
+        }
         if picture.pane.nodesWithMistakes.contains(node) { showMistake(in: picture) }
         if picture.isolatedNodes.contains(node) { showIsolation(in: picture) }
         if let outage { markFault(with: outage.glyph, style: outage.style) }
@@ -95,6 +98,13 @@ struct NodeAppearance {
         if layout.isGrouped { return layout.nodeSize.columns >= minColumnsForRepairSign }
         // Any other tile has room around it, where the picture draws the `◆` separately.
         return false
+    }
+
+    /// Sets a node that has missed values apart from the grey nodes around it.
+    private mutating func showMissedValues() {
+        glyphStyle = .fail
+        textStyle = .fail
+        hasGreyBackground = false
     }
 
     /// Gives the node the sign of a mistake, and a mistake's colour in place of the arrival time's.

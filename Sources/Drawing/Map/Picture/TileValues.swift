@@ -5,7 +5,8 @@ import Engine
 ///
 /// All texts of one picture have the same form. They are either *sets*, such as `{0-4 7}`, or
 /// *counts* of the values that the node lacks, such as `-8`, or `all` if it lacks none. Counts are
-/// the fallback, for example if the set of some node does not fit.
+/// the fallback, for example if the set of some node does not fit. While values overlap, every node
+/// lacks some, so the counts then cover only missed values, and a node without any has no text.
 struct TileValues {
     /// Entry i is the text of node i.
     let texts: [String]
@@ -79,10 +80,13 @@ struct TileValues {
     /// Returns the count of each node, such as `-8`, or `all` if it lacks no value. A count that is
     /// too wide becomes `-12k`, or else `-…`. Values that every live node holds are not counted.
     private static func lackingCounts(in snapshot: ClusterSnapshot, columns: Int) -> [String] {
-        let incomplete = snapshot.valueStates.incomplete
+        let countsOnlyMissed = snapshot.hasOverlappingValues && snapshot.phase != .finished
+        var incomplete = snapshot.valueStates.incomplete
+        if countsOnlyMissed { incomplete.removeAll { !$0.state.isStranded } }
+
         return snapshot.nodeStates.indices.map { index in
             let count = incomplete.count { !$0.holders.contains(NodeID(index)) }
-            guard count > 0 else { return "all" }
+            guard count > 0 else { return countsOnlyMissed ? "" : "all" }
 
             let text = "-\(count)"
             if text.utf8.count <= columns { return text }
@@ -100,6 +104,7 @@ struct TileValues {
         if !areCounts {
             return versions("{0-2}", long: " has values 0 to 2", short: " node's values")
         }
+        if texts.allSatisfy(\.isEmpty) { return [] }
         if isComplete { return versions("all", long: " has every value", short: " values") }
         return versions("-8", long: " lacks 8 values", short: " lacks 8")
     }

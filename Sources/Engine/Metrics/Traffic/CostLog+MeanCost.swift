@@ -87,6 +87,24 @@ extension CostLog {
         return cost
     }
 
+    /// The fewest values over which `steadyMessageCount` averages.
+    private static let minSteadyValueCount = 20
+
+    /// Returns the messages that were sent from the start of value `first` to that of the newest
+    /// value, per value in between; nil if those are too few.
+    ///
+    /// This is the cost of a steady load in batches. There, `meanCost` is far too high at first,
+    /// because the few values that have finished bear the batches of all that follow them.
+    func steadyMessageCount(from first: Int) -> Double? {
+        let candidates = entries[max(first, entries.startIndex)...]
+        guard let start = candidates.firstIndex(where: \.isAccepted),
+            let end = candidates.lastIndex(where: \.isAccepted),
+            end - start >= Self.minSteadyValueCount
+        else { return nil }
+        let messageCount = entries[end].earlierSentCount - entries[start].earlierSentCount
+        return Double(max(0, messageCount)) / Double(end - start)
+    }
+
     /// Goes back from the newest value until the sample is full. Returns the sums over the sample,
     /// and over the spreading values that it has met.
     private func sumNewestValues(isOver: Bool, role: (ValueID) -> ValueRole)

@@ -31,6 +31,9 @@ struct CostLog: Sendable {
         /// All new values that those useful messages brought.
         var newValueCount: Int32 = 0
 
+        /// The messages that the run had sent when the value was accepted, for `steadyMessageCount`.
+        var earlierSentCount = 0
+
         // The counts for `copyCount(of:)` and `carrierCount(of:)`.
 
         /// The messages that listed the value.
@@ -49,8 +52,10 @@ struct CostLog: Sendable {
     private(set) var acceptedCount = 0
     /// The number of values that nodes had accepted before the last change.
     private(set) var acceptedCountBeforeChange = 0
+    /// The number of messages in the whole run.
+    private var sentCount = 0
     /// The first value since the last change.
-    private var firstValueSinceChange = ValueID(0)
+    private(set) var firstValueSinceChange = ValueID(0)
     /// The value in whose entry the latest delivered message counts as useful; nil while that
     /// message has brought nothing new.
     private var creditedValue: ValueID?
@@ -63,6 +68,7 @@ struct CostLog: Sendable {
     /// Counts a message that was sent.
     @inline(__always)
     mutating func countSent(_ content: Message.Content) {
+        sentCount += 1
         update(content.chargedValue) { $0.chargedCount += 1 }
 
         switch content.payload {
@@ -116,6 +122,7 @@ struct CostLog: Sendable {
             return
         }
         entries[value.index].isAccepted = true
+        entries[value.index].earlierSentCount = sentCount
         acceptedCount += 1
     }
 

@@ -12,6 +12,19 @@ package struct ValueCost: Hashable, Sendable {
     /// under requests at a rate; the metric `settled-duplicates` then averages over all values.
     var redundantCopiesPerValue: Double?
 
+    /// True if useful messages bring so many values that they differ from single messages.
+    package var hasNotableBatches: Bool { newValuesPerUsefulMessage >= 1.1 }
+
+    /// Creates the cost for a number of messages per value that was obtained elsewhere. They are
+    /// useful in the same share as those of `traffic` that have arrived.
+    package init(messageCount: Double, sharedAs traffic: TrafficCounts, like other: ValueCost?) {
+        let outcomes = traffic.outcomes
+        let endedCount = outcomes.total - outcomes[.undelivered] + traffic.droppedCount
+        self = other ?? ValueCost(messageCount: 0, usefulCount: 0)
+        self.messageCount = messageCount
+        usefulCount = messageCount * Double(outcomes[.useful]) / Double(max(1, endedCount))
+    }
+
     /// Creates a cost.
     package init(messageCount: Double, usefulCount: Double) {
         self.messageCount = messageCount

@@ -87,6 +87,11 @@ package struct ControlledExperiment: Sendable {
         // Rather than nothing, show the first group while it spreads, as the one unfinished group.
         var shownGroupCount = finished.groupCount
         if shownGroupCount == 0, let first = runs.valueGroups.first {
+            if countsMessages {
+                var whole = result
+                whole.add(first, at: .distantFuture)
+                result.sidesOfFirstValues = whole.sides
+            }
             result.add(first, at: now)  // only its values that have begun by now
             if !result.values.isEmpty { shownGroupCount = 1 }
         }

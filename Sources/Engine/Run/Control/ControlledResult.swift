@@ -36,6 +36,9 @@ package struct ControlledResult: Hashable, Sendable {
     /// The messages on each side, which may include those of values that the live run has not begun
     /// yet; nil until they are counted, or if the caller has not asked for them.
     package internal(set) var costs: Pair<SpreadingCost>?
+    /// Each side as it will be once the first values have finished; nil from then on, and if the
+    /// caller has not asked for the `costs`.
+    @Indirect package internal(set) var sidesOfFirstValues: Pair<SideResult>?
     /// True if a value was omitted from the comparison, usually because it met a fault such as a
     /// partition or a crash. A node that was already down when the value began is no such fault.
     package internal(set) var hasOmittedValues = false

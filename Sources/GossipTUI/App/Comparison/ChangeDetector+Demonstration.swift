@@ -104,7 +104,7 @@ extension ChangeDetector {
     /// run's opening broadcast and scripted broadcasts do not, and are ignored.
     private func demonstrationOfLatestBroadcast() -> Demonstration? {
         let laterCommands = commands.dropFirst(commandSummary.lastIntervention.commandCount)
-        for entry in laterCommands.reversed() {
+        for (index, entry) in zip(laterCommands.indices, laterCommands).reversed() {
             guard case .broadcast(let origin) = entry.liveCommand, cluster.isByUser(entry) else {
                 continue
             }
@@ -116,7 +116,12 @@ extension ChangeDetector {
                 $0.moment.instant == start && $0.liveCommand == entry.liveCommand
             }
             let value = values(since: start, from: origin).dropFirst(repeatCount - 1).first
-            return Demonstration(start: start, origin: origin, value: value)
+
+            // The dashboard's own broadcast comes right after the command that it demonstrates.
+            let previous = commands[..<index].last
+            let isAdded =
+                previous?.moment.instant == start && previous?.liveCommand.isBroadcast == false
+            return Demonstration(start: start, origin: origin, isRequested: !isAdded, value: value)
         }
         return nil
     }

@@ -21,10 +21,31 @@ extension ChangeDetector {
         if difference.changesTopology, !snapshot.followsTopology { return nil }
 
         let commandCountAfterChange = change.commandIndices.upperBound
-        return LatestChange(
+        var latest = LatestChange(
             id: ChangeID(start: change.start, commandCount: commandCountAfterChange),
             kind: kind(of: difference), difference: difference, settingChange: change,
             antiEntropyStart: commandSummary.antiEntropyStart)
+        if latest.kind == .batching, !difference.sideLabels.changed.differsInSeveralSettings {
+            latest.earlierBatchings = earlierBatchings(than: difference)
+        }
+        return latest
+    }
+
+    /// The most intervals that are compared besides the two latest. `i` offers six in all.
+    private static let maxEarlierIntervals = 4
+
+    /// Returns the other batch intervals of this run and of those that it has replaced, newest
+    /// first. Like the two in `difference`, they do or do not send empty batches.
+    private func earlierBatchings(than difference: ScenarioDifference) -> [Batching] {
+        let compared = difference.scenarios.map(\.broadcastProtocol.batching).both
+        let sendsEmpty = compared.contains(where: \.sendsEmpty)
+        let tried = cluster.comparisonRunner.batchingsOfReplacedRuns + commandSummary.batchings
+
+        var seen = Set(compared.map(\.interval))
+        let intervals = tried.reversed().map(\.interval).filter { seen.insert($0).inserted }
+        return intervals.prefix(Self.maxEarlierIntervals).map { interval in
+            interval.map { .every($0, sendsEmpty: sendsEmpty) } ?? .eager
+        }
     }
 
     /// The time of the last change of settings and the scenario before it; nil if there is none.

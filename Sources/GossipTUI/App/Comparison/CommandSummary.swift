@@ -37,6 +37,8 @@ struct CommandSummary {
     /// The latest time at which a command switched on anti-entropy; zero if none has. Latencies
     /// from before that time are not comparable with later ones.
     private(set) var antiEntropyStart = Instant.zero
+    /// The ways of batching that the run has had since its rule last changed, oldest first.
+    private(set) var batchings: [Batching]
     /// The number of commands up to and including the latest command that started a fault.
     private var commandCountAtLatestFault = 0
 
@@ -55,6 +57,7 @@ struct CommandSummary {
         after predecessor: Scenario?
     ) {
         latestSettingChange = predecessor.map { SettingChange(from: $0) }
+        batchings = [scenario.broadcastProtocol.batching]
         var scenario = scenario
         var index = commands.startIndex
 
@@ -98,6 +101,10 @@ struct CommandSummary {
             if change.countsAsSetting(in: scenario) { changesSetting = true }
             change.apply(to: &scenario)
         }
+
+        let present = scenario.broadcastProtocol
+        if present.rule != previous.broadcastProtocol.rule { batchings = [] }
+        if present.batching != batchings.last { batchings.append(present.batching) }
 
         if scenario.hasGainedAntiEntropy(since: previous) { antiEntropyStart = instant }
 

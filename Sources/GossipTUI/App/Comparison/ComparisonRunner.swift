@@ -19,6 +19,10 @@ struct ComparisonRunner: Sendable {
     /// The experiment with the control run for the latest change; nil if there is none. It is kept
     /// from frame to frame, so that each frame only continues the simulation.
     @Indirect private(set) var experiment: ControlledExperiment?
+    /// The ways of batching in the runs that this run has replaced, oldest first. A session file
+    /// has only that of the `predecessor`.
+    var batchingsOfReplacedRuns: [Batching] = []
+    private var trials = IntervalTrials()
 
     /// Returns the comparison of `change` at the moment that `history` shows, whose state is
     /// `snapshot`. Returns nil if there is no change, or if its comparison has ended.
@@ -44,7 +48,15 @@ struct ComparisonRunner: Sendable {
             let result = running.result(
                 for: history, countsMessages: change.kind == .batching, while: shouldContinue)
             experiment = running
-            return Self.comparison(of: change, from: result, at: snapshot)
+
+            var comparison = Self.comparison(of: change, from: result, at: snapshot)
+            // A trial has all nodes, and so would not be comparable with a run that lacks some.
+            if comparison?.measuredSides != nil, !result.hasDownNodes {
+                comparison?.earlierIntervals = trials.measure(
+                    change.earlierBatchings, in: change.difference.scenarios.changed,
+                    while: shouldContinue)
+            }
+            return comparison
         }
 
         experiment = nil
@@ -55,6 +67,7 @@ struct ComparisonRunner: Sendable {
     /// is discarded. The `predecessor` gets the new version if it uses that file.
     mutating func switchProtocolFile(_ file: ProtocolFile) {
         experiment = nil
+        trials = IntervalTrials()
         guard facts.predecessor?.protocolFile?.path == file.path else { return }
         facts.predecessor = facts.predecessor?.replacingProtocolFile(with: file)
     }

@@ -80,7 +80,9 @@ extension DashboardModel {
     private func originExplanation(
         for origin: NodeID, chosenBy topologies: TopologyComparison, in snapshot: ClusterSnapshot
     ) -> String? {
-        guard topologies.isFromWorstOrigin, acceptsExtraValues(in: snapshot) else { return nil }
+        // Under load, the map does not single out that value.
+        guard topologies.isFromWorstOrigin, acceptsExtraValues(in: snapshot), !snapshot.isUnderLoad
+        else { return nil }
         return "a value starts at \(snapshot.names[origin]), \(topologies.worstOriginPhrase)"
     }
 

@@ -44,6 +44,11 @@ extension ClusterRun {
         details.losses = run.journal.lostMessages(
             after: now - Self.lossMarkTime, among: Self.maxLossCount)
         details.messageWindow = run.messageWindow(for: state)
+        if layout.hasFrame(for: .changeSummary),
+            state.run.cluster.comparison?.change.kind == .batching
+        {
+            details.closeUp = LinkCloseUp(of: run, at: state.run.cluster.snapshot)
+        }
         if layout.isVisible(.load) { details.loads = run.loads }
     }
 

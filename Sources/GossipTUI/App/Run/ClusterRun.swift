@@ -86,6 +86,11 @@ struct ClusterRun: Sendable {
         if Self.isWorthComparing(ScenarioDifference(from: oldScenario, to: newScenario)) {
             newRun.comparisonRunner.facts.predecessor = oldScenario
         }
+        if oldScenario.broadcastProtocol.rule == newScenario.broadcastProtocol.rule {
+            newRun.comparisonRunner.batchingsOfReplacedRuns =
+                comparisonRunner.batchingsOfReplacedRuns
+                + CommandSummary(pastCommands, in: initialScenario, after: nil).batchings
+        }
         return newRun
     }
 

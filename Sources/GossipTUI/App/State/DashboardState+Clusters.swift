@@ -117,6 +117,7 @@ extension DashboardState {
         run.cluster.demonstration = findings?.demonstration
         run.cluster.comparison = clusters.first.measureChange(
             findings?.change, at: snapshot, while: shouldContinue)
+        run.cluster.adoptCostOfComparison()
     }
 
     /// Shows the failure of a protocol file, or none. A new failure selects its node.
@@ -158,6 +159,22 @@ extension DashboardState {
             // The user has not pinned one value, and so follows each value that comes into focus.
             run.selection.followedValue = focus
         }
+        run.selection.isFocusOnMap = showsFocusOnMap
+    }
+
+    /// True unless the map is about messages. That is so under load, if it has the room to draw
+    /// them, and the user has not just broadcast a value.
+    private var showsFocusOnMap: Bool {
+        guard run.cluster.snapshot.isUnderLoad, run.cluster.phase != .finished,
+            !run.mode.traits.isAboutSingleValues, !run.views.showsSpread
+        else { return true }
+
+        if let demonstration = run.cluster.demonstration, demonstration.isRequested {
+            let isInFocus = demonstration.value != nil && demonstration.value == run.selection.focus
+            if isInFocus || run.cluster.awaitedValue != nil { return true }
+        }
+        let layout = ScreenGeometry(state: self).clusterLayout
+        return layout.isTerritory || layout.hasUngroupedDots
     }
 
     // MARK: Details
@@ -171,7 +188,7 @@ extension DashboardState {
 
         // A trail marks a message that took less than a frame, and so may not be seen in flight.
         let times = run.clock.pictureSpeed.trailTimes
-        let value = run.selection.value
+        let value = run.selection.valueOnMap
         run.cluster.details.trails = clusters.all.map {
             $0.history.run.trails(times, following: value)
         }

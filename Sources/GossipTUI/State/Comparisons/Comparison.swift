@@ -12,11 +12,21 @@ import Engine
 /// For a changed setting, the baseline usually comes from a *control run*: a second simulation that
 /// repeats the same values with the old setting.
 struct Comparison: Hashable {
+    /// A batch interval that the user had tried before the two that are compared.
+    struct EarlierInterval: Hashable {
+        /// The interval; nil for no batches.
+        let interval: TimeSpan?
+        /// Its figures under the present settings; nil if there are none, or none yet.
+        let result: SettingTrial.Result?
+        let isStillSimulating: Bool
+    }
+
     let change: LatestChange
     /// The measurements without the change and with it; nil while there is no fair comparison.
     @Indirect private(set) var measuredSides: Pair<ComparedValues>?
     /// The control run's result, which has the sides; nil if the change has no control run.
     @Indirect private(set) var controlRunResult: ControlledResult?
+    var earlierIntervals: [EarlierInterval] = []
 
     /// True if the screen shows this comparison in place of the *earlier run*, the run as it went
     /// before a rewind.
@@ -28,8 +38,25 @@ struct Comparison: Hashable {
     /// The values since the cut, if the change is a cut or a healing; nil if not measured.
     var valuesSinceCut: ComparedValues? { measuredSides?.changed }
 
-    /// True if there is a control run, and it has yet to catch up with the moment shown.
-    var awaitsControl: Bool { controlRunResult?.isStillSimulating == true }
+    /// True if a control run has yet to catch up with the moment shown, or a trial to finish.
+    var awaitsControl: Bool {
+        controlRunResult?.isStillSimulating == true
+            || earlierIntervals.contains(where: \.isStillSimulating)
+    }
+}
+
+extension Comparison {
+    /// Returns the maxima of the two histograms or, while their first values still spread, those
+    /// that the control run has found for them. Nil if they are unknown, or a value is held up.
+    func expectedMaxima(_ measure: LatencyMeasure, in snapshot: ClusterSnapshot) -> Pair<TimeSpan>?
+    {
+        var sides = measuredSides
+        if let result = controlRunResult, let finished = result.sidesOfFirstValues {
+            sides = finished.map { ComparedValues($0, of: result) }
+        }
+        guard let sides, !sides.isDisturbed else { return nil }
+        return sides.maxima(measure, in: snapshot)
+    }
 }
 
 extension Pair<ComparedValues> {

@@ -64,6 +64,10 @@ struct LatestChange: Hashable {
     /// compared with later ones, or its effect would be mistaken for that of the new settings.
     var antiEntropyStart = Instant.zero
 
+    /// The ways of batching that the user had tried before the two in `difference`, each with
+    /// another interval; empty unless the change is of the batch interval alone.
+    var earlierBatchings: [Batching] = []
+
     /// The time at which the change was made.
     var time: Instant { id.start }
 

@@ -22,7 +22,7 @@ struct MinimalRunMode: ModeBehavior, Hashable {
     /// The run that is played. In contrast, `state.run` is the state of the screen that shows it.
     @Indirect var run: MinimalRun
 
-    var traits: ModeTraits { ModeTraits(isUserRun: false) }
+    var traits: ModeTraits { ModeTraits(isUserRun: false, isAboutSingleValues: true) }
 
     /// The speed at which the run starts.
     var speed: Speed { .slowest(showing: run.operationTime, within: Self.maxPlaybackTime) }

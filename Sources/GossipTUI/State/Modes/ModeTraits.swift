@@ -46,6 +46,8 @@ struct ModeTraits {
     /// * In a run without values, the map shows the failure detector, if there is one.
     /// * The panes leave out some details, which the text does not explain.
     var isNarrated = false
+    /// True if the map follows a value even under load, because the screen is about single values.
+    var isAboutSingleValues = false
     /// True while a lesson's question is unanswered. The picture must not give the answer away, so
     /// the map's legend has no times, for example, and its caption names no obstacle.
     var withholdsAnswer = false

@@ -19,7 +19,7 @@ struct RaceMode: ModeBehavior, Hashable {
         // The header shows the number of the latest value, from 0, in place of the time.
         let valueNumber = race.course.heats.last?.value.index ?? 0
         return ModeTraits(
-            mayBroadcastOrStartNewRun: false, allowsVerdict: false,
+            mayBroadcastOrStartNewRun: false, allowsVerdict: false, isAboutSingleValues: true,
             headerClock: "value \(valueNumber)")
     }
 

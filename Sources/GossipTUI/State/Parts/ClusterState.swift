@@ -89,6 +89,21 @@ struct ClusterState: Hashable {
             holders: NodeSet())
     }
 
+    /// Gives the statistics the messages per value of the control run, while that compares batch
+    /// intervals. It has counted more values than the run itself, and all views show one figure.
+    mutating func adoptCostOfComparison() {
+        guard let comparison, comparison.change.kind == .batching, comparison.measuredSides != nil,
+            let result = comparison.controlRunResult
+        else { return }
+
+        let statistics = snapshot.statistics
+        snapshot.statistics.valueCost = result.costs.map {
+            ValueCost(
+                messageCount: $0.changed.messagesPerValue, sharedAs: statistics.traffic,
+                like: statistics.valueCost)
+        }
+    }
+
     // MARK: The kind of cluster
 
     private var isSimulated: Bool { realNodes == nil }

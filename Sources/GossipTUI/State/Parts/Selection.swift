@@ -33,6 +33,8 @@ struct Selection: Hashable {
     var focus: ValueID?
     /// The value whose path the user has asked for; nil for none.
     var followedValue: ValueID?
+    /// False while the map leaves the `focus` to the other views, as it does under load.
+    var isFocusOnMap = true
     /// True if `followedValue` stays, instead of moving on with the focus.
     private(set) var isPinned = false
     /// The first end of a link that the user is drawing with keys; nil for none.
@@ -107,8 +109,11 @@ struct Selection: Hashable {
 
     // MARK: Values
 
-    /// The value that the map and the panes show; nil for none.
+    /// The value that the panes show; nil for none.
     var value: ValueID? { followedValue ?? focus }
+
+    /// The same value if the map shows it too; otherwise nil.
+    var valueOnMap: ValueID? { followedValue ?? (isFocusOnMap ? focus : nil) }
 
     /// Makes `wanted` the followed value, or refuses if there is no such value yet. An open view of
     /// the statistics turns to the value's own pane.

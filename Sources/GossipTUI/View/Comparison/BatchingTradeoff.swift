@@ -59,6 +59,13 @@ struct BatchingTradeoff {
         return "batches \(about)every \(interval.spaced)"
     }
 
+    /// The titles that name the gain and the price of the change.
+    var tradeTitles: [String] {
+        let trade = waitsLonger ? "fewer messages, but slower" : "more messages, but faster"
+        let subject = waitsLonger ? "batches" : interval > .zero ? "shorter" : "no batches"
+        return ["\(subject): \(trade)", trade]
+    }
+
     // MARK: Messages
 
     /// The effect of the change on the number of messages.
@@ -96,69 +103,31 @@ struct BatchingTradeoff {
 
     // MARK: Time
 
-    /// Returns the effect on the latency: the two sides' maximum latencies once they are known, and
-    /// until then the wait at each hop. If the longer interval was no slower, calls that luck.
-    func latencyEffectWordings(startsWithInReturn: Bool) -> [String] {
-        let clauses: [String]
-        if let maxima {
-            let isLongerIntervalSlower =
-                maxima[sideWithLongerInterval] > maxima[sideWithLongerInterval.opposite]
-            guard isLongerIntervalSlower else {
-                return luckRemark(on: maxima[sideWithLongerInterval])
-            }
-            clauses = measuredLatencyClauses(maxima.map(\.wholeMilliseconds))
-        } else {
-            clauses = waitAtEachHopClauses
-        }
-
-        if startsWithInReturn { return clauses.map { "In return, \($0)." } }
-        return clauses.map { $0.prefix(1).uppercased() + "\($0.dropFirst())." }
-    }
-
-    /// The sides' maximum latencies, rounded to whole milliseconds. Nil until both are known, and
-    /// nil if they would not show the effect of the batches.
-    private var maxima: Pair<TimeSpan>? {
-        guard let sides = comparison.measuredSides, !hasOtherChanges, !didUnbatchingChangeLoad
-        else { return nil }
-
-        // A side is *disturbed* if some delivery will be late, or will never happen.
-        guard !sides.isDisturbed, let maxima = sides.maxima(measure, in: snapshot) else {
-            return nil
-        }
-        return maxima.map { .milliseconds(Int64($0.inMilliseconds.rounded())) }
-    }
-
-    /// Returns the clauses that compare the maxima, whose `times` are in milliseconds.
-    private func measuredLatencyClauses(_ times: Pair<String>) -> [String] {
-        let time = "\(times.changed) ms"
-
-        // The stable latency is the time for which the clients' reads have missed a value.
-        if measure == .stable {
-            return [
-                "a read can miss a value for up to \(time) instead of \(times.baseline)",
-                "reads lag up to \(time), not \(times.baseline)",
-            ]
-        }
-        return [
-            "the slowest value needs \(time) to reach every node, instead of \(times.baseline)",
-            "the slowest value needs \(time) instead of \(times.baseline)",
-            "the slowest value needs \(time), not \(times.baseline)",
-        ]
-    }
-
-    /// The clauses that say how long a value waits for a batch.
-    private var waitAtEachHopClauses: [String] {
-        guard interval > .zero else { return ["no value waits for a batch"] }
+    /// Returns the sentence that says how long a value waits for a batch, for use while no table
+    /// shows the latencies.
+    func waitWordings(startsWithInReturn: Bool) -> [String] {
         let wait =
             broadcastProtocol.hasPoissonBatches
             ? "\(interval.spaced) on average" : "up to \(interval.spaced)"
-        return ["a value waits \(waitsLonger ? "" : "only ")\(wait) at each hop"]
+        let clause =
+            interval > .zero
+            ? "a value waits \(waitsLonger ? "" : "only ")\(wait) at each hop"
+            : "no value waits for a batch"
+        if startsWithInReturn { return ["In return, \(clause)."] }
+        return [clause.prefix(1).uppercased() + "\(clause.dropFirst())."]
     }
 
-    /// Returns the remark for the case that the side with the longer interval was no slower than
-    /// the other side. `maximum` is its maximum latency.
-    private func luckRemark(on maximum: TimeSpan) -> [String] {
-        let fact = "The \(maximum.wholeMilliseconds) ms is luck"
+    /// The remark for the case that the side with the longer interval was no slower than the other
+    /// side; otherwise empty.
+    var luckRemark: [String] {
+        guard !hasOtherChanges, !didUnbatchingChangeLoad,
+            let maxima = comparison.expectedMaxima(measure, in: snapshot)?.map({
+                $0.inMilliseconds.rounded()
+            }),
+            maxima[sideWithLongerInterval] <= maxima[sideWithLongerInterval.opposite]
+        else { return [] }
+
+        let fact = "The \(maxima[sideWithLongerInterval].withNoDecimals) ms is luck"
         let longer = intervals[sideWithLongerInterval].spaced
         return [
             "\(fact): \(longer) batches usually make values slower.",

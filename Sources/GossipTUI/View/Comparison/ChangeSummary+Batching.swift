@@ -5,13 +5,11 @@ import Text
 
 /// The summary of a change of the batch interval, which trades latency for fewer messages:
 ///
-///     batches save messages                         titles
-///     messages per value, at 50 values a second     headings
-///     (old interval) ■■■■■■■■■■■■■■■■ 56            bars
-///     (new interval) ■■■■             14
-///     14 messages, not 56                           mainFigure
+///     batches: fewer messages, but slower           titles
+///     (a row for each interval tried)               intervals
 ///     Values that wait together share a message.    reasonWordings
-///     In return, the slowest value needs …          consequenceWordings
+///
+/// If other settings have changed too, two bars show only the messages.
 ///
 /// Each `[String]` is one text in several lengths, longest first.
 ///
@@ -34,7 +32,16 @@ extension ChangeSummary {
         let costBars = addCostBars(of: comparison, tradeoff, in: snapshot.scenario)
         let outcome = Self.outcome(of: tradeoff, by: costBars)
 
+        if costBars != nil, !tradeoff.hasOtherChanges {
+            intervals = IntervalTable(comparison, by: measure, in: snapshot)
+        }
+        let showsPrice = intervals?.rows.allSatisfy { $0.time != nil } ?? false
+        let luckRemark = tradeoff.luckRemark
+
         switch outcome {
+        case .saving where showsPrice && luckRemark.isEmpty:
+            titles = tradeoff.tradeTitles
+            reasonWordings = tradeoff.messageEffectWordings
         case .saving:
             let subject = tradeoff.hasUnbatchedSide ? "batches" : "longer batches"
             titles = ["\(subject) save messages"]
@@ -50,17 +57,18 @@ extension ChangeSummary {
         // Any advice takes the place of the last sentence: "Broadcast a value … to compare."
         let advice = comparison.nextStepAdvice(
             to: ["see the effect of batches", "compare"], with: commands)
-        if advice.isEmpty {
-            // "In return, …" would make no sense after the reason why nothing was saved.
-            consequenceWordings = tradeoff.latencyEffectWordings(
-                startsWithInReturn: outcome != .noSaving)
-        } else {
+        if !advice.isEmpty {
             consequenceWordings = advice
+        } else if !luckRemark.isEmpty {
+            consequenceWordings = luckRemark
+        } else if !showsPrice {
+            // "In return, …" would make no sense after the reason why nothing was saved.
+            consequenceWordings = tradeoff.waitWordings(startsWithInReturn: outcome != .noSaving)
         }
     }
 
-    /// Sets the `bars`, their `headings` and the `mainFigure`, and returns the bars. Returns nil,
-    /// and sets nothing, unless both sides have been measured under the same load.
+    /// Sets the `bars` and their `headings`, and returns the bars. Returns nil, and sets
+    /// nothing, unless both sides have been measured under the same load.
     private mutating func addCostBars(
         of comparison: Comparison, _ tradeoff: BatchingTradeoff, in scenario: Scenario
     ) -> Pair<Bar>? {
@@ -71,13 +79,8 @@ extension ChangeSummary {
         let names = comparison.change.difference.sideLabels.map(\.short)
         let pair = Self.costBars(controlRun.costs, named: names, in: scenario)
         bars = pair.both
-        headings = Self.costHeadings(in: scenario)
-        let areCostsKnown = controlRun.costs != nil
-        if areCostsKnown {
-            mainFigure = (
-                number: pair.changed.number, unit: "messages, not \(pair.baseline.number)"
-            )
-        }
+        let unit = ChallengeLimits.areMeant(for: scenario) ? "operation" : "value"
+        headings = ["messages per \(unit), under the same load", "messages per \(unit)"]
         return pair
     }
 
@@ -103,7 +106,7 @@ extension ChangeSummary {
     /// Returns a bar for the messages of each side; empty bars while the `costs` are unknown.
     ///
     /// The bars count messages per value. In the scenario of a Fly.io challenge, they count
-    /// messages per client operation, as the challenge's limits do, and always have a decimal.
+    /// messages per client operation, as the challenge's limits do.
     private static func costBars(
         _ costs: Pair<SpreadingCost>?, named names: Pair<String>, in scenario: Scenario
     ) -> Pair<Bar> {
@@ -113,35 +116,9 @@ extension ChangeSummary {
                 return Bar(label: names[side], length: 0, number: "pending")
             }
             let count = isChallenge ? cost.messagesPerOperation : cost.messagesPerValue
-            let roundsBelowTen = count < 9.95  // 9.94 shows as "9.9", and 9.96 as "10".
-            let number = isChallenge || roundsBelowTen ? count.withOneDecimal : count.withNoDecimals
+            let number = isChallenge ? OperationCost.text(of: count) : count.asMessageCount
             let style: Style = side == .baseline ? .faint : .bar
             return Bar(label: names[side], length: count, number: number, style: style)
         }
-    }
-
-    /// Returns the heading of the `costBars`, in several lengths. It names the load if clients
-    /// send several values at a time, or more than one a second.
-    private static func costHeadings(in scenario: Scenario) -> [String] {
-        if ChallengeLimits.areMeant(for: scenario) {
-            return ["messages per operation, under the same load", "msgs/op, under the same load"]
-        }
-
-        let workload = scenario.workload
-        let plain = "messages per value"
-
-        // Clients that pause after each spread send a *burst* of several values while batching is
-        // on, because a single value would leave nothing to batch.
-        let sendsBursts = workload.rate > 0 && workload.pauseAfterSpread != nil
-        if sendsBursts {
-            return ["\(Workload.burstSize) values at a time", "\(Workload.burstSize) at once"]
-                .map { "\(plain), \($0)" }
-        }
-
-        // `valueRate` counts only the broadcasts per second, and not the clients' reads.
-        guard workload.valueRate > 1 else { return [plain] }
-
-        let rate = workload.valueRateText
-        return ["\(plain), at \(rate) values a second", "\(plain), at \(rate)/s", plain]
     }
 }

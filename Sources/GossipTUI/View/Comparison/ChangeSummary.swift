@@ -2,7 +2,7 @@ import Drawing
 import Engine
 
 /// The content of `ChangeSummaryPane`, which tells the user what the latest change has done: a
-/// title, two bars, and at most two sentences.
+/// title, bars, and at most two sentences.
 ///
 /// ```
 /// heap beats grid                   titles
@@ -36,6 +36,8 @@ struct ChangeSummary {
     /// The quantity that the bars measure.
     var headings: [String] = []
     var bars: [Bar] = []
+    /// The table that takes the place of the bars after a change of the batch interval.
+    var intervals: IntervalTable?
     /// The length of a full bar; nil for that of the longest bar.
     var fullBarLength: Double?
     /// The main figure, which the pane repeats in large digits if it has room; nil for none.

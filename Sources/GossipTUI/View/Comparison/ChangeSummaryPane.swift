@@ -4,7 +4,8 @@ import Formats
 import Text
 
 /// The pane beside the map that draws a `ChangeSummary`: what the latest change has done. A high
-/// pane adds the main figure in large digits and, for two topologies, an `OriginPlot`.
+/// pane adds the main figure in large digits and, for two topologies, an `OriginPlot`. Batch
+/// intervals get an `IntervalTable` and a `LinkCloseUp` instead.
 ///
 /// ```
 /// ╭ heap beats grid ───────────────╮
@@ -27,7 +28,8 @@ struct ChangeSummaryPane: Pane {
     /// The topologies for the plot that compares them origin by origin, where an *origin* is the
     /// node at which a value starts; nil if there is no such plot.
     @Indirect private var topologies: TopologyComparison?
-    @Indirect private var scenario: Scenario
+    private let closeUp: LinkCloseUp?
+    @Indirect private var snapshot: ClusterSnapshot
     private let glyphs: GlyphSet
     /// True if the large digits get their rows before the sentences do, even in a low pane.
     private let prefersLargeDigits: Bool
@@ -35,7 +37,8 @@ struct ChangeSummaryPane: Pane {
     init(_ summary: ChangeSummary, of cluster: ClusterState, _ preferences: Preferences) {
         content = summary
         let present = cluster.snapshot.scenario
-        scenario = present
+        snapshot = cluster.snapshot
+        closeUp = cluster.details.closeUp
 
         // If all links have the same latency, the plot counts hops. Otherwise it shows times, which
         // are computed with the present latencies for both topologies. Those times would be wrong
@@ -56,6 +59,7 @@ struct ChangeSummaryPane: Pane {
 
     /// Returns the content in a single line, for a screen that has no room for the pane.
     func summary(within columns: Int) -> StyledText {
+        if let table = content.intervals { return .label(table.summary.shortened(to: columns)) }
         let bars = content.bars.map { "\($0.label) \($0.text)" }.joined(separator: ", ")
         let parts: [StyledText] = [
             .metric(content.titles.last ?? ""), .label(bars), .label(content.headings.last ?? ""),
@@ -80,6 +84,7 @@ struct ChangeSummaryPane: Pane {
     /// Draws the bars, and gives the spare rows to the other parts in the order of importance. Each
     /// part takes the longest of its forms that still fits.
     func draw(on canvas: inout Canvas, in area: Rect) {
+        if let table = content.intervals { return draw(table, on: &canvas, in: area) }
         let bars = barLines(columns: area.columns)
         var budget = RowBudget(freeRows: area.rows - bars.count)
         let blankLine: [StyledText] = [.empty]
@@ -102,6 +107,30 @@ struct ChangeSummaryPane: Pane {
         }
 
         canvas.write(Array([bars, gap, sentences, plot, digits].joined()), in: area)
+    }
+
+    /// Draws the batch intervals, and gives the spare rows to the other parts in the same way.
+    private func draw(_ table: IntervalTable, on canvas: inout Canvas, in area: Rect) {
+        let rows = table.lines(within: area.columns)
+        let headings = table.headings(within: area.columns)
+        var budget = RowBudget(freeRows: area.rows - rows.count - headings.low.count)
+
+        // A remark on the figures matters more than the close-up, which in turn gives the reason.
+        let remarks = content.consequenceWordings.map {
+            $0.wrapped(to: area.columns, style: .label)
+        }
+        let remark = budget.take(firstOf: remarks)
+        let picture = budget.take(firstOf: [
+            closeUp?.lines(in: snapshot, glyphs: glyphs, within: area.columns) ?? []
+        ])
+        let blankLine: [StyledText] = [.empty]
+        let hasHighHeading = !budget.take(firstOf: [blankLine]).isEmpty
+        let gap = picture.isEmpty ? [] : budget.take(firstOf: [blankLine])
+        let reason = budget.take(
+            firstOf: content.reasonWordings.map { $0.wrapped(to: area.columns, style: .label) })
+
+        let heading = hasHighHeading ? headings.high : headings.low
+        canvas.write(Array([heading, rows, reason, remark, gap, picture].joined()), in: area)
     }
 
     /// Returns the reason and the consequence, as far as they fit, and deducts their rows.
@@ -160,22 +189,21 @@ struct ChangeSummaryPane: Pane {
     /// Returns the plot of origins with its heading, in a high form and a low form.
     private func originPlots(columns: Int) -> [[StyledText]] {
         guard let topologies,
-            let plot = OriginPlot(topologies, in: scenario, glyphs: glyphs, columns: columns)
+            let plot = OriginPlot(
+                topologies, in: snapshot.scenario, glyphs: glyphs, columns: columns)
         else { return [] }
 
         // The depth is the most lines that the dots of one topology may take.
         let depths = [3, 1]
         return depths.map { depth in
             // A star marks an origin from which the topology that loses overall is the faster one.
+            let heading = StyledText("\(plot.unit) to the last node", .title)
+            let dotLegend = StyledText.label("each \(plot.dot) is one starting node")
             let starLegend = plot.star(depth: depth).map {
-                $0 + .label(" \(topologies.loser.overlay.title) wins")
+                $0 + .label(" from this node, \(topologies.loser.overlay.title) is faster")
             }
-            let parts: [StyledText] = [
-                StyledText("\(plot.unit) to the last node", .title),
-                .label("\(plot.dot) an origin"),
-                starLegend ?? .empty,
-            ]
-            return [.empty, .joining(parts, within: columns)] + plot.lines(depth: depth)
+            let headings: [StyledText] = [.empty, .joining([heading, dotLegend], within: columns)]
+            return headings + plot.lines(depth: depth) + [starLegend].compactMap(\.self)
         }
     }
 }

@@ -78,7 +78,7 @@ struct ComparisonHeading {
         let same = compared.valueCount == 1 ? "same value" : "same values"
         return [
             "the \(same) \(name.phrase)", "\(same) \(name.phrase)", "\(same), \(name.long)",
-            "\(same), \(name.short)", "same, \(name.short)", name.short,
+            "\(same), \(name.short)", name.long, name.short,
         ]
     }
 

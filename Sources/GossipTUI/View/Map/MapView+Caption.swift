@@ -13,7 +13,8 @@ extension MapView {
     /// 2. Nothing, in a lesson (`isNarrated`) whose cluster has no values.
     /// 3. A sentence about a *repair* on the map: a message that brings a node values that it has
     ///    missed. This rule is skipped while a lesson's question is open (`withholdsAnswer`).
-    /// 4. The progress of the value in focus.
+    /// 4. Under load, the meaning of the picture, or the numbers of the selected node.
+    /// 5. The progress of the value in focus.
     static func caption(of pane: ClusterPane, _ state: DashboardState, in layout: ScreenLayout)
         -> StyledText
     {
@@ -34,6 +35,7 @@ extension MapView {
         if !traits.withholdsAnswer, let repair = pane.repairCaption(within: columns) {
             return repair
         }
+        if let load = pane.loadCaption(within: columns) { return load }
         return valueCaption(of: pane, state, in: layout).text(within: columns)
     }
 

@@ -20,9 +20,10 @@ extension MapView {
         var pane = basicMap(of: state, side: 0)
 
         // A value that the user has just asked for takes the focus, even before a node accepts it.
-        if let awaitedValue = run.cluster.awaitedValue { pane.focus = awaitedValue }
-
-        addPathsOfValue(of: run, to: &pane)
+        if run.selection.isFocusOnMap || run.selection.valueOnMap != nil {
+            if let awaitedValue = run.cluster.awaitedValue { pane.focus = awaitedValue }
+            addPathsOfValue(of: run, to: &pane)
+        }
         addFaultMarks(of: run, to: &pane)
         addSelection(of: run, to: &pane)
         pane.transition = run.views.transition  // The animation after a change of topology.
@@ -59,11 +60,13 @@ extension MapView {
         let snapshot = side == 0 ? cluster.snapshot : cluster.rivals[side - 1]
 
         // The map's `focus` is the shown value, together with the nodes that hold it now.
-        let focus = state.run.shownValue.spread(in: snapshot)
+        let showsValue = state.run.selection.valueOnMap != nil
+        let focus = showsValue ? state.run.shownValue.spread(in: snapshot) : nil
         var pane = ClusterPane(snapshot: snapshot, glyphs: state.glyphs, focus: focus)
         pane.isSideBySide = !cluster.rivals.isEmpty
 
-        colorNodesByArrival(of: state, side: side, in: &pane)
+        pane.arrivalDisplay = state.arrivalDisplay
+        if showsValue { colorNodesByArrival(of: state, side: side, in: &pane) }
 
         // A message that arrives within one frame of the screen may never be seen in flight. The
         // map draws a trail along its link instead. `frameTime` is the simulated time of a frame.
@@ -72,7 +75,7 @@ extension MapView {
         pane.trails = cluster.details.trails(inCluster: side)
 
         // Once no link is cut any more, the map marks where the value crossed the former cut.
-        if snapshot.blockedLinks.isEmpty {
+        if showsValue, snapshot.blockedLinks.isEmpty {
             pane.arrivalAcrossCut = cluster.details.arrivalAcrossCut(inCluster: side)
         }
 
@@ -81,8 +84,8 @@ extension MapView {
 
         // Real nodes, which are programs under test, may use other links than those of the topology
         // that they were given.
-        let hasRealNodes = cluster.realNodes != nil
-        if hasRealNodes {
+        pane.hasRealNodes = cluster.realNodes != nil
+        if pane.hasRealNodes {
             let given = snapshot.scenario.overlay.neighbors(nodeCount: snapshot.scenario.nodeCount)
             pane.hasObservedLinks = snapshot.neighbors != given
         }
@@ -96,7 +99,6 @@ extension MapView {
     ) {
         let shown = state.run.shownValue
         let snapshot = pane.snapshot
-        pane.arrivalDisplay = state.arrivalDisplay
         pane.arrivalMap = shown.arrivalMaps[side]
         // The times would give away the answer to a lesson's open question.
         pane.arrivalMap?.showsTimesInLegend = !state.run.mode.traits.withholdsAnswer

@@ -16,10 +16,6 @@ struct MessageCostText {
     /// True to give the cost as the duplicates that a node receives, and not in messages.
     let showsCostAsDuplicates: Bool
 
-    /// The mean number of new values in a batch from which the detail reports that number instead
-    /// of the outcomes. Smaller batches are much like single messages.
-    private static let minNotableBatchSize = 1.1
-
     /// The line with the cost, and the candidates for the line of detail, in order of preference.
     private typealias Wording = (line: StyledText, details: [String])
 
@@ -86,7 +82,7 @@ struct MessageCostText {
     /// The duplicates per node, with the messages per value.
     private var duplicateCost: Wording {
         guard let messagesPerValue else { return (snapshot.duplicatesText, []) }
-        return (snapshot.duplicatesText, ["\(messagesPerValue.withNoDecimals) messages per value"])
+        return (snapshot.duplicatesText, ["\(messagesPerValue.asMessageCount) messages per value"])
     }
 
     /// The messages per value, with the size of a batch or with the outcomes of the messages.
@@ -97,16 +93,14 @@ struct MessageCostText {
             let outcomes = snapshot.outcomesPerValue()
         else { return (.label("messages per value: –"), []) }
         let messageCount = Int(mean.rounded())
-        let line =
-            StyledText.metric(mean.withNoDecimals)
-            + .label(messageCount == 1 ? " message per value" : " messages per value")
+        let line = StyledText.metric(mean.asMessageCount) + .label(" \(mean.messageNoun) per value")
 
         // Real programs may pass values on in a form that hides which messages were useful.
         guard snapshot.areOutcomesKnown else { return (line, []) }
 
         let valuesPerBatch = cost.newValuesPerUsefulMessage
         let sendsBatches = snapshot.scenario.broadcastProtocol.batching != .eager
-        if sendsBatches, valuesPerBatch >= Self.minNotableBatchSize {
+        if sendsBatches, cost.hasNotableBatches {
             let sizeToOneDecimal = ((valuesPerBatch * 10).rounded() / 10).grouped
             let details = [
                 "a useful batch has \(sizeToOneDecimal) new values",

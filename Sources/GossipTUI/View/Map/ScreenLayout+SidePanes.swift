@@ -55,6 +55,8 @@ extension ScreenLayout {
                 panesWithPath(height: height)
             } else if content.hasProtocolCharts {
                 panesWithProtocolCharts(height: height)
+            } else if content.hasRaster {
+                panesWithRaster(height: height)
             } else {
                 usualPanes(height: height)
             }
@@ -165,6 +167,46 @@ extension ScreenLayout {
             (.statistics, statisticsRows), (.values, valueRows),
             (.latency, latencyRows),
         ]
+    }
+
+    /// Returns the statistics, the values and the latency while values overlap. The values are
+    /// then a raster, which needs rows for the nodes.
+    private func panesWithRaster(height: Int) -> [PaneHeight] {
+        let rasterRows = ValueRaster.preferredRows(nodeCount: content.nodeCount)
+        // If the nodes get columns instead of rows, this is enough for a dozen values.
+        let denseRasterRows = min(rasterRows, 7)
+
+        var budget = RowBudget(height: height)
+        let leastAnswerRows = content.hasChangeSummary ? max(5, content.intervalCount + 1) : 3
+        var answerRows = budget.openPane(rows: 3...leastAnswerRows)
+        var valueRows = budget.openPane(rows: 2...2)
+        var latencyRows = budget.openPane(rows: 2...2)
+        let hasLongTable = content.intervalCount > 4
+        if !hasLongTable { budget.grow(&latencyRows, to: HistogramPair.minSize.rows) }
+        if !content.hasChangeSummary {
+            // A single histogram needs more rows, for its summary and a challenge's limits.
+            budget.grow(&valueRows, to: min(rasterRows, 5))
+            budget.grow(&answerRows, to: 4)
+            let isJudged = content.outcomeRows > 0
+            budget.grow(&latencyRows, to: Self.minLegibleChartRows - (isJudged ? 0 : 1))
+        }
+        budget.grow(&valueRows, to: denseRasterRows)
+        budget.grow(&latencyRows, to: HistogramPair.minSize.rows)
+
+        budget.grow(&answerRows, to: 5)
+        budget.grow(&valueRows, to: min(rasterRows, denseRasterRows + 1))
+        budget.grow(&latencyRows, to: Self.minLegibleChartRows)
+        budget.grow(&answerRows, to: 10)
+
+        // The raster grows only to heights at which it can take a coarser form.
+        for rows in [rasterRows - 1, rasterRows, content.nodeCount + 2]
+        where valueRows + budget.spare >= rows {
+            budget.grow(&valueRows, to: rows)
+        }
+        budget.grow(&latencyRows, to: 18)
+        budget.grow(&answerRows, to: 14)
+        budget.grow(&valueRows, to: valueRows + budget.spare)
+        return [(.statistics, answerRows), (.values, valueRows), (.latency, latencyRows)]
     }
 
     /// Lets the latency and the values grow in turns, until no row is spare. The latency gets

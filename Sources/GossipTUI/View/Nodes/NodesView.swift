@@ -118,7 +118,7 @@ enum NodesView: DashboardView {
         let selection = state.run.selection
         let snapshot = state.run.cluster.snapshot
         let valueChosenByUser = selection.followedValue
-        let valueChosenAutomatically = selection.focus
+        let valueChosenAutomatically = selection.valueOnMap
         // Beside the map, the selected node is highlighted only if the map highlights it too.
         let node = state.run.views.current == .map ? selection.highlightedNode : selection.node
 

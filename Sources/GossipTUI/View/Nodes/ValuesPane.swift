@@ -12,7 +12,7 @@ import Text
 /// ```
 ///
 /// A node's *set* is the values that it holds. `ValueSets` prepares the data, and
-/// `ValueSetChart` chooses the form of the chart and draws it. This pane adds the title, which
+/// `ValueSetChart` draws it or, while values overlap, `ValueRaster`. This pane adds the title, which
 /// explains the symbols, and the set of the selected node. `NodesView` creates it.
 struct ValuesPane: Pane {
     let snapshot: ClusterSnapshot
@@ -42,9 +42,46 @@ struct ValuesPane: Pane {
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
+        if scrollEnd == nil, let area, let raster = raster(of: chartData, in: area) {
+            return titles(of: raster).first { $0.displayWidth <= columns } ?? "value sets"
+        }
+
         // The name is shortened to `values` before a shorter note is tried.
         let titles = titleNotes.flatMap { ["value sets ── \($0)", "values ── \($0)"] }
         return titles.first { $0.displayWidth <= columns } ?? "value sets"
+    }
+
+    /// Returns the titles of a raster, fullest first.
+    private func titles(of raster: ValueRaster) -> [String] {
+        // The remarks, the most important first.
+        var remarks: [String] = []
+        if raster.valueStride > 1 { remarks.append("1 in \(raster.valueStride.grouped) shown") }
+        if raster.nodeStride > 1 { remarks.append("1 node in \(raster.nodeStride.grouped)") }
+        if !raster.nodesLackingOlderValues.isEmpty {
+            remarks.append("\(raster.olderSign) lacks older")
+        }
+
+        var meanings = ["who has which value", "who has what"]
+        if raster.marksEmptyDots, hasPresumedValues || !raster.hasLegend {
+            meanings = hasPresumedValues ? titleNotes : matrixLegends(hasPartialCells: false)
+        }
+
+        // A remark matters more than the meaning of the dots.
+        var titles: [String] = []
+        for count in (0...remarks.count).reversed() {
+            let kept = Array(remarks.prefix(count))
+            titles += meanings.map { "value sets ── " + ([$0] + kept).joined(separator: ", ") }
+            guard count > 0 else { break }
+
+            let note = kept.joined(separator: ", ")
+            if !raster.hasLegend { titles.append("who has what, \(note)") }
+            titles += ["value sets ── \(note)", "values ── \(note)"]
+        }
+        return titles
+    }
+
+    private var hasPresumedValues: Bool {
+        snapshot.recentValues.contains { !$0.presumedHolders.isEmpty }
     }
 
     /// The forms of the note after the pane's name, longest first.
@@ -55,8 +92,8 @@ struct ValuesPane: Pane {
 
         // A real node is *presumed* to hold a value if that is inferred from its messages, and no
         // read has shown the value yet.
-        if snapshot.recentValues.contains(where: { !$0.presumedHolders.isEmpty }) {
-            let presumed: Unicode.Scalar = glyphs == .braille ? "□" : "o"
+        if hasPresumedValues {
+            let presumed = ClusterGlyphs(glyphs).presumedValue
             return ["■ read, \(presumed) inferred", "\(presumed) inferred"]
         }
 
@@ -108,7 +145,11 @@ struct ValuesPane: Pane {
             let text = "No value yet. This pane will show the values of each node."
             return canvas.write(text, wrappedIn: area)
         }
-        chart(of: sets, in: area).draw(on: &canvas)
+        if let raster = raster(of: sets, in: area) {
+            raster.draw(on: &canvas)
+        } else {
+            chart(of: sets, in: area).draw(on: &canvas)
+        }
 
         let below = area.bottomRows(setRows(in: area))
         guard let node, snapshot.nodeStates.indices.contains(node.index), below.rows > 0 else {
@@ -144,6 +185,8 @@ struct ValuesPane: Pane {
 
     /// Returns the value at a point of the area, or the newest of a range; nil if there is none.
     func value(at point: Point, in area: Rect) -> ValueID? {
+        if let raster = raster(of: chartData, in: area) { return raster.value(at: point) }
+
         // Only drawing finds the places of the values. A canvas without cells discards the picture.
         var emptyCanvas = Canvas(columns: 0, rows: 0)
         let places = chart(of: chartData, in: area).draw(on: &emptyCanvas)
@@ -160,10 +203,24 @@ struct ValuesPane: Pane {
         let spareRows = area.rows - headingRows - nodeCount
         if spareRows >= 0 { return min(Self.maxSetRows, spareRows) }
 
+        // A raster keeps its form when a node is selected. The map's caption has the node's numbers.
+        if snapshot.hasOverlappingValues {
+            return area.rows > ValueRaster.preferredRows(nodeCount: nodeCount) ? 1 : 0
+        }
+
         // Otherwise the set gets one row, or a quarter of the pane if there are also too many nodes
         // for a column each.
         let hasColumnPerNode = nodeCount <= area.columns
         return hasColumnPerNode ? 1 : max(1, area.rows / 4)
+    }
+
+    /// Returns the raster that replaces the chart while values overlap; otherwise nil.
+    private func raster(of sets: ValueSets, in area: Rect) -> ValueRaster? {
+        guard snapshot.hasOverlappingValues else { return nil }
+        var raster = ValueRaster(
+            sets, in: snapshot, glyphs: glyphs, area: area.topRows(area.rows - setRows(in: area)))
+        raster.selectedNode = node
+        return raster
     }
 
     /// Returns the chart, which gets the rows of `area` above the selected node's set.

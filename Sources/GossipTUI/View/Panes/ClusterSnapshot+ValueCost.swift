@@ -58,3 +58,11 @@ extension ClusterSnapshot {
         return .metric(count.withTwoDecimals) + .label(" \(metric.title)")
     }
 }
+
+extension Double {
+    /// The number as messages per value are written everywhere: `5`, `5.5`, `56`.
+    var asMessageCount: String { self < 10 ? ((self * 10).rounded() / 10).grouped : withNoDecimals }
+
+    /// The word after `asMessageCount`.
+    var messageNoun: String { asMessageCount == "1" ? "message" : "messages" }
+}

@@ -50,7 +50,9 @@ struct OperationCost {
     }
 
     /// The cost as text: `27.8`, `1,944`.
-    var text: String {
+    var text: String { Self.text(of: messagesPerOperation) }
+
+    static func text(of messagesPerOperation: Double) -> String {
         messagesPerOperation < 100
             ? messagesPerOperation.withOneDecimal : messagesPerOperation.withNoDecimals
     }

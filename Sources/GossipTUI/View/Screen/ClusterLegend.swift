@@ -69,12 +69,9 @@ struct ClusterLegend {
         add(.faint("→n6"), "a link to n6 without a line")
         add(
             StyledText("\(symbols.head(.right))n6", .useful),
-            "a message on that link; a batch only lights it up")
+            "a message on that link; under load, only its arrow lights up")
         if hasAllCharacters { add(.label("↺"), "a link to the node itself") }
         add(StyledText("──", .tree) + .sign(arrowhead, .tree), "the path that the value took")
-        add(
-            StyledText(hasAllCharacters ? "━━━" : "═══", .link),
-            "a link with four or more messages")
         add(StyledText("─+─", .addedLink), "a link that you added")
 
         // A mesh is the subset of its peers to which a GossipSub node forwards values.
@@ -121,10 +118,13 @@ struct ClusterLegend {
         // On the screen, "gossip" means anti-entropy, the periodic exchange that repairs losses.
         add(StyledText(symbols.offLinkTrailSample, .repair), "the trail of gossip")
 
-        add(.label("[3] 3"), "a batch of three values")
-        add(StyledText("[3]", .batch), "a batch with the followed value")
-        add(.sign(symbols.emptyBatch, .label), "an empty batch")
-        add(.label("(3)"), "three values queued for the next batch")
+        add(
+            MessageMark.sizes(in: symbols),
+            "under load or in batches: a message with 1, 2-3, 4-7, or 8 and more values")
+        add(.sign(MessageMark.emptyBatch.glyph(in: symbols), .label), "an empty batch")
+        add(
+            StyledText("n1", .batch) + StyledText("0", .tile),
+            "a node that fills with the values for its next batch")
 
         // A protocol file, the user's own protocol in Python, may send any kind of message.
         let maySendControlMessages =

@@ -25,6 +25,8 @@ extension ClusterSnapshot {
         var moved = self
         moved.now = later.now
         moved.messages = messagesToDraw(at: later, shownValue: shownValue)
+        // A batch that has left is no longer in its node.
+        if !hasFewMessages { moved.queuedValueCounts = later.queuedValueCounts }
         return moved
     }
 

@@ -1,3 +1,4 @@
+import Drawing
 import Engine
 import Lessons
 
@@ -52,6 +53,12 @@ extension ScreenLayout {
         var topologyRows = 0
         /// True if the map has the effect of the latest change beside it.
         var hasChangeSummary = false
+        /// The number of batch intervals in that summary; 0 if it is about something else.
+        var intervalCount = 0
+        /// True if several values spread at once, so that the value sets are a raster.
+        var hasRaster = false
+        /// True if the panes about a single value have nothing that the user has asked for.
+        var isAboutMessages = false
         /// True if charts of the protocol take the place of the value sets or the histogram.
         var hasProtocolCharts = false
         /// True if the nodes keep member lists.
@@ -117,7 +124,12 @@ extension ScreenLayout {
             ? 0 : TopologiesPane.rows(for: state.run.exploration.topologies)
         if let comparison = cluster.comparison {
             content.hasChangeSummary = comparison.change.hasSummary
+            let comparesBatches = comparison.change.kind == .batching
+            content.intervalCount = comparesBatches ? 2 + comparison.earlierIntervals.count : 0
         }
+        content.hasRaster = cluster.snapshot.hasOverlappingValues
+        content.isAboutMessages =
+            state.run.selection.followedValue == nil && cluster.snapshot.isUnderLoad
         content.hasProtocolCharts = !cluster.snapshot.protocolState.charts.isEmpty
 
         switch state.run.mode {

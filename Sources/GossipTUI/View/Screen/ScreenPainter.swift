@@ -89,7 +89,7 @@ struct ScreenPainter {
     private func combining(_ drawn: RunState, withMessagesOf present: DashboardState)
         -> DashboardState
     {
-        let shownValue = drawn.selection.value
+        let shownValue = drawn.selection.valueOnMap
         let snapshots = zip(drawn.cluster.snapshots, present.run.cluster.snapshots).map {
             drawnSnapshot, presentSnapshot in
             drawnSnapshot.withMessagesAdvanced(to: presentSnapshot, shownValue: shownValue)
@@ -115,6 +115,7 @@ struct ScreenPainter {
 
         // These decide which value is shown, and how.
         state.run.selection.focus = drawn.selection.focus
+        state.run.selection.isFocusOnMap = drawn.selection.isFocusOnMap
         state.run.selection.followedValue = drawn.selection.followedValue
         state.run.views.spread = drawn.views.spread
 

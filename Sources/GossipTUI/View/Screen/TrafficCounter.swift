@@ -25,7 +25,7 @@ struct TrafficCounter {
             return (perOperation.text, "operation")
         }
         guard let perValue = snapshot.valueOnceSpread(.messagesPerValue) else { return nil }
-        return (perValue.withNoDecimals, "value")
+        return (perValue.asMessageCount, "value")
     }
 
     /// Draws the first of the `texts` that fits between the corners of `edge`.

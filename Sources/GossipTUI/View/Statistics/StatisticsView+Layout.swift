@@ -24,7 +24,10 @@ extension StatisticsView {
             isTradeOffMain
             ? [claims.map, claims.topologyTable] : [claims.topologyTable, claims.map]
 
-        if layout.isWide {
+        if !claims.hasPaneBesideMap {
+            let left = [claims.latency, claims.traffic, claims.topologyTable]
+            layout.layOutStacks([left, [claims.verdict, claims.map]])
+        } else if layout.isWide {
             let left = [claims.latency, claims.traffic]
             let middle = [claims.path, claims.value, claims.tradeOff]
             let right = [claims.verdict] + mapAndTable
@@ -52,6 +55,9 @@ extension StatisticsView {
         let tradeOff: PaneClaim
         let map = PaneClaim.map
 
+        /// False if no pane would fill a column of its own, which then goes to the map.
+        let hasPaneBesideMap: Bool
+
         init(in layout: ScreenLayout) {
             let content = layout.content
 
@@ -61,7 +67,10 @@ extension StatisticsView {
             } else {
                 latency = PaneClaim(.latency, rows: 8, weight: 3)
             }
-            value = PaneClaim(.value, rows: content.broadcastsValues ? 6 : 0, weight: 2)
+            // Under load, a single value has a pane only if the user asks for it.
+            let hidesValue = content.isAboutMessages && content.mainPane != .value
+            value = PaneClaim(
+                .value, rows: content.broadcastsValues && !hidesValue ? 6 : 0, weight: 2)
             path = PaneClaim(.path, rows: content.hasPathPane ? PathPane.rows.usual : 0, weight: 1)
 
             // Traffic is counted per client operation, unless the run `measuresDeliveries` of
@@ -75,7 +84,9 @@ extension StatisticsView {
             let hasOutcomeBar = content.outcomeRows > 0
             verdict = PaneClaim(.challenge, rows: hasOutcomeBar ? content.verdictRows : 0)
 
-            tradeOff = PaneClaim(.tradeOff, rows: showsTradeOff(in: layout) ? 14 : 0, weight: 2)
+            let hasTradeOff = showsTradeOff(in: layout)
+            tradeOff = PaneClaim(.tradeOff, rows: hasTradeOff ? 14 : 0, weight: 2)
+            hasPaneBesideMap = !hidesValue || hasTradeOff || content.hasPathPane
         }
     }
 

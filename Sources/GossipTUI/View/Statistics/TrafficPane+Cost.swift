@@ -18,7 +18,7 @@ extension TrafficPane {
     enum CostUnit {
         /// `27.8 messages per operation`, the usual unit.
         case messagesPerOperation
-        /// `56.0 messages per value`, for a run in which each operation is one value.
+        /// `56 messages per value`, for a run in which each operation is one value.
         case messagesPerValue
         /// `4.87 duplicates per node`, for a run that measures the deliveries of values to nodes.
         case duplicatesPerNode
@@ -64,7 +64,7 @@ extension TrafficPane {
     private var messagesPerValue: Double? { snapshot.valueOnceSpread(.messagesPerValue) }
 
     private var perValueText: StyledText? {
-        messagesPerValue.map { .metric($0.withOneDecimal) + .label(" messages per value") }
+        messagesPerValue.map { .metric($0.asMessageCount) + .label(" \($0.messageNoun) per value") }
     }
 
     // MARK: The outcomes

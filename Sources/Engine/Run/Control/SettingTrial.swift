@@ -1,0 +1,85 @@
+/// Measures a scenario on its own, in a short run without faults that nobody watches.
+///
+/// A `ControlledExperiment` compares the two latest settings. The dashboard uses trials for the
+/// settings that the user had tried before those. A trial depends only on its scenario, so it gives
+/// the same figures after a rewind, and for a setting that was left before any value had spread.
+package struct SettingTrial: Sendable {
+    /// The figures of the values that a trial has counted.
+    package struct Result: Hashable, Sendable {
+        package fileprivate(set) var cost = SpreadingCost()
+        /// The longest time until every node had a value; nil if some value never got that far.
+        package fileprivate(set) var maxLatency: TimeSpan? = .zero
+        /// The longest stable latency; nil in the same case.
+        package fileprivate(set) var maxStableLatency: TimeSpan? = .zero
+    }
+
+    /// The simulated time between two looks for finished values.
+    private static let slice = TimeSpan.milliseconds(100)
+
+    package var scenario: Scenario { side.cluster.simulation.initialScenario }
+    /// True once `result` is final.
+    package private(set) var isFinished = false
+
+    @Indirect private var side: ExperimentSide
+    private var sum = Result()
+    private var forecast = CostForecast()
+    /// The end of the present slice.
+    private var horizon = Instant.zero + slice
+    /// The time of the first value's last delivery; nil until that value has finished.
+    private var warmUpEnd: Instant?
+
+    package init(of scenario: Scenario) {
+        side = ExperimentSide(scenario)
+        side.recorder.isRecording = true
+    }
+
+    /// The figures; nil until the trial is finished, and if it has counted no value.
+    package var result: Result? { isFinished && sum.cost.valueCount > 0 ? sum : nil }
+
+    /// Simulates in small steps, until the trial is finished or `shouldContinue` returns false.
+    package mutating func run(while shouldContinue: () -> Bool) {
+        while !isFinished, shouldContinue() {
+            guard side.run(until: horizon) else { continue }
+            endSlice()
+        }
+    }
+
+    private mutating func endSlice() {
+        let now = horizon
+        horizon = now + Self.slice
+        side.recorder.requests = []
+        side.giveUpIdleValues(at: now)
+
+        // A value pays for periodic messages until the next one begins, so the newest must wait.
+        let isOver = side.cluster.simulation.phase == .finished
+        let keptCount = isOver ? 0 : 1
+        while side.recorder.records.count > keptCount, side.haveOldestValuesSettled(1, at: now) {
+            for record in side.takeRecords(1) { count(record) }
+        }
+
+        // Slices count as work, so that a run without values ends too.
+        let work = side.work + Int(now.sinceStart.microseconds / Self.slice.microseconds)
+        let valueCount = sum.cost.valueCount
+        let hasEnough = valueCount > 0 && !forecast.hasRoom(afterValues: valueCount, work: work)
+        let hasFailed = side.cluster.simulation.protocolFailure != nil
+        isFinished = hasEnough || isOver || hasFailed || work > PairedRun.limit.work
+    }
+
+    private mutating func count(_ record: ValueRecord) {
+        // As in a `PairedRun`, the traffic of a stream counts once it has built up.
+        let end = warmUpEnd ?? record.lastDeliveryAt
+        warmUpEnd = end
+        if side.recorder.conditions.isStream, record.requestedAt < end {
+            return forecast.renewWorkAllowance(workSoFar: side.work)
+        }
+
+        sum.cost.add(record.cost)
+        guard record.outcome == .complete else {
+            sum.maxLatency = nil
+            sum.maxStableLatency = nil
+            return
+        }
+        sum.maxLatency = sum.maxLatency.map { max($0, record.latencies.last ?? .zero) }
+        sum.maxStableLatency = sum.maxStableLatency.map { max($0, record.stableLatency) }
+    }
+}

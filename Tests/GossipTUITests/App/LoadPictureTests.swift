@@ -1,0 +1,277 @@
+import Engine
+import Formats
+import TestSupport
+import Testing
+
+@testable import Drawing
+@testable import GossipTUI
+
+/// The whole screen under load, compared with the run that it shows.
+struct LoadPictureTests {
+    private static let steadyHeap = "--topology heap --value-interval 20ms --gossip-mode none"
+
+    /// Returns a cluster under a random load, after a random time.
+    private func randomPlayer(seed: Int, random: inout RandomStream) throws -> Player {
+        func pick<Choice>(_ choices: Choice...) -> Choice {
+            choices[random.integer(below: choices.count)]
+        }
+        let options = [
+            pick("--topology heap", "--topology grid", "--topology ring", "--topology tree3"),
+            "--node-count \(pick(25, 25, 9, 20))",
+            pick("--value-interval 20ms", "--rate 100", "--rate 30"),
+            "--batch-interval \(pick(0, 50, 200))ms --gossip-mode none --seed \(seed)",
+        ]
+        let size = pick((80, 24), (120, 40), (160, 50))
+        var player = try Player(
+            options: options.joined(separator: " "), columns: size.0, rows: size.1)
+        player.state.preferences.glyphs = pick(.braille, .braille, .ascii)
+        player.play(for: 1_500 + random.integer(below: 1_000))
+        return player
+    }
+
+    // MARK: The map
+
+    @Test(arguments: LongTests.sample(0..<120, oneIn: 20))
+    func `The marks on drawn links are the messages in flight, as far as cells allow`(seed: Int)
+        throws
+    {
+        var random = RandomStream(seed: UInt64(seed), purpose: .faults)
+        let player = try randomPlayer(seed: seed, random: &random)
+        let snapshot = player.state.run.cluster.snapshot
+        let canvas = render(player.state)
+        let note: Comment = "seed \(seed)\n\(canvas.text)"
+
+        // Only the places of the lines come from the drawing code.
+        let area = try #require(ScreenGeometry(state: player.state).clusterArea)
+        let pane = MapView.mainMap(of: player.state, in: nil)
+        let plan = pane.linkPlan(
+            for: pane.layoutWithoutAnimation(in: area), columns: area.columns, rows: area.rows)
+        let sizeGlyphs = Array((pane.glyphs == .ascii ? "*oO#" : "•▪■▇").unicodeScalars)
+        func size(at cell: Point) -> Int? {
+            let shown = canvas[area.column + cell.column, area.row + cell.row]
+            return shown.style == .message ? sizeGlyphs.firstIndex(of: shown.glyph) : nil
+        }
+
+        var sizesOfCells: [Point: [Int]] = [:]
+        var shownCount = 0
+        for (index, link) in plan.links.enumerated() {
+            let cells = link.route.steps.map(\.cell)
+            let messages = snapshot.messages.filter {
+                plan.link(from: $0.source, to: $0.destination) == index
+            }
+            let sizes = messages.map { message in
+                [2, 4, 8].count { message.content.valueCount >= $0 }
+            }
+            for cell in cells { sizesOfCells[cell, default: []] += sizes }
+
+            // Each message has a mark near its place, unless marks take all cells up to there.
+            let marks = cells.compactMap(size)
+            let usableCount = link.isMutual || cells.count == 1 ? cells.count : cells.count - 1
+            for (message, expected) in zip(messages, sizes) {
+                let way = link.source == message.source ? cells : cells.reversed()
+                let progress = message.progress(at: snapshot.now)
+                let place = min(usableCount - 1, Int(progress * Double(usableCount)))
+                #expect(size(at: way[place]) != nil, note)
+                #expect(marks.contains(expected) || marks.count >= usableCount, note)
+            }
+
+            // A line with room has a mark for each message.
+            if 2 * messages.count <= cells.count, link.isMutual, !plan.isTree {
+                #expect(marks.sorted() == sizes.sorted(), note)
+            }
+            shownCount += marks.count
+        }
+
+        // No mark is without a message.
+        for (cell, sizes) in sizesOfCells {
+            if let shown = size(at: cell) { #expect(sizes.contains(shown), note) }
+        }
+        #expect(shownCount > 0 || snapshot.messages.count < 5, note)
+    }
+
+    @Test(arguments: [(80, 24), (120, 40)])
+    func `After i, the map has no numerals but names, and follows no value`(columns: Int, rows: Int)
+        throws
+    {
+        var player = try Player(options: "", columns: columns, rows: rows)
+        for key in ["t", "i"] as [Key] {
+            player.press(key)
+            player.play(for: 1_000)
+        }
+        let picture = try player.lines(of: .cluster).dropFirst().dropLast(2).joined(separator: " ")
+        #expect(!picture.replacing(/(→n?|n)\d+/, with: "").contains(/\d/), "\(picture)")
+        #expect(player.state.run.selection.valueOnMap == nil)
+    }
+
+    @Test(arguments: ["v", "b"] as [Key])
+    func `A key follows a value under load`(key: Key) throws {
+        var player = try Player(options: Self.steadyHeap)
+        player.play(for: 700)
+        player.press("i")
+        player.play(for: 100)
+        player.press(key)
+        player.play(for: 200)
+        let value = try #require(player.state.run.selection.valueOnMap)
+        #expect(try player.text(of: .cluster).contains(try Regex("[Vv]alue \(value)\\b")))
+        #expect(try RasterReading(player).holders[value.index]?.isEmpty == false)
+
+        if key == "v" { player.press(key) }
+        player.wait(60)
+        #expect(player.state.run.selection.valueOnMap == nil)
+    }
+
+    @Test func `A selected node has its numbers in the caption`() throws {
+        var player = try Player(options: "\(Self.steadyHeap) --batch-interval 200ms")
+        player.play(for: 1_500)
+        player.press(.down)
+        let snapshot = player.state.run.cluster.snapshot
+        let node = player.state.run.selection.node
+        let spreads = player.clusters.first.history.run.spreads(of: 0..<1_000)
+        let heldCount = spreads.count { $0.holders.contains(node) }
+        let queued = snapshot.queuedValueCounts[node.index]
+        #expect(
+            try player.text(of: .cluster).contains(
+                "n\(node.index) has \(heldCount) of \(spreads.count) values, with \(queued) queued")
+        )
+    }
+
+    // MARK: The raster
+
+    @Test(arguments: LongTests.sample(0..<120, oneIn: 20))
+    func `The raster is the sets of the nodes`(seed: Int) throws {
+        var random = RandomStream(seed: UInt64(seed), purpose: .faults)
+        var player = try randomPlayer(seed: seed, random: &random)
+        if seed % 3 == 1 {
+            player.type(seed.isMultiple(of: 2) ? "partition" : "kill n3")
+            player.play(for: 600)
+        }
+
+        let raster = try RasterReading(player)
+        let note: Comment = "seed \(seed)\n\(raster.text)"
+        let run = player.clusters.first.history.run
+        let states = player.state.run.cluster.snapshot.nodeStates
+        #expect(raster.nodes.isSuperset(of: states.indices.filter { states[$0] != .down }), note)
+        #expect(raster.holders.count >= 4, note)
+        for (value, shown) in raster.holders {
+            let holders = run.spread(of: ValueID(value))?.holders ?? NodeSet()
+            #expect(shown == Set(holders.map(\.index)), "value \(value), \(note)")
+        }
+
+        if let name = raster.text.firstMatch(of: /n(\d+) lacks most: (\d+)/), let node = Int(name.1)
+        {
+            let spreads = run.spreads(of: 0..<10_000)
+            let counts = states.indices.map { index in
+                states[index] == .down ? .max : spreads.count { $0.holders.contains(NodeID(index)) }
+            }
+            #expect(counts[node] == counts.min(), note)
+            #expect(Int(name.2) == spreads.count - counts[node], note)
+        }
+    }
+
+    @Test func `A node that has missed values before the raster's is marked`() throws {
+        var player = try Player(options: "--node-count 5 --rate 100 --gossip-mode none")
+        for line in ["cut n4|n0-n3", "heal"] {
+            player.type(line)
+            player.play(for: 2_500)
+        }
+        let text = try player.text(of: .values)
+        #expect(text.contains("◂ lacks older") && text.contains("n4◂"))
+    }
+
+    // MARK: The answer
+
+    @Test(.needsOptimizedEngine, arguments: [steadyHeap, "--preset blog-heap"])
+    func `The answer keeps intervals that were left at once, also after a new run`(options: String)
+        throws
+    {
+        var player = try Player(options: options)
+        player.play(for: 500)
+        for _ in 0..<4 { player.press("i") }
+        player.play(for: 4_000)
+        let bars = try BatchScreen(player).bars
+        #expect(bars.map(\.label) == ["unbatched", "50 ms", "100 ms", "200 ms", "500 ms"])
+        for (shorter, longer) in zip(bars, bars.dropFirst()) {
+            #expect(shorter.number > longer.number && shorter.seconds < longer.seconds)
+        }
+    }
+
+    @Test(.needsOptimizedEngine)
+    func `Rewinding and a replay give the same intervals`() throws {
+        var player = try Player(options: Self.steadyHeap)
+        for _ in 0..<3 {
+            player.play(for: 1_000)
+            player.press("i")
+        }
+        player.play(for: 2_000)
+        let (time, answer) = (player.now, try player.text(of: .changeSummary))
+        #expect(
+            try Player(ClusterRun(player.clusters.first.session)).text(of: .changeSummary) == answer
+        )
+
+        player.press("i")
+        player.play(for: 1_000)
+        player.clusters.seek(to: time - .milliseconds(1))
+        player.play(for: 0)
+        #expect(try BatchScreen(player).bars.map(\.label).last == "200 ms")
+    }
+
+    @Test func `The close-up has the batches that were really sent`() throws {
+        var player = try Player(options: Self.steadyHeap)
+        player.press("i")
+        player.play(for: 1_000)
+        let run = player.clusters.first.history.run
+        let sent = run.messages(100, before: .max, .nodes(NodeSet([NodeID(0), NodeID(1)])))
+            .filter { $0.source == NodeID(0) }.map(\.content.valueCount)
+
+        let line = try #require(try player.lines(of: .changeSummary).last { $0.hasPrefix("50 ms") })
+        let shown = line.matches(of: /\[•+\]|•/).map { $0.0.count { $0 == "•" } }
+        #expect(shown.reduce(0, +) == 10 && line.hasSuffix(" \(shown.count) messages"))
+        #expect(shown.dropFirst() == sent.suffix(shown.count - 1))
+    }
+
+    // MARK: One cost
+
+    @Test(.needsOptimizedEngine, arguments: ["50ms", "200ms"])
+    func `The answer, the footer and the statistics have one cost`(interval: String) throws {
+        var player = try Player(options: Self.steadyHeap)
+        player.play(for: 2_000)
+        player.type("batch-interval \(interval)")
+        for _ in 0..<25 {
+            player.play(for: 130)
+            let cost = try #require(try BatchScreen(player).bars.last).number
+            for view in [ViewKind.statistics, .nodes, .log] {
+                var other = player
+                other.state.run.views.current = view
+                let figures = render(other.state).text.matches(
+                    of: /([\d.]+) (?:messages )?per value/)
+                #expect(figures.allSatisfy { Double($0.1) == cost })
+                #expect(view != .statistics || !figures.isEmpty)
+            }
+        }
+    }
+
+    @Test(.needsOptimizedEngine, arguments: [("0ms", "200ms", 5.0), ("200ms", "50ms", 18)])
+    func `Without a comparison, the cost of batches is right or not yet known`(
+        old: String, new: String, expected: Double
+    ) throws {
+        var player = try Player(options: "\(Self.steadyHeap) --batch-interval \(old)")
+        player.play(for: 2_000)
+        player.type("batch-interval \(new)")
+        player.press(.escape)
+        let costs = (0..<50).compactMap { _ in
+            player.play(for: 100)
+            return player.state.run.cluster.snapshot.valueOnceSpread(.messagesPerValue)
+        }
+        #expect(costs.count >= 25 && costs.allSatisfy { abs($0 / expected - 1) < 0.1 }, "\(costs)")
+    }
+
+    @Test func `The statistics have a pane for one value only if the user follows it`() throws {
+        var player = try Player(options: Self.steadyHeap)
+        player.play(for: 300)
+        player.type("view statistics")
+        let layout = ScreenLayout(player.state)
+        #expect(!layout.isVisible(.value) && layout.hasFrame(for: .cluster))
+        player.press("v")
+        #expect(ScreenLayout(player.state).hasFrame(for: .value))
+    }
+}
