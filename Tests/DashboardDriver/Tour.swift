@@ -23,8 +23,8 @@ struct Tour {
     private var model: DashboardModel
     private var now = ContinuousClock.now
     private var screens: [Canvas] = []
-    /// The first of the screens with a result.
-    private var firstResult: Int?
+    /// The first and the last screen on which playback rests at the finished grid.
+    private var firstRest: ClosedRange<Int>?
 
     /// Plays all scenes.
     init() {
@@ -39,8 +39,8 @@ struct Tour {
             if let key = scene.key { takeTurn(DashboardInput(keys: [key])) }
             for _ in 0..<scene.tenthsOfSecond {
                 takeTurn(DashboardInput(elapsed: .milliseconds(100)))
-                if model.state.run.clock.pacing == .autoPaused {
-                    firstResult = firstResult ?? screens.count
+                if index == 0, model.state.run.clock.pacing == .autoPaused {
+                    firstRest = (firstRest?.lowerBound ?? screens.count)...screens.count
                 }
                 screens.append(screen(in: index))
             }
@@ -48,9 +48,11 @@ struct Tour {
     }
 
     /// The animation. Its loop begins and ends with the finished grid, because some viewers show
-    /// only the first frame, and others only the last.
+    /// only the first frame, and others only the last. The grid rests at the end of the loop, so that
+    /// something moves within the first second.
     var svg: String {
-        let start = firstResult ?? 0
+        let tenthsBeforeMotion = 4
+        let start = firstRest.map { max($0.lowerBound, $0.upperBound - tenthsBeforeMotion) } ?? 0
         var picture = ScreenSVG(screens[start], in: .terminal)
         for (tenths, screen) in zip(1..., screens[(start + 1)...] + screens[...start]) {
             picture.add(screen, in: .terminal, at: Double(tenths) / 10)

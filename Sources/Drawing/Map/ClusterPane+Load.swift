@@ -5,7 +5,7 @@ import Text
 ///
 /// ```
 /// a message carries • 1  ▪ 2-3  ■ 4-7  ▇ 8+ values  ◆ gossip        legend
-/// ▒▒ values wait in a node. Every 50 ms, they leave as one batch.   caption
+/// ▒▒ a node collects values, and sends them as a batch every 50 ms  caption
 /// ```
 extension ClusterPane {
     /// True if the messages are the subject, and the nodes stay grey: the cluster is under load,
@@ -20,7 +20,7 @@ extension ClusterPane {
     }
 
     /// The style of a mark without the value in focus.
-    var markStyle: Style { focus == nil ? .message : .label }
+    var markStyle: Style { focus == nil ? .message : .faint }
 
     /// True if each message is known to carry a single value.
     private var forwardsValuesSingly: Bool {
@@ -110,9 +110,9 @@ extension ClusterPane {
         else { return [] }
         let every = "\(broadcastProtocol.hasPoissonBatches ? "about " : "")every \(interval.spaced)"
         return [
-            " values waiting in a node. A timer sends the batch \(every).",
-            " values waiting in a node, sent as one batch \(every)",
-            " waiting values, sent \(every)", " next batch",
+            " a node collects values, and sends them as a batch \(every)",
+            " values wait, and leave as a batch \(every)",
+            " a batch fills, and leaves \(every)", " a batch leaves \(every)", " next batch",
         ].map { Self.gaugeSample + .label($0) }
     }
 

@@ -35,6 +35,16 @@ struct RasterGrid {
             }
         }
 
+        /// Returns the glyph of a cell without dots; nil for a blank. In braille, any glyph would
+        /// look like a filled dot.
+        func emptyGlyph(in glyphs: ClusterGlyphs) -> Unicode.Scalar? {
+            switch self {
+            case .square, .columnBar: glyphs.missingValue
+            case .rowBar: "."
+            case .braille: nil
+            }
+        }
+
         private static let brailleGlyphs: [Unicode.Scalar] = (0..<256).map { dots in
             let bits = LinkRoute.brailleBits.enumerated().filter { dots >> $0.offset & 1 == 1 }
             return LinkRoute.Stroke.dots(bits.reduce(0) { $0 | $1.element }).glyph

@@ -57,22 +57,25 @@ struct RasterLabels {
         return snapshot.nodeStates[nodes[0].index].sign(in: glyphs)?.style ?? .label
     }
 
-    /// Marks round numbers below each block: `#180 #200 #220`. The marks move with the values.
+    /// Numbers some cells below each block, from the first one on: `↑166 ↑186 ↑206`.
     private func drawAxes(on canvas: inout Canvas) {
         guard grid.linesPerBlock < grid.area.rows, let last = values.numbers.last else { return }
+        // Ticks are a multiple of five cells apart, so that it is easy to count from them.
+        let spacing = "↑\(last) ".count.dividedRoundingUp(by: 5) * 5
         let perCell = grid.shape.valueCount
-        let labelCells = "\(last)".count + 2
-        let distance = RasterValues.roundNumber(atLeast: labelCells * perCell * values.stride)
-        let row = grid.area.row + grid.linesPerBlock
 
-        for (index, number) in values.numbers.enumerated() where number % distance < values.stride {
-            let cell = index / perCell
-            let label = StyledText.label("#\(number)")
-            guard cell + label.columns <= grid.cellCount else { continue }
-            for block in 0..<grid.blockCount {
-                let column = grid.place(ofCell: cell, inLine: block * grid.linesPerBlock).column
-                canvas.write(label, column: column, row: row, width: label.columns)
-            }
+        var axis = ""
+        for cell in stride(
+            from: 0, to: values.numbers.count.dividedRoundingUp(by: perCell), by: spacing)
+        {
+            let tick = "↑\(values.numbers[cell * perCell])"
+            if cell + tick.count <= grid.cellCount { axis = axis.padded(to: cell) + tick }
+        }
+
+        for block in 0..<grid.blockCount {
+            canvas.write(
+                axis, column: grid.place(ofCell: 0, inLine: block * grid.linesPerBlock).column,
+                row: grid.area.row + grid.linesPerBlock, style: .label, width: grid.cellCount)
         }
     }
 
@@ -99,8 +102,10 @@ struct RasterLabels {
         let margin = grid.area.leftColumns(grid.labelColumns)
         let firstOfEachCell = stride(from: 0, to: values.numbers.count, by: grid.shape.valueCount)
         let labels = firstOfEachCell.map { index -> StyledText in
-            let number = "#\(values.numbers[index])"
-            let fitting = number.count <= margin.columns ? number : "…\(number.suffix(3))"
+            // In ASCII, a `#` would look like a dot.
+            let number = "\(values.numbers[index])"
+            let forms = (grid.shape == .square ? [] : ["#\(number)"]) + [number]
+            let fitting = forms.first { $0.count < margin.columns } ?? "…\(number.suffix(3))"
             return .label(fitting.rightAligned(to: margin.columns - 1))
         }
         canvas.write(labels, in: margin.droppingRows(1))
@@ -109,21 +114,18 @@ struct RasterLabels {
     // MARK: The legend
 
     private func legend(_ name: (NodeID) -> String) -> StyledText {
-        let filled = grid.shape.glyph(dots: grid.shape.allDots)
-        let lacks = grid.shape == .square ? "  \(glyphs.missingValue) lacks it" : ""
-
-        // The choice allows for a long last entry, so that the first stays in place.
-        let roomForSlowest = "  n24 lacks most: 100".count
-        let meanings = [
-            "\(filled) has the value\(lacks)", "\(filled) has the value", "\(filled) has it",
-        ]
-        let meaning = meanings.first { $0.displayWidth + roomForSlowest <= grid.area.columns }
-
-        var entries = [StyledText.label(meaning ?? "\(filled) has it")]
-        if let slowest {
-            let count = slowest.lackingCount.grouped
-            entries.append(StyledText("\(name(slowest.node)) lacks most: \(count)", .lagging))
+        let has = StyledText.label("\(grid.shape.glyph(dots: grid.shape.allDots)) has")
+        let lacks = grid.shape.emptyGlyph(in: glyphs).map {
+            StyledText.sign($0, .faint) + .label(" lacks")
         }
-        return .joining(entries, within: grid.area.columns)
+        let dots = StyledText.joining([has, lacks ?? .empty], by: " ")
+        guard let (node, count) = slowest else { return dots }
+
+        // The choice allows for a long name and number, so that the wording stays.
+        let hasRoom = grid.area.columns - dots.columns >= "  n24 is 99 values behind".count
+        let amount = hasRoom ? " is \(count.groupedWithNoun("value"))" : ": \(count.grouped)"
+        let fact = StyledText("\(name(node))\(amount) behind", .lagging)
+        let fullest = StyledText.joining([dots, fact])
+        return fullest.columns <= grid.area.columns ? fullest : .joining([has, fact])
     }
 }

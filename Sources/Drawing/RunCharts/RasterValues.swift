@@ -26,7 +26,7 @@ struct RasterValues {
     }
 
     /// Returns the first of 1, 2, 5, 10, 20, 50 and so on that is not below `least`.
-    static func roundNumber(atLeast least: Int) -> Int {
+    private static func roundNumber(atLeast least: Int) -> Int {
         var power = 1
         while 5 * power < least { power *= 10 }
         return [power, 2 * power].first { $0 >= least } ?? 5 * power

@@ -8,7 +8,7 @@ import Text
 ///  n0 ■■■■■■■■■■■■■■■■·■■··■···
 ///  n1 ■■■■■■■■■■■■■■■■■■·■·····
 ///  n2◂■■■■■·■■·■■■■■·■■■···■·■·      `◂`: n2 has also missed older values
-///     #230      #240      #250
+///     ↑230 ↑235 ↑240 ↑245 ↑250
 /// ```
 ///
 /// `RasterGrid` places the dots, `RasterValues` chooses the values, and `RasterLabels` adds the text.
@@ -16,8 +16,10 @@ package struct ValueRaster {
     private let sets: ValueSets
     @Indirect private var snapshot: ClusterSnapshot
     private let glyphs: ClusterGlyphs
-    let grid: RasterGrid
-    let values: RasterValues
+    private let area: Rect
+    /// The places within `area`.
+    private let grid: RasterGrid
+    private let values: RasterValues
     /// The node that is highlighted; nil for none.
     package var selectedNode: NodeID?
 
@@ -39,7 +41,9 @@ package struct ValueRaster {
             haveConsecutiveNames: names?.areConsecutive == true
                 && nameColumns < ValueSetChart.groupSize)
         let wantedCount = RasterValues.wantedCount(in: snapshot)
-        grid = RasterGrid.fitting(nodes, valueCount: wantedCount, in: area, glyphs: glyphs)
+        self.area = area
+        let bounds = Rect(columns: area.columns, rows: area.rows)
+        grid = RasterGrid.fitting(nodes, valueCount: wantedCount, in: bounds, glyphs: glyphs)
         values = RasterValues(of: sets, spanning: wantedCount, in: grid)
     }
 
@@ -75,8 +79,9 @@ package struct ValueRaster {
 
     /// Returns the value at a point of the screen, or the newer of two in a cell; nil for none.
     package func value(at point: Point) -> ValueID? {
-        let first = grid.cell(at: point) * grid.shape.valueCount
-        guard grid.area.contains(point), values.numbers.indices.contains(first) else { return nil }
+        let inside = Point(column: point.column - area.column, row: point.row - area.row)
+        let first = grid.cell(at: inside) * grid.shape.valueCount
+        guard area.contains(point), values.numbers.indices.contains(first) else { return nil }
         return values.numbers[first...].prefix(grid.shape.valueCount).last.map(ValueID.init)
     }
 
@@ -92,7 +97,11 @@ package struct ValueRaster {
     }
 
     package func draw(on canvas: inout Canvas) {
-        guard grid.area.rows > 0 else { return }
+        canvas.draw(picture, column: area.column, row: area.row)
+    }
+
+    private var picture: Canvas {
+        var canvas = Canvas(columns: area.columns, rows: area.rows)
         let cellValues = cellValues
         let slowest = hasLegend ? slowest : nil
         for line in 0..<grid.lineCount {
@@ -109,6 +118,7 @@ package struct ValueRaster {
             selectedNode: selectedNode, slowest: slowest,
             nodesLackingOlderValues: nodesLackingOlderValues
         ).draw(on: &canvas)
+        return canvas
     }
 
     /// The live node that lacks the most values, the first in a tie; nil if none lacks any, or if
@@ -169,11 +179,13 @@ package struct ValueRaster {
                     dots |= 1 << (2 * row + offset)
                 }
             }
+            if dots == 0, let empty = grid.shape.emptyGlyph(in: glyphs) {
+                return Cell(glyph: empty, style: .faint)
+            }
             guard marksEmptyDots else {
                 return Cell(glyph: grid.shape.glyph(dots: dots), style: values.style)
             }
 
-            if dots == 0 { return Cell(glyph: glyphs.missingValue, style: .faint) }
             let isPresumed = values.ranges[0]?.presumedHolders.contains(nodes[0]) == true
             return Cell(glyph: isPresumed ? glyphs.presumedValue : "■", style: values.style)
         }

@@ -31,13 +31,7 @@ extension WatchedCluster {
     /// Returns the same statistics for a caller that already has the `states` of the values.
     func statistics(_ states: ValueStates) -> RunFigures {
         var statistics = measurements.statistics(at: now, in: phase)
-        let cost = valueCost(of: statistics.traffic, since: statistics.since, states)
-        statistics.valueCost = cost
-        if let cost, hasSteadyBatches(costing: cost) {
-            statistics.valueCost = steadyMessageCount.map {
-                ValueCost(messageCount: $0, sharedAs: statistics.traffic, like: cost)
-            }
-        }
+        statistics.valueCost = valueCost(of: statistics.traffic, since: statistics.since, states)
         return statistics
     }
 
@@ -106,6 +100,14 @@ extension WatchedCluster {
         var cost = watchLog.costs.meanCost(
             of: traffic, isSinceChange: start > .zero, isOver: phase == .finished,
             role: { status(of: $0).role })
+
+        // The log knows when the traffic had built up only since the last change.
+        let isSinceLastChange = start == measurements.periods.current.start
+        if let mean = cost, isSinceLastChange, hasSteadyBatches(costing: mean) {
+            cost = steadyMessageCount.map {
+                ValueCost(messageCount: $0, sharedAs: traffic, like: mean)
+            }
+        }
 
         // Where values begin one by one, the mean of the redundant copies over all values dips at
         // each beginning: after a first value with 40 copies, the second halves it to 20. So supply

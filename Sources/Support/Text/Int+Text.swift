@@ -1,5 +1,12 @@
 /// Counts as text for people, such as `1,240 values`.
 extension Int {
+    /// The number as a rank: `2nd`, `11th`, `1,001st`.
+    package var ordinal: String {
+        let isTeen = (11...13).contains(magnitude % 100)
+        let suffix = isTeen ? nil : [1: "st", 2: "nd", 3: "rd"][magnitude % 10]
+        return grouped + (suffix ?? "th")
+    }
+
     /// The number with commas between thousands: `1,240`.
     package var grouped: String {
         let digits = String(magnitude)

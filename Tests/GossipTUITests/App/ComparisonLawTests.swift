@@ -76,16 +76,26 @@ private struct ScreenReading {
         guard !title.contains(/partitioned|healed|agreed/) else { return nil }
 
         isAboutLatency = lines[1].contains(/^(max )?time/)
-        let hasBars = isAboutLatency || lines[1].hasPrefix("messages per")
-        bars = lines[2...3].filter { _ in hasBars }.map { line in
-            let match = line.wholeMatch(of: /(.+) ([\d.]+)( ms)?/)
-            return (String(match?.1 ?? ""), match.flatMap { Double($0.2) })
+        replay = ReplayedRun(player.clusters.first.session)
+        let table = try BatchScreen(player).bars
+        if table.isEmpty {
+            let hasBars = isAboutLatency || lines[1].hasPrefix("messages per")
+            bars = lines[2...3].filter { _ in hasBars }.map { line in
+                let match = line.wholeMatch(of: /(.+) ([\d.]+)( ms)?/)
+                return (String(match?.1 ?? ""), match.flatMap { Double($0.2) })
+            }
+        } else {
+            // Of a table of intervals, the two latest are compared.
+            bars = replay.settings.suffix(2).map { mark in
+                let interval = Int(mark.scenario.interval)
+                let label = interval > 0 ? "\(interval) ms" : "unbatched"
+                return (label, table.first { $0.label == label }?.number)
+            }
         }
 
         headings = try player.histogramHeadings()
         histogramLines = try player.lines(of: .latency)
         let session = player.clusters.first.session
-        replay = ReplayedRun(session)
         note = "\(session.arguments?.shellCommand ?? "")\n\(render(player.state).text)"
     }
 
@@ -95,7 +105,8 @@ private struct ScreenReading {
 
     /// Returns the number of values that a heading names.
     private func valueCount(_ side: Int) -> Int? {
-        if side == 0, headings[0].contains("same") { return valueCount(1) }
+        // In a narrow pane, the control run has only the name of its setting.
+        if side == 0, !headings[0].contains(/\d values?/) { return valueCount(1) }
         return headings[side].firstMatch(of: /(\d+) values?/).flatMap { Int($0.1) }
     }
 
@@ -118,7 +129,7 @@ private struct ScreenReading {
     private func checkTitle() -> [Law] {
         let numbers = bars.compactMap(\.number)
         guard numbers.count == 2 else {
-            #expect(!title.contains(/beats|wins|tie|save/), note)
+            #expect(!title.contains(/beats|wins|tie|save|messages but/), note)
             return [.noWinnerWithoutBars]
         }
         let best = numbers[0] < numbers[1] ? 0 : 1
@@ -126,7 +137,7 @@ private struct ScreenReading {
         guard isAboutLatency else {
             let intervals = replay.settings.suffix(2).map(\.scenario.interval)
             let isSaving = numbers[0] != numbers[1] && intervals[best] > intervals[1 - best]
-            #expect(title.contains("save") == isSaving, note)
+            #expect(title.contains(/save|messages but/) == isSaving, note)
             return isSaving ? [.savingHasShorterBar] : []
         }
 

@@ -57,7 +57,7 @@ struct ControlRunTests {
             player.press("i")
             player.play(for: 1_000)
             let text = try player.text(of: .changeSummary)
-            #expect(text.contains("batches save messages"))
+            #expect(text.hasPrefix("batches: fewer messages"))
         }
     }
 

@@ -31,6 +31,30 @@ struct LoadPictureTests {
 
     // MARK: The map
 
+    /// A line on the map, without the cell of its arrowhead.
+    private struct Line {
+        let start: NodeID
+        let cells: [Point]
+        /// The receiver for each node that sends along the line.
+        let senders: [NodeID: NodeID]
+    }
+
+    private static func lines(of plan: LinkPlan) -> [Line] {
+        let lanes = ReturnLanes(in: plan)
+        return plan.links.enumerated().flatMap { index, link -> [Line] in
+            let cells = link.route.steps.map(\.cell)
+            let (start, end) = (link.source, link.destination)
+            if link.isMutual, !lanes.hasLane(index) {
+                return [Line(start: start, cells: cells, senders: [start: end, end: start])]
+            }
+            let way = cells.count > 1 ? Array(cells.dropLast()) : cells
+            let forward = Line(start: start, cells: way, senders: [start: end])
+            guard link.isMutual else { return [forward] }
+            let back = cells.dropFirst().reversed().map { lanes.cell(beside: $0, of: index) }
+            return [forward, Line(start: end, cells: back, senders: [end: start])]
+        }
+    }
+
     @Test(arguments: LongTests.sample(0..<120, oneIn: 20))
     func `The marks on drawn links are the messages in flight, as far as cells allow`(seed: Int)
         throws
@@ -54,29 +78,26 @@ struct LoadPictureTests {
 
         var sizesOfCells: [Point: [Int]] = [:]
         var shownCount = 0
-        for (index, link) in plan.links.enumerated() {
-            let cells = link.route.steps.map(\.cell)
-            let messages = snapshot.messages.filter {
-                plan.link(from: $0.source, to: $0.destination) == index
-            }
+        for line in Self.lines(of: plan) {
+            let messages = snapshot.messages.filter { line.senders[$0.source] == $0.destination }
             let sizes = messages.map { message in
                 [2, 4, 8].count { message.content.valueCount >= $0 }
             }
-            for cell in cells { sizesOfCells[cell, default: []] += sizes }
+            for cell in line.cells { sizesOfCells[cell, default: []] += sizes }
 
-            // Each message has a mark near its place, unless marks take all cells up to there.
-            let marks = cells.compactMap(size)
-            let usableCount = link.isMutual || cells.count == 1 ? cells.count : cells.count - 1
+            // There is a mark at the place of each message. One has its size, unless the line is full.
+            let marks = line.cells.compactMap(size)
             for (message, expected) in zip(messages, sizes) {
-                let way = link.source == message.source ? cells : cells.reversed()
+                let way = message.source == line.start ? line.cells : line.cells.reversed()
                 let progress = message.progress(at: snapshot.now)
-                let place = min(usableCount - 1, Int(progress * Double(usableCount)))
-                #expect(size(at: way[place]) != nil, note)
-                #expect(marks.contains(expected) || marks.count >= usableCount, note)
+                #expect(
+                    size(at: way[min(way.count - 1, Int(progress * Double(way.count)))]) != nil,
+                    note)
+                #expect(marks.contains(expected) || marks.count == way.count, note)
             }
 
-            // A line with room has a mark for each message.
-            if 2 * messages.count <= cells.count, link.isMutual, !plan.isTree {
+            // Batches make way for each other. The lines of a tree share cells with their siblings.
+            if snapshot.sendsBatches, messages.count <= line.cells.count, !plan.isTree {
                 #expect(marks.sorted() == sizes.sorted(), note)
             }
             shownCount += marks.count
@@ -135,6 +156,21 @@ struct LoadPictureTests {
         )
     }
 
+    @Test func `Nodes without names are about messages too, as long as they have links`() throws {
+        var player = try Player(
+            options: "\(Self.steadyHeap) --node-count 100 --batch-interval 200ms")
+        player.play(for: 600)
+        let frame = try #require(ScreenLayout(player.state).frame(of: .cluster))
+        let cells = render(player.state).cells(in: frame)
+        let queues = player.state.run.cluster.snapshot.queuedValueCounts
+        #expect(cells.count { $0.style == .batch } == queues.count { $0 > 0 })
+        #expect(player.state.run.selection.valueOnMap == nil)
+
+        player.type("node-count 400")
+        player.play(for: 300)
+        #expect(player.state.run.selection.valueOnMap != nil)
+    }
+
     // MARK: The raster
 
     @Test(arguments: LongTests.sample(0..<120, oneIn: 20))
@@ -157,8 +193,11 @@ struct LoadPictureTests {
             #expect(shown == Set(holders.map(\.index)), "value \(value), \(note)")
         }
 
-        if let name = raster.text.firstMatch(of: /n(\d+) lacks most: (\d+)/), let node = Int(name.1)
-        {
+        // A low pane has no legend.
+        let legend = try player.lines(of: .values).first { $0.dropFirst().hasPrefix(" has") }
+        if let legend, !player.state.run.cluster.snapshot.valueStates.incomplete.isEmpty {
+            let name = try #require(legend.firstMatch(of: /n(\d+)[ is:]+(\d+).*behind/), note)
+            let node = try #require(Int(name.1))
             let spreads = run.spreads(of: 0..<10_000)
             let counts = states.indices.map { index in
                 states[index] == .down ? .max : spreads.count { $0.holders.contains(NodeID(index)) }
@@ -176,6 +215,14 @@ struct LoadPictureTests {
         }
         let text = try player.text(of: .values)
         #expect(text.contains("◂ lacks older") && text.contains("n4◂"))
+    }
+
+    @Test func `The title admits a sample of the nodes, also beside a sample of the values`() throws
+    {
+        var player = try Player(
+            options: "--node-count 100 --rate 100 --batch-interval 200ms", columns: 80, rows: 24)
+        player.play(for: 2_000)
+        #expect(try player.text(of: .values).contains("sample of nodes and values"))
     }
 
     // MARK: The answer

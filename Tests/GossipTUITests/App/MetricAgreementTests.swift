@@ -99,7 +99,8 @@ struct MetricAgreementTests {
         let lines = canvas.text.split(separator: "\n", omittingEmptySubsequences: false)
         let row = lines.first { $0.hasPrefix("messages per value") }
         #expect(row?.contains(" \(cost.withTwoDecimals) ") == true, "\(options)")
-        let messages = cost.withNoDecimals == "1" ? "1 message" : "\(cost.withNoDecimals) messages"
+        let number = cost < 10 ? ((cost * 10).rounded() / 10).grouped : cost.withNoDecimals
+        let messages = number == "1" ? "1 message" : "\(number) messages"
         #expect(lines[13].contains(" \(messages) per value"), "\(options)")
     }
 }

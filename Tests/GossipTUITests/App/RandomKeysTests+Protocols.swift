@@ -179,6 +179,10 @@ private struct LatenessAudit {
 
     /// Checks that the orange nodes are the late nodes of the value on the map.
     private mutating func checkMap(of player: Player, _ note: Comment) {
+        // Under load, the map shows the value only on request.
+        var player = player
+        player.state.run.selection.isFocusOnMap = true
+
         let state = player.state
         let hasOwnColors =
             state.run.suspicionView != nil

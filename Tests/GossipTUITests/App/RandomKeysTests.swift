@@ -309,7 +309,12 @@ private struct Audit {
         for part in parts {
             let interval = part.scenario.broadcastProtocol.batching.interval
             let label = interval.map { "\(Int($0.inMilliseconds)) ms" } ?? "unbatched"
-            let bar = try #require(screen.bars.first { $0.label == label }, note)
+            guard let bar = screen.bars.first(where: { $0.label == label }) else {
+                // A judged run has its own figure, which needs some operations first.
+                let snapshot = player.state.run.cluster.snapshot
+                #expect(player.state.getsVerdict && OperationCost(snapshot) == nil, note)
+                continue
+            }
 
             // Without batches, the cost of a flood follows from the graph. A value that has come by
             // gossip is sent to one neighbour more.

@@ -17,10 +17,10 @@ struct RasterReading {
 
     /// The dots of each glyph: whether it has the older and the newer of its values.
     private static let rowDots: [Character: [Bool]] = [
-        "▄": [true, true], "▖": [true, false], "▗": [false, true], " ": [false, false],
+        "▄": [true, true], "▖": [true, false], "▗": [false, true], ".": [false, false],
     ]
     private static let columnDots: [Character: [Bool]] = [
-        "▌": [true, true], "▘": [true, false], "▖": [false, true], " ": [false, false],
+        "▌": [true, true], "▘": [true, false], "▖": [false, true], "·": [false, false],
     ]
     private static let squareDots: [Character: [Bool]] = [
         "■": [true], "#": [true], "·": [false], ".": [false],
@@ -35,7 +35,7 @@ struct RasterReading {
         }
 
         let title = frame.columnRange.map { String(canvas[$0, frame.row].glyph) }.joined()
-        stride = title.firstMatch(of: /1 in (\d+) shown/).flatMap { Int($0.1) } ?? 1
+        stride = title.firstMatch(of: /every (\d+)\w\w value/).flatMap { Int($0.1) } ?? 1
 
         let hasSquares = rows[1].dropFirst(5).contains { "■#".contains($0) }
         if rows[0].first == " " {
@@ -64,7 +64,7 @@ struct RasterReading {
     private mutating func readColumns(_ dots: [Character: [Bool]]) throws {
         let names = Self.numbers(after: "n", in: rows[0])
         for row in rows.dropFirst() {
-            guard row.prefix(5).contains("#"), !String(row).contains("has"),
+            guard !String(row).contains("has"),
                 let value = Int(String(row.prefix(5).filter(\.isNumber)))
             else { continue }
             for (column, first) in names {
@@ -79,7 +79,7 @@ struct RasterReading {
 
     private mutating func readRows(_ dots: [Character: [Bool]]) throws {
         let lines = rows.prefix { $0.first == "n" }
-        let ticks = Self.numbers(after: "#", in: rows[lines.count])
+        let ticks = Self.numbers(after: "↑^", in: rows[lines.count])
         let starts = Self.numbers(after: "n", in: rows[0]).map(\.column)
         let labelColumns =
             1

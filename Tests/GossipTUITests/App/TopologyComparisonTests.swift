@@ -94,7 +94,7 @@ struct TopologyComparisonTests {
         let text = try player.text(of: .changeSummary)
         #expect(
             zip(hops[0], hops[1]).contains { $1 < $0 }
-                == text.contains("\(comparison.loser.overlay.title) wins "), "\(text)")
+                == text.contains("\(comparison.loser.overlay.title) is faster"), "\(text)")
     }
 
     @Test func `The way back to the grid has the same verdict`() throws {

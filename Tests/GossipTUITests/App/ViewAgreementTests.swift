@@ -144,14 +144,17 @@ private struct Views {
     private func cost() throws -> [String] {
         let pane = try text(of: .statistics, in: map)
         guard let total = try number(before: "messages? per value", in: pane),
-            let parts = pane.firstMatch(of: /\d+ useful.*/).map({ String($0.0) })
+            let parts = pane.firstMatch(of: /[\d.]+ useful.*/).map({ String($0.0) })
         else { return [] }
         if let other = try number(
             before: "messages per value", in: text(of: .traffic, in: statistics))
         {
-            #expect(abs(total - other) <= 0.55, note)
+            #expect(total == other, note)
         }
-        #expect(parts.matches(of: /\d+/).compactMap { Double($0.0) }.reduce(0, +) == total, note)
+        let tenths = parts.matches(of: /[\d.]+/).compactMap { Double($0.0) }.map {
+            ($0 * 10).rounded()
+        }
+        #expect(tenths.reduce(0, +) == (total * 10).rounded(), note)
 
         // Only the map leaves out values that are spreading, and classifies messages in flight.
         guard snapshot.valueStates.incomplete.isEmpty,

@@ -69,6 +69,10 @@ import Text
 
     @Test func `A noun agrees with its number`() {
         #expect(1.groupedWithNoun("node lacks", plural: "nodes lack") == "1 node lacks")
+        #expect(
+            [2, 3, 5, 12, 21, 1_000].map(\.ordinal) == [
+                "2nd", "3rd", "5th", "12th", "21st", "1,000th",
+            ])
         #expect(1_200.groupedWithNoun("node lacks", plural: "nodes lack") == "1,200 nodes lack")
     }
 

@@ -49,7 +49,8 @@ struct OneFigureTests {
         let player = try Self.player(after: ["t", "p", "p", "i"])
         let maxima = try player.histogramHeadings().compactMap(Self.maximum)
         #expect(maxima.count == 2 && maxima[0] < maxima[1])
-        #expect(!render(player.state).styleText.contains(Character(Style.lagging.rawValue)))
+        let frame = try #require(ScreenLayout(player.state).frame(of: .latency))
+        #expect(!render(player.state).cells(in: frame).contains { $0.style == .lagging })
     }
 
     @Test(arguments: [["p", "i"], ["t", "p", "i"], ["p", "t"]] as [[Key]])
@@ -66,7 +67,7 @@ struct OneFigureTests {
         #expect(player.state.run.cluster.comparison?.change.healing != nil)
 
         player.play(for: 12_000)
-        let title = key == "t" ? "heap beats grid" : "batches save messages"
+        let title = key == "t" ? "heap beats grid" : "batches: fewer messages"
         #expect(try player.text(of: .changeSummary).hasPrefix(title))
         #expect(try player.histogramHeadings().compactMap(Self.maximum).count == 2)
     }
@@ -76,7 +77,8 @@ struct OneFigureTests {
         var player = try Self.player(after: ["t"])
         player.type("loss 0.2")
         player.press("i")
-        #expect(try player.text(of: .changeSummary).contains(/^batches save .* unbatched (49|50)/))
+        #expect(
+            try player.text(of: .changeSummary).contains(/^batches.* messages.* unbatched (49|50)/))
         #expect(player.comparison?.change.difference.scenarios.baseline.network.loss == 0.2)
         #expect(Self.text(of: player).prefix { $0 != "\n" }.contains("loss 0.2"))
     }

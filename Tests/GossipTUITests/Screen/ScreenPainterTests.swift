@@ -56,6 +56,10 @@ struct ScreenPainterTests {
     @Test(.needsOptimizedEngine, arguments: [false, true])
     func `The caption counts the nodes that are lit, in every frame`(isLoaded: Bool) throws {
         var player = Player(isLoaded ? Scenario() : .interactiveDefault)
+        if isLoaded {
+            player.play(to: .zero + .milliseconds(1_400))
+            player.press("v")
+        }
         var (painter, counts) = (ScreenPainter(), Set<Int>())
         for frame in 0..<40 {
             player.play(to: .zero + .milliseconds(Int64(1_450 + 20 * frame)))

@@ -121,7 +121,7 @@ import Text
                 lines.contains { $0.contains(binding.label) && $0.contains(words) },
                 "\(binding.label) \(binding.summary)")
         }
-        for sign in [" n1 ", "⁰¹²", "⊗ ‖", "•", "[3]", "◦", "◆", "╳"] {
+        for sign in [" n1 ", "⁰¹²", "⊗ ‖", "•", "•▪■▇", "◦", "◆", "╳"] {
             #expect(lines.contains { $0.contains(sign) })
         }
     }

@@ -17,6 +17,7 @@ extension ClusterPicture {
     /// Draws the states in order of importance. Each pass covers the earlier ones, also in cells
     /// that several links share.
     mutating func drawLinks() {
+        if !marksAllMessages { brightenBusyLinks() }
         if needsLinesBeyondPlan { drawOmittedLinks() }
         for link in plan.links where isSelected(link) {
             restyle(link, .title, weight: LineWeight.double)
@@ -28,6 +29,18 @@ extension ClusterPicture {
         }
         for link in plan.links where showsCut(link) { drawCut(link) }
         for link in plan.links { drawArrowheads(of: link) }
+    }
+
+    /// Brightens the links that have several messages in flight.
+    private mutating func brightenBusyLinks() {
+        var counts = [Int](repeating: 0, count: plan.links.count)
+        for message in messages where message.fate != .cut {
+            guard let link = plan.link(from: message.source, to: message.destination) else {
+                continue
+            }
+            counts[link] += 1
+        }
+        for (link, count) in zip(plan.links, counts) where count > 1 { restyle(link, .label) }
     }
 
     // MARK: States

@@ -54,14 +54,17 @@ extension ClusterPicture {
             // Single values that made way for each other would fill a crowded line, which would
             // then seem to stand still.
             let link = plan.links[linkIndex]
-            let isCrowded = 2 * countsByLink[linkIndex] > link.route.steps.count
+            let cellCount = link.route.steps.count * (lanes.hasLane(linkIndex) ? 2 : 1)
+            let isCrowded = 2 * countsByLink[linkIndex] > cellCount
             let isBatch = sendsBatches || message.content.valueCount > 1
-            guard let place = freePlace(for: message, on: link, makesWay: isBatch || !isCrowded)
+            guard
+                let place = freePlace(
+                    for: message, onLink: linkIndex, makesWay: isBatch || !isCrowded)
             else { continue }
             put(look, at: place.cell, for: index)
 
-            // A one-way link has an arrowhead of its own.
-            let needsHeading = look.style == .focus || (link.isMutual && !isCrowded)
+            // A one-way line has an arrowhead of its own.
+            let needsHeading = look.style == .focus || (!isOneWay(linkIndex) && !isCrowded)
             if needsHeading, case .values = mark, let ahead = place.ahead {
                 headings.append(
                     (index, ahead.cell, arrow(heading: ahead.heading, style: look.style)))
@@ -97,6 +100,11 @@ extension ClusterPicture {
 
     // MARK: Places
 
+    /// Returns true if each line of `plan.links[index]` carries messages in one direction only.
+    private func isOneWay(_ index: Int) -> Bool {
+        !plan.links[index].isMutual || lanes.hasLane(index)
+    }
+
     /// The cell of a mark on a line, and the next cell towards the receiver, if there is one.
     private struct LinePlace {
         let cell: Point
@@ -105,31 +113,33 @@ extension ClusterPicture {
 
     /// Returns the cell of the line that the message has reached or, if it `makesWay`, the nearest
     /// vacant cell. Nil if there is no room, or if a copy of the message stands for it.
-    private func freePlace(for message: InFlightMessage, on link: LinkPlan.Link, makesWay: Bool)
+    private func freePlace(for message: InFlightMessage, onLink index: Int, makesWay: Bool)
         -> LinePlace?
     {
+        let link = plan.links[index]
         let steps = link.route.steps
         let isForward = link.source == message.source
         func step(_ position: Int) -> LinkRoute.Step {
             steps[isForward ? position : steps.count - 1 - position]
         }
 
-        // The arrowhead of a one-way link stays, because its marks show no heading.
-        let count = !link.isMutual && steps.count > 1 ? steps.count - 1 : steps.count
+        // The arrowhead of a one-way line stays, because its marks show no heading.
+        let count = isOneWay(index) && steps.count > 1 ? steps.count - 1 : steps.count
         let wanted = min(count - 1, Int(message.progress(at: snapshot.now) * Double(count)))
 
         // Look behind first: the message in the way is older, and so ahead.
         for turn in 0..<(makesWay ? 2 * count : 1) {
             let position = turn.isMultiple(of: 2) ? wanted + turn / 2 : wanted - (turn + 1) / 2
             guard position >= 0, position < count else { continue }
-            if hasCopy(of: message, at: step(position).cell) { return nil }
-            guard isVacant(step(position).cell) else { continue }
-            guard position + 1 < steps.count else {
-                return LinePlace(cell: step(position).cell, ahead: nil)
-            }
+            let onLine = step(position).cell
+            let cell = isForward ? onLine : lanes.cell(beside: onLine, of: index)
+            if hasCopy(of: message, at: cell) { return nil }
+            guard isVacant(cell) else { continue }
+            guard position + 1 < steps.count else { return LinePlace(cell: cell, ahead: nil) }
+
             let next = step(position + 1)
             let heading = isForward ? next.forward : next.backward
-            return LinePlace(cell: step(position).cell, ahead: (next.cell, heading))
+            return LinePlace(cell: cell, ahead: (next.cell, heading))
         }
         return nil
     }
@@ -146,9 +156,12 @@ extension ClusterPicture {
     /// Explains the coloured arrows of labels in a free corner, under load.
     mutating func drawNoteOnLabels() {
         guard isAboutMessages, plan.labels.contains(where: \.hasArrow) else { return }
-        let arrow = StyledText("→", .message)
-        _ = drawInFreeCorner(
-            [arrow + .faint(" lit: a message"), .faint("is on that link")], atTop: true)
+        let lines = [
+            StyledText("→", .message) + .faint(" lit: a message"), .faint("is on that link"),
+        ]
+        let onLeaves = ["leaves send back", "into the tree"].map(StyledText.faint)
+        let notes = plan.input.isHeap ? [onLeaves + lines, onLeaves] : [lines]
+        for note in notes where drawInFreeCorner(note, atTop: true) { return }
     }
 
     /// Draws a message whose link has no line. It colours the arrow of a label such as `→n6`, flies
@@ -157,7 +170,7 @@ extension ClusterPicture {
         let message = messages[index]
         if let label = plan.label(from: message.source, to: message.destination) {
             guard case .values = mark, !hasMessage(at: label.markCell) else { return }
-            if look.style == .focus { write(label, style: .focus) }
+            if look.style == .focus || !label.hasArrow { write(label, style: look.style) }
             canvas[label.markCell].style = look.style
             return messageIndexAt.fill(label.area, with: Int32(index))
         }

@@ -31,11 +31,14 @@ extension ClusterPicture {
         }
     }
 
-    /// Draws a node that is a single cell.
+    /// Draws a node that is a single cell. In place of a gauge, it has the gauge's colour while
+    /// values are queued.
     private mutating func drawDot(of index: Int, _ appearance: NodeAppearance) {
         let filledGlyph = appearance.arrivalDigit ?? glyphs.fullNode
         let glyph = appearance.sign ?? (appearance.isFilled ? filledGlyph : glyphs.emptyNode)
-        let style = index == pane.selectedNode?.index ? .selected : appearance.dotStyle
+        let isCollecting = isAboutMessages && appearance.isPlain && queuedCount(at: index) > 0
+        let ownStyle = isCollecting ? .batch : appearance.dotStyle
+        let style = index == pane.selectedNode?.index ? .selected : ownStyle
         canvas[layout.positions[index]] = Cell(glyph: glyph, style: style)
     }
 
@@ -83,11 +86,12 @@ extension ClusterPicture {
     /// Fills `row` from the left with the values that are queued for the node's next batch: one
     /// cell for a single value, and another whenever they double. Text in the row stays legible.
     private mutating func drawGauge(of index: Int, in row: Rect) {
-        guard index < snapshot.queuedValueCounts.count, snapshot.queuedValueCounts[index] > 0,
-            index != pane.selectedNode?.index || layout.nodeSize.rows > 1
-        else { return }
+        let count = queuedCount(at: index)
+        guard count > 0, index != pane.selectedNode?.index || layout.nodeSize.rows > 1 else {
+            return
+        }
 
-        let length = 1 + MessageMark.doublings(of: snapshot.queuedValueCounts[index])
+        let length = 1 + MessageMark.doublings(of: count)
         for column in row.leftColumns(min(length, row.columns)).columnRange {
             let glyph = canvas[column, row.row].glyph
             if glyph == " " || glyph == "░" {
@@ -96,6 +100,10 @@ extension ClusterPicture {
                 canvas[column, row.row].style = .batch
             }
         }
+    }
+
+    private func queuedCount(at index: Int) -> Int {
+        index < snapshot.queuedValueCounts.count ? snapshot.queuedValueCounts[index] : 0
     }
 
     /// Returns the cell that covers a tile behind its text, and the style of that text.

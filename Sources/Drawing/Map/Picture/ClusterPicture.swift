@@ -33,6 +33,8 @@ struct ClusterPicture {
     var canvas: Canvas
     /// The lines and labels of the links.
     let plan: LinkPlan
+    /// The second lines of two-way links; none unless the picture `isAboutMessages`.
+    let lanes: ReturnLanes
     /// The messages to draw.
     let messages: [InFlightMessage]
     /// True if the nodes collect values, and send them in batches.
@@ -67,6 +69,7 @@ struct ClusterPicture {
             wall == nil ? Self.isolatedNodes(in: pane.snapshot, layout, plan) : NodeSet()
         marksAllMessages = pane.marksAllMessages
         isAboutMessages = pane.isAboutMessages && !layout.isTerritory
+        lanes = isAboutMessages && !plan.input.isMoving ? ReturnLanes(in: plan) : .none
         holderNodes = isAboutMessages ? NodeSet() : pane.holderNodes
 
         canvas = Self.initialCanvas(with: plan, layout, columns: columns, rows: rows)
@@ -98,6 +101,7 @@ struct ClusterPicture {
         drawLinksToServices()
         if let groups = layout.groups { drawGroups(of: groups) }
         drawLinks()
+        lanes.draw(on: &canvas, plan: plan, glyphs: glyphs)
         drawStubsOfNonMeshLinks()
         if showsDottedRepairPaths { drawDottedRepairPaths() }
         drawLabels()

@@ -39,6 +39,9 @@ struct NodeAppearance {
     /// True if the node is filled with the colour of its arrival time.
     var hasArrivalColor: Bool { isFilled && colorIndex != nil }
 
+    /// True if the node is neither a holder nor marked for a fault.
+    var isPlain: Bool { glyphStyle == .frame }
+
     /// The style of the node if it is drawn as a dot.
     var dotStyle: Style { hasArrivalColor ? fillStyle : glyphStyle }
 

@@ -164,8 +164,10 @@ extension Metric {
             + "still spreading, and their messages. "
             + "A value that a fault holds up is not spreading. "
             + "A batch counts towards its first value; an empty batch and "
-            + "anti-entropy count towards the newest. At the end of a run, it equals "
-            + "`msgs/broadcast`.",
+            + "anti-entropy count towards the newest. "
+            + "While clients keep sending values that share batches, it is instead the messages "
+            + "sent per new value, from the moment when the first value has reached all nodes. "
+            + "At the end of a run, it equals `msgs/broadcast`.",
         .statistics { $0.valueCost?.messageCount ?? $0.traffic.messagesPerBroadcast })
 
     package static let messagesPerSecond = Metric(

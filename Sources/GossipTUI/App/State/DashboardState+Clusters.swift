@@ -174,7 +174,7 @@ extension DashboardState {
             if isInFocus || run.cluster.awaitedValue != nil { return true }
         }
         let layout = ScreenGeometry(state: self).clusterLayout
-        return layout.isTerritory || layout.hasUngroupedDots
+        return layout.isTerritory || (layout.hasUngroupedDots && !run.cluster.snapshot.showsLinks)
     }
 
     // MARK: Details

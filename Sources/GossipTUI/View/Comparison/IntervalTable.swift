@@ -135,8 +135,12 @@ struct IntervalTable {
         let widths = widths(within: columns)
         func line(_ label: [String], _ cost: [String], _ time: [String]) -> StyledText {
             let rooms = [widths.label - 1, widths.cost - 1, columns - widths.label - widths.cost]
-            let parts = zip([label, cost, time], rooms).map { forms, room in
+            var parts = zip([label, cost, time], rooms).map { forms, room in
                 (forms.first { $0.displayWidth <= room } ?? "").padded(to: room)
+            }
+            // With a single blank between them, two headings would read as one.
+            if !parts[1].hasSuffix(" "), parts[2].hasSuffix(" ") {
+                parts[2] = " " + parts[2].dropLast()
             }
             return StyledText(parts.joined(separator: " "), .title)
         }

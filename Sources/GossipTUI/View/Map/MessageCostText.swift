@@ -22,6 +22,10 @@ struct MessageCostText {
     /// The line with the cost, without a detail.
     var mainLine: StyledText { wording.line }
 
+    /// True if the cost is hard to judge without its detail, which relates it to the limits of the
+    /// challenges or to the article.
+    var needsDetail: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
+
     /// Returns the line with the cost, and a second line with a detail if one fits.
     func lines(within columns: Int) -> [StyledText] {
         let (line, details) = wording
@@ -88,11 +92,10 @@ struct MessageCostText {
     /// The messages per value, with the size of a batch or with the outcomes of the messages.
     private var valueCost: Wording {
         // These figures are nil until the first value has finished spreading.
-        guard let cost = snapshot.statistics.valueCost,
-            let mean = messagesPerValue,
-            let outcomes = snapshot.outcomesPerValue()
+        guard let cost = snapshot.statistics.valueCost, let mean = messagesPerValue,
+            let outcomes = snapshot.outcomesPerValue(scale: outcomeScale)
         else { return (.label("messages per value: –"), []) }
-        let messageCount = Int(mean.rounded())
+        let messageCount = Int((mean * Double(outcomeScale)).rounded())
         let line = StyledText.metric(mean.asMessageCount) + .label(" \(mean.messageNoun) per value")
 
         // Real programs may pass values on in a form that hides which messages were useful.
@@ -111,28 +114,38 @@ struct MessageCostText {
 
         let usefulWords = ["useful (first to arrive)", "useful (new)", "useful"]
         let details = otherOutcomes(of: outcomes, among: messageCount).flatMap { others in
-            usefulWords.map { "\(outcomes[.useful].grouped) \($0), \(others)" }
+            usefulWords.map { "\(text(of: outcomes[.useful])) \($0), \(others)" }
         }
         return (line, details)
+    }
+
+    /// The units of the outcomes in one message: tenths if the cost has a decimal, so that they add
+    /// up to it.
+    private var outcomeScale: Int {
+        messagesPerValue?.asMessageCount.contains(".") == true ? 10 : 1
+    }
+
+    private func text(of outcomeCount: Int) -> String {
+        (Double(outcomeCount) / Double(outcomeScale)).grouped
     }
 
     /// Returns wordings for the messages among `total` that are not useful, longest first. They
     /// name every outcome, then the first (`30 redundant, 2 other`), and then none (`32 other`).
     private func otherOutcomes(of counts: OutcomeCounts, among total: Int) -> [String] {
         func words(_ outcome: MessageOutcome) -> String {
-            "\(counts[outcome].grouped) \(outcome.rawValue)"
+            "\(text(of: counts[outcome])) \(outcome.rawValue)"
         }
         let rest = total - counts[.useful]
         // If all messages are useful, the line says `0 redundant`.
         guard rest > 0 else { return [words(.redundant)] }
 
-        let shortest = "\(rest.grouped) other"
+        let shortest = "\(text(of: rest)) other"
         let others = counts.occurring.filter { $0 != .useful }
         // The counts are an estimate, and can fall short of `total`. Naming them all would then
         // contradict the line above.
         guard let first = others.first, counts.total == total else { return [shortest] }
 
-        let brief = "\(words(first)), \((rest - counts[first]).grouped) other"
+        let brief = "\(words(first)), \(text(of: rest - counts[first])) other"
         return [others.map(words).joined(separator: ", "), brief, shortest]
     }
 }

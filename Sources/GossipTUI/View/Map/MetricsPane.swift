@@ -55,9 +55,9 @@ struct MetricsPane: Pane {
 
         let cost = costText.lines(within: area.columns)
         for (index, note) in headline.notes.enumerated() {
-            // A note is shown only if it fits above the cost. The first note is more important than
-            // the cost's second line, so it leaves room only for the cost's first line.
-            let reservedRows = index == 0 ? 1 : cost.count
+            // A note is shown only if it fits above the cost. The first note may displace the
+            // cost's second line.
+            let reservedRows = index == 0 && !costText.needsDetail ? 1 : cost.count
             let wrapped = note.wrapped(to: area.columns, style: .label)
             if wrapped.count <= area.rows - lines.count - reservedRows { lines += wrapped }
         }

@@ -177,12 +177,12 @@ extension ScreenLayout {
         let denseRasterRows = min(rasterRows, 7)
 
         var budget = RowBudget(height: height)
-        let leastAnswerRows = content.hasChangeSummary ? max(5, content.intervalCount + 1) : 3
-        var answerRows = budget.openPane(rows: 3...leastAnswerRows)
+        // A table has a heading and a row for each interval. Other answers have sentences too.
+        let summaryRows = content.intervalCount > 0 ? max(5, content.intervalCount + 1) : 6
+        var answerRows = budget.openPane(rows: 3...(content.hasChangeSummary ? summaryRows : 3))
         var valueRows = budget.openPane(rows: 2...2)
         var latencyRows = budget.openPane(rows: 2...2)
-        let hasLongTable = content.intervalCount > 4
-        if !hasLongTable { budget.grow(&latencyRows, to: HistogramPair.minSize.rows) }
+        budget.grow(&latencyRows, to: HistogramPair.minSize.rows)
         if !content.hasChangeSummary {
             // A single histogram needs more rows, for its summary and a challenge's limits.
             budget.grow(&valueRows, to: min(rasterRows, 5))
@@ -191,7 +191,6 @@ extension ScreenLayout {
             budget.grow(&latencyRows, to: Self.minLegibleChartRows - (isJudged ? 0 : 1))
         }
         budget.grow(&valueRows, to: denseRasterRows)
-        budget.grow(&latencyRows, to: HistogramPair.minSize.rows)
 
         budget.grow(&answerRows, to: 5)
         budget.grow(&valueRows, to: min(rasterRows, denseRasterRows + 1))

@@ -55,8 +55,8 @@ struct ValuesPane: Pane {
     private func titles(of raster: ValueRaster) -> [String] {
         // The remarks, the most important first.
         var remarks: [String] = []
-        if raster.valueStride > 1 { remarks.append("1 in \(raster.valueStride.grouped) shown") }
-        if raster.nodeStride > 1 { remarks.append("1 node in \(raster.nodeStride.grouped)") }
+        if raster.valueStride > 1 { remarks.append("every \(raster.valueStride.ordinal) value") }
+        if raster.nodeStride > 1 { remarks.append("every \(raster.nodeStride.ordinal) node") }
         if !raster.nodesLackingOlderValues.isEmpty {
             remarks.append("\(raster.olderSign) lacks older")
         }
@@ -74,8 +74,10 @@ struct ValuesPane: Pane {
             guard count > 0 else { break }
 
             let note = kept.joined(separator: ", ")
-            if !raster.hasLegend { titles.append("who has what, \(note)") }
-            titles += ["value sets ── \(note)", "values ── \(note)"]
+            if !raster.hasLegend { titles.append("who has \(note)") }
+            titles += ["value sets ── showing \(note)", "value sets ── \(note)", "sets ── \(note)"]
+            let samplesBoth = raster.valueStride > 1 && raster.nodeStride > 1
+            if samplesBoth, count == 2 { titles.append("sample of nodes and values") }
         }
         return titles
     }

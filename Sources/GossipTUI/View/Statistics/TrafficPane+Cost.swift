@@ -71,7 +71,7 @@ extension TrafficPane {
 
     /// Returns the bar of outcomes and its legend.
     func outcomeLines(columns: Int) -> [StyledText] {
-        guard spreadsValues else { return [] }
+        guard snapshot.spreadsValues else { return [] }
         guard snapshot.areOutcomesKnown else {
             return "Outcomes unknown: some values were not found in the messages."
                 .wrapped(to: columns, style: .label)
@@ -82,15 +82,11 @@ extension TrafficPane {
     /// The share of useful messages, which stands in for the bar if the pane has a single line.
     var usefulShare: StyledText {
         let outcomes = statistics.traffic.outcomes
-        guard spreadsValues, snapshot.areOutcomesKnown, outcomes.total > 0 else { return .empty }
+        guard snapshot.spreadsValues, snapshot.areOutcomesKnown, outcomes.total > 0 else {
+            return .empty
+        }
         let percent = 100 * Double(outcomes[.useful]) / Double(outcomes.total)
         return .metric("\(percent.withNoDecimals) %") + .label(" useful")
-    }
-
-    /// True if the protocol has values, and the workload spreads them. Otherwise no message can
-    /// bring a new value, so outcomes are not shown.
-    private var spreadsValues: Bool {
-        snapshot.protocolState.hasValues && snapshot.hasSpreadingWorkload
     }
 
     private var outcomeBar: TrafficBar {
