@@ -170,8 +170,10 @@ extension ClusterPicture {
         let message = messages[index]
         if let label = plan.label(from: message.source, to: message.destination) {
             guard case .values = mark, !hasMessage(at: label.markCell) else { return }
-            if look.style == .focus || !label.hasArrow { write(label, style: look.style) }
-            canvas[label.markCell].style = look.style
+            if look.style == .focus { write(label, style: .focus) }
+            // A bright number would outshine the marks, so only a sign takes their colour.
+            let isNumber = Character(canvas[label.markCell].glyph).isNumber
+            if !isNumber { canvas[label.markCell].style = look.style }
             return messageIndexAt.fill(label.area, with: Int32(index))
         }
 
