@@ -48,8 +48,8 @@ struct Tour {
     }
 
     /// The animation. Its loop begins and ends with the finished grid, because some viewers show
-    /// only the first frame, and others only the last. The grid rests at the end of the loop, so that
-    /// something moves within the first second.
+    /// only the first frame, and others only the last. The grid rests at the end of the loop, so
+    /// that something moves within the first second.
     var svg: String {
         let tenthsBeforeMotion = 4
         let start = firstRest.map { max($0.lowerBound, $0.upperBound - tenthsBeforeMotion) } ?? 0

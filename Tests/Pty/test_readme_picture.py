@@ -11,7 +11,7 @@ SCENES = {
     "heap": ["heap beats grid", "All 25 nodes", "next: p cuts"],
     "cut": ["2 parts", "15 of 15", "p heal", "┗━"],
     "agreement": ["all 25 agreed", "Repaired", "next: i"],
-    "batches": ["batches save messages", "50 values a second", "the slowest value"],
+    "batches": ["fewer messages, but slower", "50 values/s", "close-up", "a message carries"],
 }
 
 
@@ -32,3 +32,11 @@ def test_the_five_scenes_occur_in_order_each_for_two_seconds():
     assert lasting[:5] == list(SCENES)
     # Some viewers show only the first frame, and others only the last.
     assert scenes[0] == scenes[-1] == "grid"
+
+
+def test_something_moves_in_the_first_second():
+    picture = (ROOT / "docs/pictures/opening.svg").read_text(encoding="utf-8")
+    first, later = (browser.text(screen) for screen in browser.screens(picture, [0.05, 0.95]))
+
+    assert " 0 messages in flight" in first
+    assert re.search(r" [1-9]\d* messages in flight", later)

@@ -114,11 +114,10 @@ extension Theme {
         case .title, .metric, .key, .informed, .cut, .useful, .tree, .addedLink: .bold
         case .focus, .best, .crossing, .message: .bold
         case .frame, .faint, .missing, .link, .redundant: .dim
-        case .repair, .warning, .notice, .paused: .underline
+        case .repair, .warning, .notice, .paused, .batch: .underline
         case .fail, .crashed: [.bold, .underline]
         case .selected: [.reverse, .bold, .underline]
         case .holder: .reverse
-        case .batch: [.reverse, .bold]
         case .outdated, .crossingEnd: [.reverse, .underline]
         // `suspect` and the `heard` styles.
         default: .reverse

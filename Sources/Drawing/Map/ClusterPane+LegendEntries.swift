@@ -47,6 +47,12 @@ extension ClusterPane {
         let hasCutLinks = !snapshot.blockedLinks.isEmpty
         if hasCutLinks { return cutWordings }
 
+        // While a few values spread at once, the messages of the other values are explained too,
+        // unless they are marks, or the protocol has a mesh (GossipSub), which needs the room.
+        let valuesOverlap =
+            snapshot.scenario.workload.mayOverlapValues && snapshot.phase == .operating
+        if valuesOverlap, !marksAllMessages, !snapshot.hasMesh { return overlappingValueWordings }
+
         // Highlighting a value's path is optional: `followedValue` holds its links, or is nil.
         let highlightsPath = followedValue != nil
         if highlightsPath { return pathWordings }
@@ -69,6 +75,22 @@ extension ClusterPane {
         let long = link + .faint(" the value's path")
         let brief = link + .faint(" value's path")
         return [.joining([long, redundantEntry]), .joining([brief, redundantEntry]), brief]
+    }
+
+    /// The wordings for a picture in which a few values spread at once. Messages without the value
+    /// in focus are dots, solid or hollow like the arrowheads.
+    private var overlappingValueWordings: [StyledText] {
+        let signs = ClusterGlyphs(glyphs)
+        let solidDot = StyledText.sign(signs.useful, .label)
+        let hollowDot = StyledText.sign(signs.redundantHead, .redundant)
+
+        let useful = solidHead + solidDot + .faint(" useful message")
+        let redundant = hollowHead + hollowDot + .faint(" redundant")
+        return [
+            .joining([useful, redundant]),
+            .joining([solidDot + .faint(" message"), hollowDot + .faint(" redundant")]),
+            solidDot + hollowDot + .faint(" messages"),
+        ]
     }
 
     // MARK: Territories

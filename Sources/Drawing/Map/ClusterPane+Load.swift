@@ -34,10 +34,27 @@ extension ClusterPane {
     /// Returns the legend's wordings for the marks, best first; empty if there are none to explain.
     func markWordings(in layout: ClusterLayout) -> [StyledText] {
         guard marksAllMessages, isTrafficExpected else { return [] }
+        let wordings = sizeWordings(in: layout)
+        guard focus == nil, hasManyControlMessages else { return wordings }
+
+        let control = StyledText.sign(MessageMark.control.glyph(in: ClusterGlyphs(glyphs)), .label)
+        let entries = [" control, such as an ack", " control"].map { control + .label($0) }
+        return wordings.prefix(3).each(followedBy: entries) + wordings
+    }
+
+    /// True if more than a tenth of the messages only steer the protocol.
+    private var hasManyControlMessages: Bool {
+        let outcomes = snapshot.statistics.traffic.outcomes
+        return (snapshot.maySendControlMessages || hasRealNodes)
+            && 10 * outcomes[.control] > outcomes.total
+    }
+
+    private func sizeWordings(in layout: ClusterLayout) -> [StyledText] {
         let signs = ClusterGlyphs(glyphs)
         let dot = StyledText.sign(MessageMark(valueCount: 1).glyph(in: signs), markStyle)
 
-        if forwardsValuesSingly {
+        // Real nodes and protocol files may send batches without saying so.
+        if !snapshot.sendsBatches, snapshot.statistics.valueCost?.hasNotableBatches != true {
             let meanings =
                 focus == nil
                 ? [" a message with one value", " message"] : [" other value", " other"]

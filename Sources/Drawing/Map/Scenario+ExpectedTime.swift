@@ -89,7 +89,7 @@ extension Scenario {
     }
 
     /// Returns an estimate of the diameter, which is cached; nil if the graph is not connected.
-    private func roughDiameter(of topology: Overlay) -> Int? {
+    func roughDiameter(of topology: Overlay) -> Int? {
         Self.diameters.value(for: DiameterKey(overlay: topology, nodeCount: nodeCount)) {
             topology.graph(nodeCount: nodeCount).diameterSampledFromOneNode
         }

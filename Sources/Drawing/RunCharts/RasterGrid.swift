@@ -21,8 +21,7 @@ struct RasterGrid {
         var nodeCount: Int { self == .braille ? 4 : 1 }
         var valueCount: Int { self == .square ? 1 : 2 }
 
-        /// The `dots` of a full cell.
-        var allDots: Int { (1 << (nodeCount * valueCount)) - 1 }
+        var fullGlyph: Unicode.Scalar { glyph(dots: (1 << (nodeCount * valueCount)) - 1) }
 
         /// Returns the glyph with these dots. Bit `2 * node + value` is set for a filled dot.
         func glyph(dots: Int) -> Unicode.Scalar {
@@ -73,8 +72,9 @@ struct RasterGrid {
 
     /// The values that a line must hold to be preferred to a denser form.
     private static let minValuesPerLine = 30
-    /// The values that a line must hold if the only other choice is to leave out nodes.
-    private static let leastValuesPerLine = 5
+    /// The values that a line must hold for each block, or else nodes are left out. The more blocks
+    /// there are, the harder narrow ones are to read.
+    private static let leastValuesPerBlock = 5
     /// The columns for the number of a value and a blank, if the lines are columns.
     private static let valueLabelColumns = 5
 
@@ -156,10 +156,12 @@ struct RasterGrid {
             nodeCount: nodes.count, lineCount: nodes.count, blockCount: 1,
             labelColumns: valueLabelColumns)
         let fitsAcross = valueLabelColumns + nodes.count <= area.columns
-        if fitsAcross, nodes.haveConsecutiveNames, ownColumns.cellCount >= 2 { return ownColumns }
+        if fitsAcross, nodes.haveConsecutiveNames, ownColumns.cellCount >= 2 {
+            return ownRows.capacity >= ownColumns.capacity ? ownRows : ownColumns
+        }
 
         let densest = hasFineDots ? inRows(.braille) : squares
-        guard densest.capacity < leastValuesPerLine * densest.blockCount else { return densest }
+        guard densest.capacity < leastValuesPerBlock * densest.blockCount else { return densest }
         let nodeStride = nodes.count.dividedRoundingUp(by: rows * densest.shape.nodeCount)
         return inRows(densest.shape, nodeStride: nodeStride)
     }

@@ -114,7 +114,7 @@ struct RasterLabels {
     // MARK: The legend
 
     private func legend(_ name: (NodeID) -> String) -> StyledText {
-        let has = StyledText.label("\(grid.shape.glyph(dots: grid.shape.allDots)) has")
+        let has = StyledText.label("\(grid.shape.fullGlyph) has")
         let lacks = grid.shape.emptyGlyph(in: glyphs).map {
             StyledText.sign($0, .faint) + .label(" lacks")
         }

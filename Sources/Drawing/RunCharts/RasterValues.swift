@@ -10,6 +10,9 @@ struct RasterValues {
     /// The numbers of the values, oldest first.
     let numbers: [Int]
 
+    /// The largest cluster whose diameter is looked up.
+    private static let maxSearchedNodeCount = 200
+
     /// Returns the number of values that a line should span: those of somewhat less than twice the
     /// time that a value needs without batches. The same span serves most intervals, so longer
     /// batches look more ragged.
@@ -18,11 +21,19 @@ struct RasterValues {
         let scenario = snapshot.scenario
         var unbatched = scenario
         unbatched.broadcastProtocol.batching = .eager
-        let time = max(scenario.expectedPropagationTime(), unbatched.expectedPropagationTime() * 2)
+
+        // On a ring or a line, a typical value travels three quarters of the diameter.
+        let isWorthSearching = snapshot.showsLinks && scenario.nodeCount <= maxSearchedNodeCount
+        let diameter = isWorthSearching ? scenario.roughDiameter(of: snapshot.drawnOverlay) : nil
+        let hops = (diameter ?? 0) * 3 / 4
+        let time = max(
+            scenario.expectedPropagationTime(knownHops: hops),
+            unbatched.expectedPropagationTime(knownHops: hops) * 2)
 
         // The expected time is generous.
         let usedShare = 0.8
-        return Int(min(scenario.workload.valueRate * time.inSeconds * usedShare, 1e6))
+        let count = scenario.workload.valueRate * time.inSeconds * usedShare
+        return Int(min(count, Double(ValueSets.maxDepth / 2)))
     }
 
     /// Returns the first of 1, 2, 5, 10, 20, 50 and so on that is not below `least`.
@@ -58,5 +69,6 @@ struct RasterValues {
         let perCell = grid.shape.valueCount
         let skippedCells = max(0, count.dividedRoundingUp(by: perCell) - grid.cellCount)
         numbers = (min(count, skippedCells * perCell)..<count).map { first + $0 * stride }
+            .filter { $0 >= valueCount - ValueSets.maxDepth }
     }
 }

@@ -11,7 +11,7 @@ import Text
 ///     ↑230 ↑235 ↑240 ↑245 ↑250
 /// ```
 ///
-/// `RasterGrid` places the dots, `RasterValues` chooses the values, and `RasterLabels` adds the text.
+/// `RasterGrid` places the dots, `RasterValues` chooses the values, and `RasterLabels` names both.
 package struct ValueRaster {
     private let sets: ValueSets
     @Indirect private var snapshot: ClusterSnapshot
@@ -61,18 +61,26 @@ package struct ValueRaster {
     package var valueStride: Int { values.stride }
     package var nodeStride: Int { grid.nodeStride }
 
+    /// The glyph of a cell whose dots are all filled.
+    package var fullGlyph: Unicode.Scalar { grid.shape.fullGlyph }
     /// The sign before the line of a node in `nodesLackingOlderValues`.
     package var olderSign: Unicode.Scalar { RasterLabels.olderSign(in: glyphs) }
 
     /// The nodes that have missed a value which is older than those in the raster. It is empty if
     /// the lines are columns, which have no room for the sign.
     package var nodesLackingOlderValues: NodeSet {
-        let first = values.numbers.first ?? 0
-        let older = snapshot.valueStates.incomplete.prefix { $0.value.index < first }
-            .filter { $0.state.isStranded || snapshot.phase == .finished }
-        guard !older.isEmpty, !grid.hasColumns else { return NodeSet() }
+        guard !grid.hasColumns else { return NodeSet() }
         let live = snapshot.downNodes.complement(nodeCount: snapshot.nodeStates.count)
-        return live.subtracting(older.reduce(live) { $0.intersection($1.holders) })
+        let first = values.numbers.first ?? 0
+
+        var complete = live
+        for entry in snapshot.valueStates.incomplete {
+            guard entry.value.index < first, !complete.isEmpty else { break }
+            if entry.state.isStranded || snapshot.phase == .finished {
+                complete = complete.intersection(entry.holders)
+            }
+        }
+        return live.subtracting(complete)
     }
 
     // MARK: Places
@@ -93,7 +101,8 @@ package struct ValueRaster {
         let ranges: [HeldRange?]
         /// True if all live nodes have all the values.
         let isComplete: Bool
-        let style: Style
+        /// The index of the highlighted value in `ranges`; nil if it is not among them.
+        let highlighted: Int?
     }
 
     package func draw(on canvas: inout Canvas) {
@@ -157,9 +166,9 @@ package struct ValueRaster {
             let indices = first..<min(first + perCell, numbers.count)
             let ranges = Array(rangeOfEach[indices])
             let isComplete = ranges.allSatisfy { $0.map(sets.isComplete) ?? false }
-            let isHighlighted = indices.contains { numbers[$0] == sets.highlightedValueNumber }
+            let highlighted = indices.first { numbers[$0] == sets.highlightedValueNumber }
             return CellValues(
-                ranges: ranges, isComplete: isComplete, style: isHighlighted ? .focus : .label)
+                ranges: ranges, isComplete: isComplete, highlighted: highlighted.map { $0 - first })
         }
     }
 
@@ -173,21 +182,23 @@ package struct ValueRaster {
 
         return cellValues.map { values in
             var dots = 0
+            var style = Style.label
             for (row, node) in live {
                 for (offset, range) in values.ranges.enumerated()
                 where values.isComplete || range?.holders.contains(node) == true {
                     dots |= 1 << (2 * row + offset)
+                    if offset == values.highlighted { style = .focus }
                 }
             }
             if dots == 0, let empty = grid.shape.emptyGlyph(in: glyphs) {
                 return Cell(glyph: empty, style: .faint)
             }
             guard marksEmptyDots else {
-                return Cell(glyph: grid.shape.glyph(dots: dots), style: values.style)
+                return Cell(glyph: grid.shape.glyph(dots: dots), style: style)
             }
 
             let isPresumed = values.ranges[0]?.presumedHolders.contains(nodes[0]) == true
-            return Cell(glyph: isPresumed ? glyphs.presumedValue : "■", style: values.style)
+            return Cell(glyph: isPresumed ? glyphs.presumedValue : "■", style: style)
         }
     }
 }

@@ -29,6 +29,8 @@ package struct ValueSets {
     /// The partition by whose sides values may be gathered; nil if there is none.
     var partition: Partition?
 
+    /// The number of newest values whose holders are known, and to which the user can scroll back.
+    package static let maxDepth = 5_000
     /// The largest number of newest values that are split off to fill spare room.
     private static let maxSplitOff = 12
 

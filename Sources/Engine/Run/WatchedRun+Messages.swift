@@ -42,8 +42,8 @@ extension WatchedRun {
         return withBodies(found.filter { $0.eventNumber >= firstShown })
     }
 
-    /// Returns the numbers of values in the newest messages that have forwarded values from `source`
-    /// to `destination` under the present settings, newest first. They add up to at most
+    /// Returns the numbers of values in the newest messages that have forwarded values from
+    /// `source` to `destination` under the present settings, newest first. They add up to at most
     /// `valueCount`, for which the oldest message may count only in part.
     package func newestMessageSizes(from source: NodeID, to destination: NodeID, valueCount: Int)
         -> [Int]

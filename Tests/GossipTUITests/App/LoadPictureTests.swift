@@ -85,7 +85,7 @@ struct LoadPictureTests {
             }
             for cell in line.cells { sizesOfCells[cell, default: []] += sizes }
 
-            // There is a mark at the place of each message. One has its size, unless the line is full.
+            // There is a mark at the place of each message. One has its size, if there is room.
             let marks = line.cells.compactMap(size)
             for (message, expected) in zip(messages, sizes) {
                 let way = message.source == line.start ? line.cells : line.cells.reversed()
@@ -141,6 +141,16 @@ struct LoadPictureTests {
         #expect(player.state.run.selection.valueOnMap == nil)
     }
 
+    @Test(arguments: ["kill n3", "loss 0.01"])
+    func `A broadcast is followed also at the moment of another command`(line: String) throws {
+        var player = try Player(options: Self.steadyHeap)
+        player.play(for: 700)
+        player.type(line)
+        player.press("b")
+        player.play(for: 200)
+        #expect(player.state.run.selection.valueOnMap != nil)
+    }
+
     @Test func `A selected node has its numbers in the caption`() throws {
         var player = try Player(options: "\(Self.steadyHeap) --batch-interval 200ms")
         player.play(for: 1_500)
@@ -171,7 +181,47 @@ struct LoadPictureTests {
         #expect(player.state.run.selection.valueOnMap != nil)
     }
 
+    @Test func `Trails keep to their lanes`() throws {
+        var player = try Player(options: "--challenge 3b", columns: 80, rows: 24)
+        for _ in 0..<20 {
+            player.play(for: 200)
+            let map = try player.lines(of: .cluster).joined()
+            let counts = ["▸", "◂", "▾", "▴"].map { arrow in map.count { $0 == arrow.first } }
+            // The legend may have one more arrow to the right.
+            #expect((0...1).contains(counts[0] - counts[1]) && counts[2] == counts[3], "\(map)")
+        }
+    }
+
+    @Test func `The legend explains acknowledgements, and no batches that are not there`() throws {
+        var player = try Player(options: "--protocol acked-flood --rate 100")
+        player.play(for: 1_500)
+        let map = try player.text(of: .cluster)
+        #expect(map.contains("• a message with one value ▫ control") && !map.contains("8+"))
+    }
+
     // MARK: The raster
+
+    @Test func `Only the holders of the followed value have its colour`() throws {
+        var player = try Player(options: "\(Self.steadyHeap) --batch-interval 50ms")
+        player.play(for: 1_500)
+        player.press("b")
+        let frame = try #require(ScreenLayout(player.state).frame(of: .values))
+        for _ in 0..<8 {
+            player.play(for: 60)
+            let value = try #require(player.state.run.selection.valueOnMap)
+            let holders = try #require(player.clusters.first.history.run.spread(of: value)).holders
+            let cells = render(player.state).cells(in: frame)
+            #expect(cells.count { $0.style == .focus } == holders.count)
+        }
+    }
+
+    @Test(.needsOptimizedEngine)
+    func `The raster reaches back to values that have crossed a long topology`() throws {
+        var player = try Player(options: "--topology line --rate 100 --batch-interval 500ms")
+        player.play(for: 14_000)
+        let holders = try RasterReading(player).holders
+        #expect(try #require(holders.min { $0.key < $1.key }).value.count >= 20)
+    }
 
     @Test(arguments: LongTests.sample(0..<120, oneIn: 20))
     func `The raster is the sets of the nodes`(seed: Int) throws {
@@ -194,9 +244,9 @@ struct LoadPictureTests {
         }
 
         // A low pane has no legend.
-        let legend = try player.lines(of: .values).first { $0.dropFirst().hasPrefix(" has") }
-        if let legend, !player.state.run.cluster.snapshot.valueStates.incomplete.isEmpty {
-            let name = try #require(legend.firstMatch(of: /n(\d+)[ is:]+(\d+).*behind/), note)
+        if raster.hasLegend, !player.state.run.cluster.snapshot.valueStates.incomplete.isEmpty {
+            let name = try #require(
+                raster.text.firstMatch(of: /n(\d+)[ is:]+(\d+) [a-z ]*behind/), note)
             let node = try #require(Int(name.1))
             let spreads = run.spreads(of: 0..<10_000)
             let counts = states.indices.map { index in
@@ -292,7 +342,7 @@ struct LoadPictureTests {
                 let figures = render(other.state).text.matches(
                     of: /([\d.]+) (?:messages )?per value/)
                 #expect(figures.allSatisfy { Double($0.1) == cost })
-                #expect(view != .statistics || !figures.isEmpty)
+                #expect(!figures.isEmpty, "\(view)")
             }
         }
     }
@@ -310,6 +360,27 @@ struct LoadPictureTests {
             return player.state.run.cluster.snapshot.valueOnceSpread(.messagesPerValue)
         }
         #expect(costs.count >= 25 && costs.allSatisfy { abs($0 / expected - 1) < 0.1 }, "\(costs)")
+    }
+
+    @Test(.needsOptimizedEngine)
+    func `Values for nodes that are down do not lower the cost of batches`() throws {
+        var player = try Player(
+            options:
+                "--topology full --node-count 10 --rate 100 --batch-interval 200ms --gossip-mode none"
+        )
+        for node in 5..<10 { player.type("kill n\(node)") }
+        player.play(for: 12_000)
+        let snapshot = player.state.run.cluster.snapshot
+        let cost = try #require(snapshot.valueOnceSpread(.messagesPerValue))
+        let overall = try #require(snapshot.statistics.traffic.messagesPerBroadcast)
+        #expect(abs(cost / overall - 1) < 0.15, "\(cost), \(overall)")
+    }
+
+    @Test func `The statistics give no other cost while that per value is not known`() throws {
+        var player = try Player(options: "--value-interval 20ms --batch-interval 500ms")
+        player.play(for: 2_000)
+        player.type("view statistics")
+        #expect(try player.text(of: .traffic).contains("will show the messages per value"))
     }
 
     @Test func `The statistics have a pane for one value only if the user follows it`() throws {

@@ -56,8 +56,10 @@ extension Player {
 
         var nodes = NodeSet()
         for node in layout.positions.indices {
-            let cell = layout.positions[node]
-            let style = canvas[area.column + cell.column, area.row + cell.row].style
+            // The row of the name, since the one below it may have a gauge.
+            let tile = layout.area(of: node)
+            let row = area.row + tile.row + (tile.rows - 1) / 2
+            let style = canvas[area.column + layout.positions[node].column, row].style
             if lateStyles.contains(style) { nodes.insert(NodeID(node)) }
         }
         return nodes

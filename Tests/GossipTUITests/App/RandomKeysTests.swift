@@ -27,9 +27,11 @@ struct RandomKeysTests {
         var outcomes: Set<String> {
             let common: Set = [
                 "topologies", "batches", "partition", "healing", "held up", "omitted",
-                "waits for a value", "caption",
+                "waits for a value",
             ]
+            // Under load, the caption is not about a value.
             return common.union(self == .challenge ? ["new run"] : ["agreed", "late"])
+                .union(self == .idle ? ["caption"] : [])
         }
     }
 

@@ -45,6 +45,8 @@ struct RasterReading {
         }
     }
 
+    var hasLegend: Bool { rows.contains { String($0.dropFirst()).hasPrefix(" has") } }
+
     /// Returns the numbers that follow `sign` in a row, with the column of the sign.
     private static func numbers(after signs: String, in row: [Character]) -> [(
         column: Int, number: Int

@@ -76,7 +76,7 @@ struct SteadyLoadTests {
         // An unbatched flood of the heap needs 49 messages, and gossip half a message more.
         #expect(screen.bars.map(\.label) == ["unbatched", "50 ms"])
         #expect(abs(screen.bars[0].number - 49.5) <= 1 && abs(screen.bars[1].number - 18.5) <= 1)
-        #expect(try player.text(of: .changeSummary).contains("wait together share a message."))
+        #expect(try player.text(of: .changeSummary).contains("wait at each hop to share messages."))
         #expect(screen.bars.map(\.seconds) == [0.5, 0.7] && screen.hasMaxima)
         #expect(render(player.state).text.contains("50 ms batches · 50 values/s · gossip"))
     }

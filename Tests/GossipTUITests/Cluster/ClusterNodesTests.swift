@@ -122,7 +122,8 @@ struct ClusterNodesTests {
         let glyphs = ClusterGlyphs(set)
         let others =
             [glyphs.emptyNode, glyphs.fullNode] + glyphs.arrows + Direction.all.map(glyphs.head)
-            + [glyphs.useful, glyphs.batch, glyphs.redundant, glyphs.repair, glyphs.cut]
+            + [glyphs.redundant, glyphs.repair, glyphs.cut]
+            + [1, 2, 4, 8].map { MessageMark(valueCount: $0).glyph(in: glyphs) }
         #expect(glyphs.down != glyphs.paused)
         #expect(!others.contains(glyphs.down) && !others.contains(glyphs.paused))
     }

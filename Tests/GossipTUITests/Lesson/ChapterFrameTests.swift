@@ -78,7 +78,7 @@ struct ChapterFrameTests {
     func `The legend explains the queues around the hub`() throws {
         var room = try Classroom("basics", "hub", columns: 120, rows: 40)
         room.press(.right)
-        #expect(room.text.contains(/▒▒ .*waiting.* every 350 ms/), "\(room.text)")
+        #expect(room.text.contains(/▒▒ values wait.* every 350 ms/), "\(room.text)")
     }
 
     @Test func `A sequence diagram has its lifelines before the first message`() throws {

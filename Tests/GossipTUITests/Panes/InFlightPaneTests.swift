@@ -38,7 +38,7 @@ import Text
         #expect(lines[1].hasPrefix("◦ n1→n6    {1236 1238}"))
         #expect(lines[2].hasPrefix("◆ n2→n7    all {0-811}"))
         #expect(lines[3].hasPrefix("◦ n3→n8    {}"))
-        #expect(lines[4].hasPrefix("■ n4→n9    {1200-1229}        ▰"))
+        #expect(lines[4].hasPrefix("▇ n4→n9    {1200-1229}        ▰"))
         #expect(canvas[0, 1].style == .redundant && canvas[0, 2].style == .repair)
     }
 
@@ -53,7 +53,7 @@ import Text
             return (0..<5).map { canvas[column, $0] }
         }
         let signs = column(0, .braille)
-        #expect(String(String.UnicodeScalarView(signs.map(\.glyph))) == "╳◦⊗■‖")
+        #expect(String(String.UnicodeScalarView(signs.map(\.glyph))) == "╳◦⊗▇‖")
         #expect(signs.map(\.style) == [.cut, .redundant, .crashed, .useful, .paused])
         #expect(
             String(String.UnicodeScalarView(column(0, .ascii).map(\.glyph))) == "X.!#\"")
@@ -69,7 +69,7 @@ import Text
         let text = drawn(
             InFlightPane(snapshot: snapshot, glyphs: .braille), columns: 48, rows: 2
         ).text
-        #expect(text.hasPrefix("■ n4→n9"))
+        #expect(text.hasPrefix("▇ n4→n9"))
         #expect(text.contains("\n‖ n0→n5"))
     }
 

@@ -54,6 +54,16 @@ struct LinkRoute: Sendable {
     /// Returns the start of the route, up to the step with this index.
     func prefix(through index: Int) -> LinkRoute { LinkRoute(steps: Array(steps[...index])) }
 
+    /// Returns a parallel line, with each cell replaced by the one `beside` it.
+    func moved(to beside: (Point) -> Point) -> LinkRoute {
+        LinkRoute(
+            steps: steps.map {
+                Step(
+                    cell: beside($0.cell), stroke: $0.stroke, forward: $0.forward,
+                    backward: $0.backward)
+            })
+    }
+
     /// Creates the same line from its destination to its source.
     init(reversing route: LinkRoute) {
         steps = route.steps.reversed().map {

@@ -25,9 +25,8 @@ package struct ClusterGlyphs {
     package var presumedValue: Unicode.Scalar { pick("□", "o", "o") }
     /// A real node (the user's own program) that made a mistake.
     package var mistake: Unicode.Scalar { pick("!", "?", "?") }
-    /// The symbols for a useful message with one value and with several.
+    /// A useful message with one value.
     package var useful: Unicode.Scalar { pick("•", "•", "*") }
-    package var batch: Unicode.Scalar { pick("■", "■", "#") }
     /// A dot that stands out among the small ones, `·`, in the picture of a very large cluster.
     var boldDot: Unicode.Scalar { useful }
     /// A redundant message in lists and charts. The map itself uses `redundantHead`.
@@ -103,11 +102,13 @@ extension NodeState {
 }
 
 extension InFlightMessage {
-    /// Returns the message's symbol: useful, batch, control, redundant or repair.
+    /// Returns the message's symbol: the size of a useful one, control, redundant or repair.
     package func sign(in glyphs: ClusterGlyphs) -> Cell {
         switch role {
-        case .useful where content.valueCount > 1: Cell(glyph: glyphs.batch, style: .useful)
-        case .useful: Cell(glyph: glyphs.useful, style: .useful)
+        case .useful:
+            Cell(
+                glyph: MessageMark(valueCount: max(1, content.valueCount)).glyph(in: glyphs),
+                style: .useful)
         case .redundant where content.isControl: Cell(glyph: glyphs.control, style: .label)
         case .redundant: Cell(glyph: glyphs.redundant, style: .redundant)
         case .repair: Cell(glyph: glyphs.repair, style: .repair)

@@ -90,8 +90,8 @@ extension ClusterPicture {
         }
     }
 
-    /// Returns the arrow ahead of a mark in `style`. It has no colour, so as not to look like a message.
-    /// That of the value in focus is large, and stands out without colours too.
+    /// Returns the arrow ahead of a mark in `style`. It has no colour, so as not to look like a
+    /// message. That of the value in focus is large, and stands out without colours too.
     private func arrow(heading: Direction, style: Style) -> Cell {
         style == .focus
             ? Cell(glyph: glyphs.largeArrow(heading), style: .focus)

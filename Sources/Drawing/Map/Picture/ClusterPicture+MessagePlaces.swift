@@ -70,7 +70,8 @@ extension ClusterPicture {
         let stepIndex = isForward ? position : steps.count - 1 - position
         let heading = isForward ? steps[stepIndex].forward : steps[stepIndex].backward
         return Self.placeAlongCells(at: progress, count: steps.count, heading: heading) {
-            steps[isForward ? $0 : steps.count - 1 - $0].cell
+            isForward
+                ? steps[$0].cell : lanes.cell(beside: steps[steps.count - 1 - $0].cell, of: index)
         }
     }
 

@@ -61,7 +61,9 @@ extension ClusterPicture {
             canvas.write(values, column: column, row: row + 1, style: style)
         }
 
-        if appearance.sign == nil { drawGauge(of: index, in: area.bottomRows(1)) }
+        // In a single row, the gauge would hide that the node has the value in focus.
+        let hasRoomForGauge = area.rows > 1 || !appearance.isFilled
+        if appearance.sign == nil, hasRoomForGauge { drawGauge(of: index, in: area.bottomRows(1)) }
 
         if let sign = appearance.sign {
             let cell: Point
@@ -96,7 +98,9 @@ extension ClusterPicture {
             let glyph = canvas[column, row.row].glyph
             if glyph == " " || glyph == "░" {
                 canvas[column, row.row] = Cell(glyph: "▒", style: .message)
-            } else if glyph.displayWidth == 1, glyph != Cell.rightHalf {
+            } else if glyph.displayWidth == 1, glyph != Cell.rightHalf,
+                canvas[column, row.row].style != .fail
+            {
                 canvas[column, row.row].style = .batch
             }
         }

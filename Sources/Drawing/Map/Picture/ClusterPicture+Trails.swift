@@ -97,7 +97,11 @@ extension ClusterPicture {
         guard let link = plan.link(from: trail.source, to: trail.destination) else { return false }
         let isLineFree = pass.takenLinks.insert(link).inserted
         if isLineFree {
-            let drawn = drawDashed(trail, along: plan.links[link].route(from: trail.source))
+            var route = plan.links[link].route(from: trail.source)
+            if trail.source != plan.links[link].source, lanes.hasLane(link) {
+                route = route.moved { lanes.cell(beside: $0, of: link) }
+            }
+            let drawn = drawDashed(trail, along: route)
             if trail.isStopped { pass.stops.append(drawn.lastStep.cell) }
         }
         return true

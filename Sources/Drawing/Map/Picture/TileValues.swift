@@ -14,6 +14,7 @@ struct TileValues {
     let areCounts: Bool
     /// True if no live node lacks a value, and the clients have stopped sending values.
     private let isComplete: Bool
+    private let countsOnlyMissed: Bool
 
     /// The highest rate of requests, per second, at which values seldom overtake each other.
     private static let maxOrderlyRate = 5.0
@@ -33,7 +34,12 @@ struct TileValues {
             triesSets ? Self.sets(in: snapshot, heldRanges: heldRanges, columns: columns) : nil
 
         areCounts = sets == nil
-        texts = sets ?? Self.lackingCounts(in: snapshot, columns: columns)
+        let countsOnlyMissed = snapshot.hasOverlappingValues && snapshot.phase != .finished
+        self.countsOnlyMissed = countsOnlyMissed
+        texts =
+            sets
+            ?? Self.lackingCounts(
+                in: snapshot, countsOnlyMissed: countsOnlyMissed, columns: columns)
 
         let haveClientsStopped = snapshot.phase != .operating
         isComplete = haveClientsStopped && snapshot.valueStates.incomplete.isEmpty
@@ -79,8 +85,9 @@ struct TileValues {
 
     /// Returns the count of each node, such as `-8`, or `all` if it lacks no value. A count that is
     /// too wide becomes `-12k`, or else `-…`. Values that every live node holds are not counted.
-    private static func lackingCounts(in snapshot: ClusterSnapshot, columns: Int) -> [String] {
-        let countsOnlyMissed = snapshot.hasOverlappingValues && snapshot.phase != .finished
+    private static func lackingCounts(
+        in snapshot: ClusterSnapshot, countsOnlyMissed: Bool, columns: Int
+    ) -> [String] {
         var incomplete = snapshot.valueStates.incomplete
         if countsOnlyMissed { incomplete.removeAll { !$0.state.isStranded } }
 
@@ -106,6 +113,9 @@ struct TileValues {
         }
         if texts.allSatisfy(\.isEmpty) { return [] }
         if isComplete { return versions("all", long: " has every value", short: " values") }
+        if countsOnlyMissed {
+            return versions("-8", long: " has missed 8 values", short: " missed 8")
+        }
         return versions("-8", long: " lacks 8 values", short: " lacks 8")
     }
 }

@@ -97,12 +97,14 @@ extension CostLog {
     /// because the few values that have finished bear the batches of all that follow them.
     func steadyMessageCount(from first: Int) -> Double? {
         let candidates = entries[max(first, entries.startIndex)...]
-        guard let start = candidates.firstIndex(where: \.isAccepted),
-            let end = candidates.lastIndex(where: \.isAccepted),
-            end - start >= Self.minSteadyValueCount
+        guard let start = candidates.first(where: \.isAccepted),
+            let end = candidates.last(where: \.isAccepted)
         else { return nil }
-        let messageCount = entries[end].earlierSentCount - entries[start].earlierSentCount
-        return Double(max(0, messageCount)) / Double(end - start)
+
+        // A value for a node that is down has a number, but is never accepted.
+        let valueCount = end.earlierAcceptedCount - start.earlierAcceptedCount
+        guard valueCount >= Self.minSteadyValueCount else { return nil }
+        return Double(end.earlierSentCount - start.earlierSentCount) / Double(valueCount)
     }
 
     /// Goes back from the newest value until the sample is full. Returns the sums over the sample,

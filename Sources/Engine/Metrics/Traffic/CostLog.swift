@@ -31,8 +31,10 @@ struct CostLog: Sendable {
         /// All new values that those useful messages brought.
         var newValueCount: Int32 = 0
 
-        /// The messages that the run had sent when the value was accepted, for `steadyMessageCount`.
+        // The totals of the run when the value was accepted, for `steadyMessageCount`.
+
         var earlierSentCount = 0
+        var earlierAcceptedCount = 0
 
         // The counts for `copyCount(of:)` and `carrierCount(of:)`.
 
@@ -123,6 +125,7 @@ struct CostLog: Sendable {
         }
         entries[value.index].isAccepted = true
         entries[value.index].earlierSentCount = sentCount
+        entries[value.index].earlierAcceptedCount = acceptedCount
         acceptedCount += 1
     }
 

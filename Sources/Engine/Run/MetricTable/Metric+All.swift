@@ -165,9 +165,10 @@ extension Metric {
             + "A value that a fault holds up is not spreading. "
             + "A batch counts towards its first value; an empty batch and "
             + "anti-entropy count towards the newest. "
-            + "While clients keep sending values that share batches, it is instead the messages "
-            + "sent per new value, from the moment when the first value has reached all nodes. "
-            + "At the end of a run, it equals `msgs/broadcast`.",
+            + "While clients send at least four values a second into batches, it is instead the "
+            + "messages sent per new value since the first one reached all nodes, once 20 have "
+            + "followed. Until there is a figure, and at the end of a run, it equals "
+            + "`msgs/broadcast`.",
         .statistics { $0.valueCost?.messageCount ?? $0.traffic.messagesPerBroadcast })
 
     package static let messagesPerSecond = Metric(

@@ -117,10 +117,15 @@ extension ChangeDetector {
             }
             let value = values(since: start, from: origin).dropFirst(repeatCount - 1).first
 
-            // The dashboard's own broadcast comes right after the command that it demonstrates.
-            let previous = commands[..<index].last
+            // The dashboard's own broadcast comes right after the setting or cut that it shows.
             let isAdded =
-                previous?.moment.instant == start && previous?.liveCommand.isBroadcast == false
+                commands[..<index].last.map { previous in
+                    let isShown =
+                        commandSummary.lastIntervention.kind == .settings
+                        || previous.liveCommand.cutsLinks
+                    return isShown && previous.moment.instant == start
+                        && !previous.liveCommand.isBroadcast
+                } ?? false
             return Demonstration(start: start, origin: origin, isRequested: !isAdded, value: value)
         }
         return nil

@@ -34,7 +34,7 @@ struct ComparisonRunner: Sendable {
         while shouldContinue: () -> Bool
     ) -> Comparison? {
         guard let change else {
-            experiment = nil
+            discardSimulations()
             return nil
         }
         if let settingChange = change.settingChange,
@@ -59,15 +59,19 @@ struct ComparisonRunner: Sendable {
             return comparison
         }
 
-        experiment = nil
+        discardSimulations()
         return Self.comparisonWithEarlierValues(of: change, in: history.run, at: snapshot)
+    }
+
+    private mutating func discardSimulations() {
+        experiment = nil
+        trials = IntervalTrials()
     }
 
     /// Switches to another version of the protocol file. The experiment ran the old version, so it
     /// is discarded. The `predecessor` gets the new version if it uses that file.
     mutating func switchProtocolFile(_ file: ProtocolFile) {
-        experiment = nil
-        trials = IntervalTrials()
+        discardSimulations()
         guard facts.predecessor?.protocolFile?.path == file.path else { return }
         facts.predecessor = facts.predecessor?.replacingProtocolFile(with: file)
     }

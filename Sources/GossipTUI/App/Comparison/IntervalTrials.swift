@@ -13,7 +13,6 @@ struct IntervalTrials: Sendable {
     mutating func measure(
         _ batchings: [Batching], in scenario: Scenario, while shouldContinue: () -> Bool
     ) -> [Comparison.EarlierInterval] {
-        guard !batchings.isEmpty else { return [] }
         var faultFree = scenario
         faultFree.nemesis = Nemesis()
         faultFree.faults = []

@@ -1,3 +1,4 @@
+import Drawing
 import Engine
 
 /// The parts of a run that the screen needs beside its snapshot.
@@ -99,7 +100,7 @@ extension ClusterRun {
     /// rewinding and then giving a command.
     private func addWholeCluster(to details: inout RunDetails, for state: DashboardState) {
         details.membership = history.run.membership
-        details.heldRanges = history.run.heldRanges(limit: ValuesBrowser.maxDepth)
+        details.heldRanges = history.run.heldRanges(limit: ValueSets.maxDepth)
         details.earlierRun = branches.replaced.map { replaced in
             EarlierRun(
                 forkTime: replaced.forkTime, end: replaced.run.now, statistics: replaced.statistics,

@@ -149,8 +149,8 @@ extension DashboardState {
         run.selection.moveFocus(in: context, at: run.clock.speed, after: previousDemonstration)
     }
 
-    /// Updates the value on the map, `selection.value`, which is computed as
-    /// `followedValue ?? focus`. There is a `followedValue` while the user follows values.
+    /// Updates the value that the panes show, `selection.value`, and whether the map shows it too.
+    /// There is a `followedValue` while the user follows values.
     private mutating func updateValueOnMap() {
         if run.selection.followedValue == nil {
             // The map shows the focus, which the mode may replace. A race takes its latest value.

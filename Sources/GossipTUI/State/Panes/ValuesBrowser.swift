@@ -1,3 +1,4 @@
+import Drawing
 import Engine
 
 /// The user's position in the pane that shows which values each node holds, with a column for each
@@ -7,9 +8,6 @@ import Engine
 ///
 ///     0 ··· oldestInReach ··· [ the pane's columns ] end ··· valueCount
 struct ValuesBrowser: Hashable {
-    /// The number of values by which the pane can scroll back.
-    static let maxDepth = 5_000
-
     /// The number of the value after the pane's last column; nil to keep showing the newest values.
     var end: Int?
 
@@ -22,7 +20,7 @@ struct ValuesBrowser: Hashable {
         }
 
         // Scrolling back stops when the last column has the oldest value within reach.
-        let oldestInReach = max(0, valueCount - Self.maxDepth)
+        let oldestInReach = max(0, valueCount - ValueSets.maxDepth)
         let lowestEnd = min(valueCount, oldestInReach + 1)
         end = max(wantedEnd, lowestEnd)
     }

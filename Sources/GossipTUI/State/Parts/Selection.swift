@@ -29,7 +29,7 @@ struct Selection: Hashable {
     /// True if pictures highlight `node`, for example after the user has selected a node or acted
     /// on it.
     var isNodeHighlighted = false
-    /// The value that the dashboard has chosen for the map; nil for none.
+    /// The value that the dashboard has chosen to show; nil for none.
     var focus: ValueID?
     /// The value whose path the user has asked for; nil for none.
     var followedValue: ValueID?

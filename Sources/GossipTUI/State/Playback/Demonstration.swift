@@ -20,7 +20,7 @@ struct Demonstration: Hashable {
     let start: Instant
     /// The node at which a command has broadcast the value; nil if a simulated client sent it.
     var origin: NodeID?
-    /// True if the user has asked for the broadcast, and the dashboard has not added it to a change.
+    /// True if the user has asked for the broadcast; false if the dashboard has added it.
     var isRequested = false
     /// The value; nil until a node has accepted it.
     var value: ValueID?

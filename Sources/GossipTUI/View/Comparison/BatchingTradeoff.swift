@@ -74,7 +74,7 @@ struct BatchingTradeoff {
             return ["Each value needs messages of its own.", "No values share a message."]
         }
         if intervals.baseline == .zero {
-            return ["Values that wait together share a message.", "Values wait to share messages."]
+            return ["Values wait at each hop to share messages.", "Values wait to share messages."]
         }
         return waitsLonger
             ? [

@@ -7,7 +7,7 @@ import Text
 ///
 ///     batches: fewer messages, but slower           titles
 ///     (a row for each interval tried)               intervals
-///     Values that wait together share a message.    reasonWordings
+///     Values wait at each hop to share messages.    reasonWordings
 ///
 /// If other settings have changed too, two bars show only the messages.
 ///

@@ -23,8 +23,10 @@ struct MessageCostText {
     var mainLine: StyledText { wording.line }
 
     /// True if the cost is hard to judge without its detail, which relates it to the limits of the
-    /// challenges or to the article.
-    var needsDetail: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
+    /// challenges or to the article. The verdict of a finished run does that instead.
+    var needsDetail: Bool {
+        ChallengeLimits.areMeant(for: snapshot.scenario) && snapshot.phase != .finished
+    }
 
     /// Returns the line with the cost, and a second line with a detail if one fits.
     func lines(within columns: Int) -> [StyledText] {

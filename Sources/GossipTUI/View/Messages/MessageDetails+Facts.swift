@@ -65,7 +65,8 @@ extension MessageDetails {
     /// Returns the carried values and, if there is a forecast, whether the receiver has them now.
     private func factsOfUndeliveredValues(setColumns: Int) -> [String] {
         let values = record.content.values
-        let carried = "carries \(values.setNotation(within: setColumns))"
+        let count = values.count > 1 ? "\(values.count.grouped) values, " : ""
+        let carried = "carries \(count)\(values.setNotation(within: setColumns))"
         guard record.fate == .inFlight, let forecast else { return [carried] }
 
         let use =

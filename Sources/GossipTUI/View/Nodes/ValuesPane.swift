@@ -12,8 +12,8 @@ import Text
 /// ```
 ///
 /// A node's *set* is the values that it holds. `ValueSets` prepares the data, and
-/// `ValueSetChart` draws it or, while values overlap, `ValueRaster`. This pane adds the title, which
-/// explains the symbols, and the set of the selected node. `NodesView` creates it.
+/// `ValueSetChart` draws it or, while values overlap, `ValueRaster`. This pane adds the title,
+/// which explains the symbols, and the set of the selected node. `NodesView` creates it.
 struct ValuesPane: Pane {
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet
@@ -42,7 +42,7 @@ struct ValuesPane: Pane {
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
-        if scrollEnd == nil, let area, let raster = raster(of: chartData, in: area) {
+        if let area, let raster = raster(of: chartData, in: area) {
             return titles(of: raster).first { $0.displayWidth <= columns } ?? "value sets"
         }
 
@@ -57,13 +57,19 @@ struct ValuesPane: Pane {
         var remarks: [String] = []
         if raster.valueStride > 1 { remarks.append("every \(raster.valueStride.ordinal) value") }
         if raster.nodeStride > 1 { remarks.append("every \(raster.nodeStride.ordinal) node") }
+        let samplesBoth = remarks.count == 2
+        if scrollEnd != nil { remarks.append("PgDn for newer") }
         if !raster.nodesLackingOlderValues.isEmpty {
             remarks.append("\(raster.olderSign) lacks older")
         }
 
         var meanings = ["who has which value", "who has what"]
-        if raster.marksEmptyDots, hasPresumedValues || !raster.hasLegend {
-            meanings = hasPresumedValues ? titleNotes : matrixLegends(hasPartialCells: false)
+        if raster.marksEmptyDots, hasPresumedValues {
+            meanings = presumedLegends
+        } else if !raster.hasLegend {
+            meanings =
+                raster.marksEmptyDots
+                ? matrixLegends(hasPartialCells: false) : meanings + ["\(raster.fullGlyph) has"]
         }
 
         // A remark matters more than the meaning of the dots.
@@ -74,16 +80,22 @@ struct ValuesPane: Pane {
             guard count > 0 else { break }
 
             let note = kept.joined(separator: ", ")
-            if !raster.hasLegend { titles.append("who has \(note)") }
-            titles += ["value sets ── showing \(note)", "value sets ── \(note)", "sets ── \(note)"]
-            let samplesBoth = raster.valueStride > 1 && raster.nodeStride > 1
+            if count == 1, raster.valueStride > 1 { titles.append("value sets ── showing \(note)") }
+            titles += ["value sets ── \(note)", "sets ── \(note)"]
             if samplesBoth, count == 2 { titles.append("sample of nodes and values") }
         }
         return titles
     }
 
+    /// A real node is *presumed* to hold a value if that is inferred from its messages, and no read
+    /// has shown the value yet.
     private var hasPresumedValues: Bool {
         snapshot.recentValues.contains { !$0.presumedHolders.isEmpty }
+    }
+
+    private var presumedLegends: [String] {
+        let presumed = ClusterGlyphs(glyphs).presumedValue
+        return ["■ read, \(presumed) inferred", "\(presumed) inferred"]
     }
 
     /// The forms of the note after the pane's name, longest first.
@@ -92,12 +104,7 @@ struct ValuesPane: Pane {
             return ["up to \(scrollEnd - 1), PgDn for newer", "up to \(scrollEnd - 1)"]
         }
 
-        // A real node is *presumed* to hold a value if that is inferred from its messages, and no
-        // read has shown the value yet.
-        if hasPresumedValues {
-            let presumed = ClusterGlyphs(glyphs).presumedValue
-            return ["■ read, \(presumed) inferred", "\(presumed) inferred"]
-        }
+        if hasPresumedValues { return presumedLegends }
 
         // The form of the chart depends on its area. If that is unknown, assume a plain matrix.
         guard let area else { return matrixLegends(hasPartialCells: false) }
@@ -205,7 +212,7 @@ struct ValuesPane: Pane {
         let spareRows = area.rows - headingRows - nodeCount
         if spareRows >= 0 { return min(Self.maxSetRows, spareRows) }
 
-        // A raster keeps its form when a node is selected. The map's caption has the node's numbers.
+        // A raster keeps its form when a node is selected; the map's caption has its numbers.
         if snapshot.hasOverlappingValues {
             return area.rows > ValueRaster.preferredRows(nodeCount: nodeCount) ? 1 : 0
         }

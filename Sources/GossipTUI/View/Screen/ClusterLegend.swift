@@ -36,7 +36,8 @@ struct ClusterLegend {
         add(StyledText(" n3 ", .tile), "a node that lacks the followed value")
         add(.label("{0-2 5}"), "a node's values: 0, 1, 2 and 5")
         // In place of its set, a node shows `all`, or `-8` if eight values are missing.
-        add(.label("all -8"), "if sets do not fit: it has all values, or lacks 8")
+        let lacks = cluster.snapshot.hasOverlappingValues ? "has missed" : "lacks"
+        add(.label("all -8"), "if sets do not fit: it has all values, or \(lacks) 8")
         // In the pane of value sets, `…48` is short for a range such as `20-48`.
         add(.label("…48"), "in the value sets: a row of several values, up to 48")
         add(.faint("+3 ++"), "without colours: the time of arrival, or late")
@@ -126,11 +127,7 @@ struct ClusterLegend {
             StyledText("n1", .batch) + StyledText("0", .tile),
             "a node that fills with the values for its next batch")
 
-        // A protocol file, the user's own protocol in Python, may send any kind of message.
-        let maySendControlMessages =
-            cluster.snapshot.runsProtocolFile
-            || broadcastProtocol.traits.messages.verbs.contains { $0.purpose == .control }
-        if maySendControlMessages {
+        if cluster.snapshot.maySendControlMessages {
             add(.sign(symbols.control, .label), "a control message, without values")
         }
         if let repairName = broadcastProtocol.repair?.name {

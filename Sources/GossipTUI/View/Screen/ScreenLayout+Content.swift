@@ -57,8 +57,8 @@ extension ScreenLayout {
         var intervalCount = 0
         /// True if several values spread at once, so that the value sets are a raster.
         var hasRaster = false
-        /// True if the panes about a single value have nothing that the user has asked for.
-        var isAboutMessages = false
+        /// False under load, where no value stands out unless the user follows one.
+        var hasNotableValue = true
         /// True if charts of the protocol take the place of the value sets or the histogram.
         var hasProtocolCharts = false
         /// True if the nodes keep member lists.
@@ -128,8 +128,8 @@ extension ScreenLayout {
             content.intervalCount = comparesBatches ? 2 + comparison.earlierIntervals.count : 0
         }
         content.hasRaster = cluster.snapshot.hasOverlappingValues
-        content.isAboutMessages =
-            state.run.selection.followedValue == nil && cluster.snapshot.isUnderLoad
+        content.hasNotableValue =
+            state.run.selection.followedValue != nil || !cluster.snapshot.isUnderLoad
         content.hasProtocolCharts = !cluster.snapshot.protocolState.charts.isEmpty
 
         switch state.run.mode {

@@ -68,7 +68,7 @@ extension StatisticsView {
                 latency = PaneClaim(.latency, rows: 8, weight: 3)
             }
             // Under load, a single value has a pane only if the user asks for it.
-            let hidesValue = content.isAboutMessages && content.mainPane != .value
+            let hidesValue = !content.hasNotableValue && content.mainPane != .value
             value = PaneClaim(
                 .value, rows: content.broadcastsValues && !hidesValue ? 6 : 0, weight: 2)
             path = PaneClaim(.path, rows: content.hasPathPane ? PathPane.rows.usual : 0, weight: 1)

@@ -31,7 +31,9 @@ extension TrafficPane {
     var costUnit: CostUnit {
         guard snapshot.protocolState.hasValues else { return .messagesSent }
         if measuresDeliveries { return .duplicatesPerNode }
-        if areBothCostsEquivalent && messagesPerValue != nil { return .messagesPerValue }
+        // Under load, the cost per operation is far too low while the first values spread.
+        let prefersCostPerValue = messagesPerValue != nil || snapshot.isUnderLoad
+        if areBothCostsEquivalent && prefersCostPerValue { return .messagesPerValue }
         return .messagesPerOperation
     }
 

@@ -59,7 +59,8 @@ struct TrafficPane: Pane {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard let cost = costText else {
-            let text = "This pane will show the messages per client operation, after a few values."
+            let unit = costUnit == .messagesPerValue ? "value" : "client operation"
+            let text = "This pane will show the messages per \(unit), after a few values."
             return canvas.write(text, wrappedIn: area)
         }
         if isByKind {

@@ -2,36 +2,14 @@ import Drawing
 import Engine
 import Text
 
-/// A part of the answer about batches that shows what a batch is: the newest values that have
-/// passed one link, first with a message each, and then in the batches that really carried them.
+/// The picture of a close-up: its values with a message each, and then in their real batches.
 ///
 /// ```
 /// the last 10 values from n0 to n1
 /// unbatched • • • • • • • • • •   10 messages
 /// 50 ms     [•••] [••] • [••••]    4 messages
 /// ```
-struct LinkCloseUp: Hashable {
-    static let valueCount = 10
-
-    private let source: NodeID
-    private let destination: NodeID
-    /// The number of values in each message, oldest first.
-    private let sizes: [Int]
-
-    /// Looks at the first link of the first node. Nil if no batch has passed it yet.
-    init?(of run: WatchedRun, at snapshot: ClusterSnapshot) {
-        let source = NodeID(0)
-        guard snapshot.sendsBatches,
-            let destination = snapshot.neighbors.first?.first(where: { $0 != source })
-        else { return nil }
-
-        self.source = source
-        self.destination = destination
-        sizes = run.newestMessageSizes(from: source, to: destination, valueCount: Self.valueCount)
-            .reversed()
-        if sizes.isEmpty { return nil }
-    }
-
+extension LinkCloseUp {
     /// Returns the three lines; none if they do not fit into `columns`.
     func lines(in snapshot: ClusterSnapshot, glyphs: GlyphSet, within columns: Int) -> [StyledText]
     {
