@@ -38,15 +38,17 @@ extension ClusterPane {
         guard focus == nil, hasManyControlMessages else { return wordings }
 
         let control = StyledText.sign(MessageMark.control.glyph(in: ClusterGlyphs(glyphs)), .label)
-        let entries = [" control, such as an ack", " control"].map { control + .label($0) }
+        let entries = [" control, without values", " control"].map { control + .label($0) }
         return wordings.prefix(3).each(followedBy: entries) + wordings
     }
 
-    /// True if more than a tenth of the messages only steer the protocol.
+    /// True if more than a tenth of the messages only steer the protocol. A built-in protocol
+    /// without verbs has no such messages except those of anti-entropy, which have their own sign.
     private var hasManyControlMessages: Bool {
+        let hasVerbs = !snapshot.scenario.broadcastProtocol.traits.messages.verbs.isEmpty
+        guard hasVerbs || snapshot.runsProtocolFile || hasRealNodes else { return false }
         let outcomes = snapshot.statistics.traffic.outcomes
-        return (snapshot.maySendControlMessages || hasRealNodes)
-            && 10 * outcomes[.control] > outcomes.total
+        return 10 * outcomes[.control] > outcomes.total
     }
 
     private func sizeWordings(in layout: ClusterLayout) -> [StyledText] {

@@ -47,12 +47,6 @@ extension ClusterSnapshot {
     /// True if a file defines the protocol. Its nodes may send to any node, at any time.
     package var runsProtocolFile: Bool { scenario.broadcastProtocol.traits.file != nil }
 
-    /// True if the protocol has control messages. A protocol file may send any kind of message.
-    package var maySendControlMessages: Bool {
-        let verbs = scenario.broadcastProtocol.traits.messages.verbs
-        return runsProtocolFile || verbs.contains { $0.purpose == .control }
-    }
-
     /// True if a file defines the protocol, and its nodes report the links that they have chosen.
     package var protocolFileReportsLinks: Bool { runsProtocolFile && protocolState.links != nil }
 

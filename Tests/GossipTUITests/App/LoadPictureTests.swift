@@ -192,8 +192,9 @@ struct LoadPictureTests {
         }
     }
 
-    @Test func `The legend explains acknowledgements, and no batches that are not there`() throws {
-        var player = try Player(options: "--protocol acked-flood --rate 100")
+    @Test(arguments: ["acked-flood", "plumtree"])
+    func `The legend explains control messages, and no absent batches`(name: String) throws {
+        var player = try Player(options: "--protocol \(name) --rate 100")
         player.play(for: 1_500)
         let map = try player.text(of: .cluster)
         #expect(map.contains("• a message with one value ▫ control") && !map.contains("8+"))

@@ -127,7 +127,11 @@ struct ClusterLegend {
             StyledText("n1", .batch) + StyledText("0", .tile),
             "a node that fills with the values for its next batch")
 
-        if cluster.snapshot.maySendControlMessages {
+        // A protocol file, the user's own protocol in Python, may send any kind of message.
+        let maySendControlMessages =
+            cluster.snapshot.runsProtocolFile
+            || broadcastProtocol.traits.messages.verbs.contains { $0.purpose == .control }
+        if maySendControlMessages {
             add(.sign(symbols.control, .label), "a control message, without values")
         }
         if let repairName = broadcastProtocol.repair?.name {
