@@ -84,7 +84,8 @@ public struct LatencyHistogram: Hashable, Sendable {
 
     @inline(never)
     private mutating func grow(to bucket: Int) {
-        buckets.append(contentsOf: repeatElement(Bucket(), count: bucket + 1 - buckets.count))
+        // In an unoptimized build, an array is many times faster here than `repeatElement`.
+        buckets += [Bucket](repeating: Bucket(), count: bucket + 1 - buckets.count)
     }
 
     /// Returns the latencies of both histograms, which must have the same precision. The sum of two
