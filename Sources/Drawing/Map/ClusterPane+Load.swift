@@ -42,11 +42,11 @@ extension ClusterPane {
         return wordings.prefix(3).each(followedBy: entries) + wordings
     }
 
-    /// True if more than a tenth of the messages only steer the protocol. A built-in protocol
-    /// without verbs has no such messages except those of anti-entropy, which have their own sign.
+    /// True if more than a tenth of the messages only steer the protocol.
     private var hasManyControlMessages: Bool {
-        let hasVerbs = !snapshot.scenario.broadcastProtocol.traits.messages.verbs.isEmpty
-        guard hasVerbs || snapshot.runsProtocolFile || hasRealNodes else { return false }
+        // Plain forwarding has no such messages except those of anti-entropy, with their own sign.
+        guard hasRealNodes || !snapshot.scenario.broadcastProtocol.rule.forwardsWithoutRetries
+        else { return false }
         let outcomes = snapshot.statistics.traffic.outcomes
         return 10 * outcomes[.control] > outcomes.total
     }
@@ -55,8 +55,11 @@ extension ClusterPane {
         let signs = ClusterGlyphs(glyphs)
         let dot = StyledText.sign(MessageMark(valueCount: 1).glyph(in: signs), markStyle)
 
-        // Real nodes and protocol files may send batches without saying so.
-        if !snapshot.sendsBatches, snapshot.statistics.valueCost?.hasNotableBatches != true {
+        // Real nodes, protocol files and rounds of gossip may send batches without saying so.
+        let maySendSeveral =
+            snapshot.sendsBatches || hasRealNodes || snapshot.runsProtocolFile
+            || snapshot.statistics.valueCost?.hasNotableBatches == true
+        if !maySendSeveral {
             let meanings =
                 focus == nil
                 ? [" a message with one value", " message"] : [" other value", " other"]

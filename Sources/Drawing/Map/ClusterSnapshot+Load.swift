@@ -18,7 +18,9 @@ extension ClusterSnapshot {
         guard sendsSteadily, spreadsValues else { return false }
 
         let time = max(scenario.expectedPropagationTime(), Self.leastSpreadingTime)
-        return workload.valueRate * time.inSeconds >= Self.leastLoad
+        // A very short run, such as a minimal one, has few values even at a high rate.
+        return workload.valueRate * min(time, workload.timeLimit ?? time).inSeconds
+            >= Self.leastLoad
     }
 
     /// True if several values spread at once: under load, or in the bursts that clients send to

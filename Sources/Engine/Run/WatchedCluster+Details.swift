@@ -60,16 +60,20 @@ extension WatchedCluster {
         guard let first = values.first(where: ledger.hasOrigin) else { return nil }
 
         // A fault may keep that value from finishing. A dozen hops then stand in for its time.
-        let hopTime =
-            current.network.meanLatencies.upperBound
-            + (current.broadcastProtocol.batching.interval ?? .zero)
+        let interval = current.broadcastProtocol.batching.interval ?? .zero
+        let hopTime = current.network.meanLatencies.upperBound + interval
         let latestEnd = ledger.spread(of: first).acceptedAt + hopTime * 12
         let firstSteady = values.first { value in
             guard ledger.hasOrigin(value) else { return false }
             let time = ledger.spread(of: value).acceptedAt
             return time >= latestEnd || ledger.hasCompleted(first, by: time)
         }
-        return firstSteady.flatMap { costs.steadyMessageCount(from: $0.index) }
+
+        let valuesPerInterval = current.workload.valueRate * interval.inSeconds
+        let maxPendingCount = Int(min(valuesPerInterval, Double(costs.entries.count)))
+        return firstSteady.flatMap {
+            costs.steadyMessageCount(from: $0.index, maxPendingCount: maxPendingCount)
+        }
     }
 
     /// Returns the cost per value of `traffic`, the messages and broadcasts since `start`. Until

@@ -181,6 +181,11 @@ struct LoadPictureTests {
         #expect(player.state.run.selection.valueOnMap != nil)
     }
 
+    @Test func `A run with a handful of values is not under load`() throws {
+        let player = try Player(options: "--rate 100 --time-limit 0.05")
+        #expect(!player.state.run.cluster.snapshot.isUnderLoad)
+    }
+
     @Test func `Trails keep to their lanes`() throws {
         var player = try Player(options: "--challenge 3b", columns: 80, rows: 24)
         for _ in 0..<20 {
@@ -343,7 +348,8 @@ struct LoadPictureTests {
                 let figures = render(other.state).text.matches(
                     of: /([\d.]+) (?:messages )?per value/)
                 #expect(figures.allSatisfy { Double($0.1) == cost })
-                #expect(!figures.isEmpty, "\(view)")
+                let hasFooter = ScreenLayout(other.state).trafficCounterArea != nil
+                #expect(!figures.isEmpty || (view == .nodes && !hasFooter), "\(view)")
             }
         }
     }
@@ -366,15 +372,15 @@ struct LoadPictureTests {
     @Test(.needsOptimizedEngine)
     func `Values for nodes that are down do not lower the cost of batches`() throws {
         var player = try Player(
-            options:
-                "--topology full --node-count 10 --rate 100 --batch-interval 200ms --gossip-mode none"
-        )
+            options: "--topology full --node-count 10 --value-interval 20ms --batch-interval 200ms")
         for node in 5..<10 { player.type("kill n\(node)") }
         player.play(for: 12_000)
         let snapshot = player.state.run.cluster.snapshot
         let cost = try #require(snapshot.valueOnceSpread(.messagesPerValue))
-        let overall = try #require(snapshot.statistics.traffic.messagesPerBroadcast)
-        #expect(abs(cost / overall - 1) < 0.15, "\(cost), \(overall)")
+        let sentCount = snapshot.statistics.traffic.serverSendCount
+        let overall = Double(sentCount) / Double(snapshot.valueStates.acceptedCount)
+        #expect(snapshot.valueStates.acceptedCount < snapshot.valueCount * 3 / 4)
+        #expect(abs(cost / overall - 1) < 0.1, "\(cost), \(overall)")
     }
 
     @Test func `The statistics give no other cost while that per value is not known`() throws {

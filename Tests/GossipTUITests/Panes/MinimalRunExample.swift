@@ -43,7 +43,7 @@ extension MinimalRun {
 extension Scene {
     /// Returns the screen of the minimal run 230 ms after its start.
     static func minimalRun(columns: Int, rows: Int) -> DashboardState {
-        var snapshot = ClusterSnapshot.example(.line, nodeCount: 2).underLoad
+        var snapshot = ClusterSnapshot.example(.line, nodeCount: 2)
         snapshot.now = .zero + .milliseconds(230)
         var state = state(snapshot, columns: columns, rows: rows)
         state.run.cluster.realNodes = RealNodes(

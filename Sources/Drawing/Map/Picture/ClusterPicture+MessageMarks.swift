@@ -23,7 +23,9 @@ extension ClusterPicture {
             let hasLine = plan.link(from: message.source, to: message.destination) != nil
             return hasLine ? .repair : nil
         }
-        if valueCount == 0 { return content.isEmptyBatch ? .emptyBatch : .control }
+        // An empty batch of a real node cannot be told from an acknowledgement.
+        let isEmptyBatch = content.isEmptyBatch && !pane.hasRealNodes
+        if valueCount == 0 { return isEmptyBatch ? .emptyBatch : .control }
 
         // The value in focus looks the same as when it spreads alone.
         let isFocusAlone = !sendsBatches && valueCount == 1 && carriesFocus(message)

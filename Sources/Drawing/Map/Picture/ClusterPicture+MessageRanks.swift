@@ -56,6 +56,10 @@ extension ClusterPicture {
     /// Returns the head of a message.
     func headCell(of message: InFlightMessage, _ rank: ImportanceRank, heading: Direction) -> Cell {
         switch rank {
+        case .selected where message.content.valueCount > 1:
+            Cell(
+                glyph: MessageMark(valueCount: message.content.valueCount).glyph(in: glyphs),
+                style: .selected)
         case .selected: Cell(glyph: glyphs.head(heading), style: .selected)
         case .featured:
             Cell(glyph: glyphs.head(heading), style: focusValue == nil ? .useful : .focus)

@@ -14,7 +14,9 @@ extension ClusterPicture {
     mutating func drawTail(
         of index: Int, _ rank: ImportanceRank, at place: MessagePlace, style: Style
     ) {
-        let hasFullTail = rank == .selected || rank == .featured
+        // Behind the mark of a batch, a thick tail would look like another message.
+        let isSelectedBatch = rank == .selected && messages[index].content.valueCount > 1
+        let hasFullTail = (rank == .selected || rank == .featured) && !isSelectedBatch
         let deservesNumber = hasFullTail || (rank == .useful && !hasManyMessages)
         // Where nodes show only their numbers (`12` for n12), a value would look like a node.
         let layoutAllowsNumber = !layout.shortensNamesToNumbers && layout.nodeSize != .dot

@@ -95,16 +95,22 @@ extension CostLog {
     ///
     /// This is the cost of a steady load in batches. There, `meanCost` is far too high at first,
     /// because the few values that have finished bear the batches of all that follow them.
-    func steadyMessageCount(from first: Int) -> Double? {
+    ///
+    /// - Parameter maxPendingCount: The most values that nodes may have yet to accept at one time.
+    func steadyMessageCount(from first: Int, maxPendingCount: Int) -> Double? {
         let candidates = entries[max(first, entries.startIndex)...]
-        guard let start = candidates.first(where: \.isAccepted),
-            let end = candidates.last(where: \.isAccepted)
+        guard let start = candidates.firstIndex(where: \.isAccepted),
+            let end = candidates.lastIndex(where: \.isAccepted)
         else { return nil }
 
-        // A value for a node that is down has a number, but is never accepted.
-        let valueCount = end.earlierAcceptedCount - start.earlierAcceptedCount
+        // Nodes may accept values in lumps, so the requests are the steadier count. But a request
+        // to a node that is down is never accepted, and must not count.
+        let acceptedCount = entries[end].earlierAcceptedCount - entries[start].earlierAcceptedCount
+        let valueCount = min(end - start, acceptedCount + maxPendingCount)
         guard valueCount >= Self.minSteadyValueCount else { return nil }
-        return Double(end.earlierSentCount - start.earlierSentCount) / Double(valueCount)
+
+        let messageCount = entries[end].earlierSentCount - entries[start].earlierSentCount
+        return Double(max(0, messageCount)) / Double(valueCount)
     }
 
     /// Goes back from the newest value until the sample is full. Returns the sums over the sample,

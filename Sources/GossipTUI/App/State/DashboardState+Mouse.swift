@@ -27,7 +27,7 @@ extension DashboardState {
     /// drag from one node to another adds a link, or cuts the link between them; a drag across
     /// links cuts those links.
     mutating func handleMouse(_ mouse: Mouse) -> ActionResult {
-        highlightSelectedNode(unlessOverValue: mouse)
+        highlightSelectedNode(for: mouse)
 
         if input.popup == .menu {
             handleMouseInMenu(mouse)
@@ -45,11 +45,13 @@ extension DashboardState {
         return .done
     }
 
-    /// Highlights the selected node, unless the pointer is over a value. A highlighted node may
-    /// get rows in the pane of values, which would shift the values during a click.
-    private mutating func highlightSelectedNode(unlessOverValue mouse: Mouse) {
+    /// Highlights the selected node, unless the user points at a value or clicks a message. A
+    /// highlighted node may get rows in the pane of values, which would shift the values during a
+    /// click, and it has nothing to do with the message.
+    private mutating func highlightSelectedNode(for mouse: Mouse) {
         let isOverValue = geometry.value(at: mouse.point) != nil
-        if !isOverValue { run.selection.isNodeHighlighted = true }
+        let clicksMessage = mouse.gesture != .drag && geometry.message(at: mouse.point) != nil
+        if !isOverValue, !clicksMessage { run.selection.isNodeHighlighted = true }
     }
 
     /// A click selects a line, or closes the menu if it is outside. The wheel moves the selection.

@@ -54,7 +54,8 @@ extension Screen {
 
         if let edge = layout.trafficCounterArea {
             // The statistics and a comparison of batch intervals already show the cost in messages.
-            let comparesBatching = cluster.comparison?.change.kind == .batching
+            let comparesBatching =
+                cluster.comparison?.change.kind == .batching && layout.hasFrame(for: .changeSummary)
             let isCostShownElsewhere = layout.hasFrame(for: .statistics) || comparesBatching
             TrafficCounter(snapshot: cluster.snapshot, showsCost: !isCostShownElsewhere).draw(
                 on: &canvas, in: edge)
