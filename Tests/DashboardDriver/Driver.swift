@@ -112,7 +112,10 @@ struct Driver {
         let history = model.clusters.first.history
         guard history.isLive else { return }
         let replay = model.clusters.first.session.history.run
-        let (seen, expected) = (shown.run.cluster.snapshot, replay.snapshot(newest: 0))
+        var replayed = shown.run.cluster
+        replayed.snapshot = replay.snapshot(newest: 0)
+        replayed.adoptCostOfComparison()
+        let (seen, expected) = (shown.run.cluster.snapshot, replayed.snapshot)
         precondition(seen.statistics == expected.statistics, "the statistics differ")
         precondition(seen.valueStates == expected.valueStates, "the states of values differ")
         let (periods, report) = (replay.stretches.map(\.statistics), replay.report)

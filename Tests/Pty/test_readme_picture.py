@@ -29,7 +29,8 @@ def test_the_five_scenes_occur_in_order_each_for_two_seconds():
     lasting = [name for name, run in itertools.groupby(scenes) if name and len(list(run)) >= 4]
 
     assert 25 <= seconds <= 35
-    assert lasting[:5] == list(SCENES)
+    # The loop starts at the end of the grid's scene, so that something soon moves.
+    assert lasting[-1:] + lasting[:-1] == list(SCENES)
     # Some viewers show only the first frame, and others only the last.
     assert scenes[0] == scenes[-1] == "grid"
 

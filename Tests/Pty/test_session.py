@@ -87,7 +87,7 @@ def test_a_session_is_exported_and_had_again(dashboard, played):
     reopening = ["--scenario", "gossip-1.json", "--speed", "1000", "--view", "statistics"]
     # After "finished", the figures on a screen still change until the control run has caught up.
     last_figures = figures(printed_screen(reopening))
-    assert "same, unbatched" in last_figures[1]
+    assert "without batches" in last_figures[1]
     session.wait_until(lambda: figures(session.text) == last_figures, "the exported figures")
     session.assert_quits()
     assert {"mine.csv", "gossip-1.txt"} <= set(os.listdir())

@@ -18,7 +18,7 @@ def test_a_change_in_the_past_keeps_the_earlier_run(dashboard):
     session.wait_for("the earlier run stays")
     session.wait_for("▶ live")
     session.press(" ")
-    session.wait_for("same, unbatched")
+    session.wait_for("without batches")
     session.press(ESCAPE)
     session.wait_for("╭╮ earlier median")
     session.press(ESCAPE)

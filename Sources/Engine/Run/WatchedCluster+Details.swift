@@ -68,12 +68,7 @@ extension WatchedCluster {
             let time = ledger.spread(of: value).acceptedAt
             return time >= latestEnd || ledger.hasCompleted(first, by: time)
         }
-
-        let valuesPerInterval = current.workload.valueRate * interval.inSeconds
-        let maxPendingCount = Int(min(valuesPerInterval, Double(costs.entries.count)))
-        return firstSteady.flatMap {
-            costs.steadyMessageCount(from: $0.index, maxPendingCount: maxPendingCount)
-        }
+        return firstSteady.flatMap { costs.steadyMessageCount(from: $0.index) }
     }
 
     /// Returns the cost per value of `traffic`, the messages and broadcasts since `start`. Until

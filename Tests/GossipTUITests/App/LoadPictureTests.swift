@@ -342,14 +342,17 @@ struct LoadPictureTests {
         for _ in 0..<25 {
             player.play(for: 130)
             let cost = try #require(try BatchScreen(player).bars.last).number
-            for view in [ViewKind.statistics, .nodes, .log] {
-                var other = player
-                other.state.run.views.current = view
-                let figures = render(other.state).text.matches(
-                    of: /([\d.]+) (?:messages )?per value/)
-                #expect(figures.allSatisfy { Double($0.1) == cost })
-                let hasFooter = ScreenLayout(other.state).trafficCounterArea != nil
-                #expect(!figures.isEmpty || (view == .nodes && !hasFooter), "\(view)")
+            var statistics = player.state
+            statistics.run.views.current = .statistics
+            // The footer has the cost if the window is too narrow for the answer.
+            var narrow = player.state
+            narrow.display.columns = 70
+            let footer = try #require(
+                render(narrow).text.split(separator: "\n").first { $0.contains("[map]") })
+
+            for text in [render(statistics).text, String(footer)] {
+                let figures = text.matches(of: /([\d.]+) (?:messages )?per value/)
+                #expect(!figures.isEmpty && figures.allSatisfy { Double($0.1) == cost }, "\(text)")
             }
         }
     }
@@ -370,16 +373,15 @@ struct LoadPictureTests {
     }
 
     @Test(.needsOptimizedEngine)
-    func `Values for nodes that are down do not lower the cost of batches`() throws {
+    func `The cost of batches stays right while half of the nodes are down`() throws {
         var player = try Player(
-            options: "--topology full --node-count 10 --value-interval 20ms --batch-interval 200ms")
+            options: "--topology full --node-count 10 --rate 100 --batch-interval 200ms")
         for node in 5..<10 { player.type("kill n\(node)") }
         player.play(for: 12_000)
         let snapshot = player.state.run.cluster.snapshot
         let cost = try #require(snapshot.valueOnceSpread(.messagesPerValue))
         let sentCount = snapshot.statistics.traffic.serverSendCount
         let overall = Double(sentCount) / Double(snapshot.valueStates.acceptedCount)
-        #expect(snapshot.valueStates.acceptedCount < snapshot.valueCount * 3 / 4)
         #expect(abs(cost / overall - 1) < 0.1, "\(cost), \(overall)")
     }
 

@@ -95,22 +95,16 @@ extension CostLog {
     ///
     /// This is the cost of a steady load in batches. There, `meanCost` is far too high at first,
     /// because the few values that have finished bear the batches of all that follow them.
-    ///
-    /// - Parameter maxPendingCount: The most values that nodes may have yet to accept at one time.
-    func steadyMessageCount(from first: Int, maxPendingCount: Int) -> Double? {
+    func steadyMessageCount(from first: Int) -> Double? {
         let candidates = entries[max(first, entries.startIndex)...]
         guard let start = candidates.firstIndex(where: \.isAccepted),
-            let end = candidates.lastIndex(where: \.isAccepted)
+            let end = candidates.lastIndex(where: \.isAccepted),
+            end - start >= Self.minSteadyValueCount
         else { return nil }
 
-        // Nodes may accept values in lumps, so the requests are the steadier count. But a request
-        // to a node that is down is never accepted, and must not count.
-        let acceptedCount = entries[end].earlierAcceptedCount - entries[start].earlierAcceptedCount
-        let valueCount = min(end - start, acceptedCount + maxPendingCount)
-        guard valueCount >= Self.minSteadyValueCount else { return nil }
-
+        // The requests are a steadier count than the accepted values, which may come in lumps.
         let messageCount = entries[end].earlierSentCount - entries[start].earlierSentCount
-        return Double(max(0, messageCount)) / Double(valueCount)
+        return Double(max(0, messageCount)) / Double(end - start)
     }
 
     /// Goes back from the newest value until the sample is full. Returns the sums over the sample,

@@ -31,10 +31,8 @@ struct CostLog: Sendable {
         /// All new values that those useful messages brought.
         var newValueCount: Int32 = 0
 
-        // The totals of the run when the value was accepted, for `steadyMessageCount`.
-
+        /// The messages sent before the value was accepted, for `steadyMessageCount`.
         var earlierSentCount = 0
-        var earlierAcceptedCount = 0
 
         // The counts for `copyCount(of:)` and `carrierCount(of:)`.
 
@@ -125,7 +123,6 @@ struct CostLog: Sendable {
         }
         entries[value.index].isAccepted = true
         entries[value.index].earlierSentCount = sentCount
-        entries[value.index].earlierAcceptedCount = acceptedCount
         acceptedCount += 1
     }
 
