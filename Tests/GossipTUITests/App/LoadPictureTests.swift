@@ -344,13 +344,14 @@ struct LoadPictureTests {
             let cost = try #require(try BatchScreen(player).bars.last).number
             var statistics = player.state
             statistics.run.views.current = .statistics
-            // The footer has the cost if the window is too narrow for the answer.
-            var narrow = player.state
-            narrow.display.columns = 70
+            // The map's footer has the cost if the window has no room for the answer.
+            var small = player.state
+            (small.display.columns, small.display.rows) = (70, 24)
+            let smallScreen = render(small).text
             let footer = try #require(
-                render(narrow).text.split(separator: "\n").first { $0.contains("[map]") })
+                smallScreen.split(separator: "\n").first { $0.contains("[map]") })
 
-            for text in [render(statistics).text, String(footer)] {
+            for text in [render(statistics).text, smallScreen, String(footer)] {
                 let figures = text.matches(of: /([\d.]+) (?:messages )?per value/)
                 #expect(!figures.isEmpty && figures.allSatisfy { Double($0.1) == cost }, "\(text)")
             }
