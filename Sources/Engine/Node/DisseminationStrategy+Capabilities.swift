@@ -60,6 +60,9 @@ protocol InspectionCapability {
     /// stopped.
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend]
 
+    /// The number of values that the node's next batch will send, not counting repairs.
+    var queuedCount: Int { get }
+
     /// True if a pending timer may still send values that `unsent` does not list.
     var maySendLater: Bool { get }
 
@@ -77,6 +80,11 @@ extension DisseminationStrategy {
 
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
         [PlannedSend(unsent, awaiting: event)]
+    }
+
+    var queuedCount: Int {
+        ValueSet(plannedSends(awaiting: .batch).filter { $0.event == .batch }.flatMap(\.values))
+            .count
     }
 
     var maySendLater: Bool { false }

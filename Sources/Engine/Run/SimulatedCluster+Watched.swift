@@ -41,7 +41,7 @@ extension SimulatedCluster: WatchedCluster {
 
         let sendsBatches = current.broadcastProtocol.batching != .eager
         if sendsBatches, nodes.all.count <= Self.maxNodesWithQueuedValueCounts {
-            snapshot.queuedValueCounts = nodes.all.map(\.waitingCount)
+            snapshot.queuedValueCounts = nodes.all.map(\.queuedCount)
         }
         addProtocolState(to: &snapshot)
         if current.detectsFailures { snapshot.declaredDeadCount = declaredDeadCount }

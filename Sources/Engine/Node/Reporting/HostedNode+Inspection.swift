@@ -8,9 +8,8 @@ extension HostedNode {
     /// `batcher` are not included.
     var unsent: [ValueID] { strategy?.base.unsent ?? [] }
 
-    /// The number of values that wait to be sent: those that are `unsent` or, without a strategy,
-    /// those in the `batcher`. The dashboard shows it.
-    var waitingCount: Int { strategy?.base.unsent.count ?? batcher.pending.count }
+    /// The number of values that wait for the next batch. The dashboard shows it.
+    var queuedCount: Int { strategy?.base.queuedCount ?? batcher.pending.count }
 
     /// The values that the node's timers will send, offer or request, apart from anti-entropy.
     var plannedSends: [PlannedSend] {
@@ -25,7 +24,7 @@ extension HostedNode {
     var maySendLater: Bool { strategy?.base.maySendLater ?? false }
 
     /// The length of the lists that the node searches for each message, from which `MeteredRun`
-    /// estimates the work of a run. Unlike `waitingCount`, it can include lists of peers and
+    /// estimates the work of a run. Unlike `queuedCount`, it can include lists of peers and
     /// caches.
     var backlog: Int { strategy?.base.backlog ?? batcher.pending.count }
 

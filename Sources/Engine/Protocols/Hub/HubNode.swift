@@ -158,6 +158,8 @@ struct HubNode: DisseminationStrategy {
     /// The values that the node has yet to send, or whose report is unacknowledged.
     var unsent: [ValueID] { (unacknowledged + queuedEntries).map(\.value) }
 
+    var queuedCount: Int { queuedEntries.count }
+
     var estimatedBytes: Int {
         log.estimatedBytes + queuedEntries.bufferBytes + unacknowledged.bufferBytes
             + confirmations.estimatedBytes + (vectorExchange?.estimatedBytes ?? 0)
