@@ -124,6 +124,10 @@ package struct ClusterCaption {
                 : .label(snapshot.valueCount.groupedWithNoun("value") + " so far.")
         }
 
+        guard !snapshot.isProvisional(focus.value) else {
+            return .label("A new value is on its way to \(snapshot.label(of: focus.origin)).")
+        }
+
         let live = snapshot.liveCount
         let isSomeNodeDown = live < snapshot.nodeStates.count
         let noun = isSomeNodeDown ? "live node" : "node"

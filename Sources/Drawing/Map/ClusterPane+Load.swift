@@ -39,7 +39,7 @@ extension ClusterPane {
 
         let control = StyledText.sign(MessageMark.control.glyph(in: ClusterGlyphs(glyphs)), .label)
         let entries = [" control, without values", " control"].map { control + .label($0) }
-        return wordings.prefix(3).each(followedBy: entries) + wordings
+        return wordings.each(followedBy: entries) + wordings
     }
 
     /// True if more than a tenth of the messages only steer the protocol.

@@ -166,6 +166,46 @@ struct LoadPictureTests {
         )
     }
 
+    @Test(arguments: ["flood", "plumtree", "acked-flood", "direct", "hub"])
+    func `A value is queued until its batch leaves, and no longer`(name: String) throws {
+        var player = try Player(
+            options: "--protocol \(name) --node-count 4 --rate 0 --batch-interval 200ms")
+        player.play(for: 3_000)
+        for _ in 0..<2 {
+            // The hub's nodes send a value at once after a pause, so the second one has to wait.
+            player.type("broadcast n1")
+            player.play(for: 10)
+        }
+
+        let frames = (0..<30).map { _ in
+            player.play(for: 10)
+            return player.state.run.cluster.snapshot
+        }
+        let value = try #require(frames.last?.recentValues.last?.value)
+        let departure = try #require(
+            frames.firstIndex { $0.messages.contains { $0.content.carries(value) } })
+        let counts = frames.map { $0.queuedValueCounts[1] }
+        try #require(departure > 0)
+        #expect(counts[departure - 1] > 0 && counts[departure] == 0, "\(counts)")
+    }
+
+    @Test func `A value has no number while a client's value may take it`() throws {
+        var player = try Player(options: Self.steadyHeap)
+        player.play(for: 700)
+        player.press(" ")
+        player.press("b")
+        let node = player.state.run.selection.node
+        #expect(try player.text(of: .cluster).contains("A new value is on its way to \(node)."))
+    }
+
+    @Test func `A small window explains the sizes of batches, and control messages`() throws {
+        var player = try Player(
+            options: "--protocol acked-flood --value-interval 20ms --batch-interval 100ms "
+                + "--gossip-mode none", columns: 80, rows: 24)
+        player.play(for: 1_000)
+        #expect(try player.text(of: .cluster).contains("8+ values ▫ control"))
+    }
+
     @Test func `Nodes without names are about messages too, as long as they have links`() throws {
         var player = try Player(
             options: "\(Self.steadyHeap) --node-count 100 --batch-interval 200ms")

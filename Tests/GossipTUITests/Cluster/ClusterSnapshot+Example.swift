@@ -98,11 +98,12 @@ extension ClusterSnapshot {
     /// this number or about all values.
     func picture(
         _ columns: Int, _ rows: Int, _ glyphs: GlyphSet = .braille, selecting node: Int? = nil,
-        about value: Int? = nil
+        selectingMessage number: Int? = nil, about value: Int? = nil
     ) -> Canvas {
-        let pane = ClusterPane(
+        var pane = ClusterPane(
             snapshot: self, glyphs: glyphs, selectedNode: node.map(NodeID.init),
             focus: spread(of: value.map(ValueID.init)))
+        pane.selectedMessageNumber = number
         var canvas = Canvas(columns: columns, rows: rows)
         // The pane keeps a row or two for its caption, if there is room.
         let area =

@@ -74,6 +74,24 @@ struct MessageMarkTests {
         #expect(text.filter("▪◆◦".contains) == "▪◆◦")
     }
 
+    @Test(arguments: [(0, "▸◦", Style.selected), (3, "▸▪", .selected), (9, "▸▇", .metric)])
+    func `A selected message keeps its mark, and an arrow points at it`(
+        size: Int, expected: String, style: Style
+    ) throws {
+        let snapshot = batching(.line, nodeCount: 2)
+            .sending(.useful, from: 0, to: 1, hundredths: 50, values: Array(0..<size))
+        let picture = snapshot.picture(40, 1, selectingMessage: 0)
+        let arrow = try #require(picture.cells(styled: .selected).first)
+        #expect(picture.text.contains(expected) && picture[arrow.moved(.right)].style == style)
+    }
+
+    @Test func `Gossip to a node that is down does not look like an empty batch`() {
+        let text = batching(.grid, nodeCount: 9)
+            .sending(.repair, from: 0, to: 5, hundredths: 30, values: [0, 1], fate: .lost)
+            .picture(60, 15).text
+        #expect(text.filter("◆◦".contains) == "◆")
+    }
+
     @Test(arguments: [(72, 33), (44, 17)])
     func `A node fills with its next batch, and keeps its name`(columns: Int, rows: Int) {
         var heap = batching(.heap, nodeCount: 25)

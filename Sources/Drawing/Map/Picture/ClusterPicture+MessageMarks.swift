@@ -7,12 +7,11 @@ import Engine
 /// ```
 extension ClusterPicture {
     /// Returns the mark of a message; nil if it is drawn with a head and a tail.
-    func mark(of message: InFlightMessage, _ rank: ImportanceRank) -> MessageMark? {
-        guard rank != .selected else { return nil }
+    func mark(of message: InFlightMessage) -> MessageMark? {
         let content = message.content
         let valueCount = content.valueCount
 
-        let isRepair = message.role == .repair || isAntiEntropy(content.kind)
+        let isRepair = isRepair(message)
         guard marksAllMessages else {
             let isBatch = !isRepair && content.kind == .dissemination && valueCount > 1
             return isBatch ? MessageMark(valueCount: valueCount) : nil
@@ -30,6 +29,20 @@ extension ClusterPicture {
         // The value in focus looks the same as when it spreads alone.
         let isFocusAlone = !sendsBatches && valueCount == 1 && carriesFocus(message)
         return isFocusAlone ? nil : MessageMark(valueCount: valueCount)
+    }
+
+    /// Returns the mark that a message keeps as its head while it is selected; nil if it has the
+    /// usual head, behind which there is room for the number of its single value.
+    func selectedMark(of message: InFlightMessage) -> MessageMark? {
+        switch message.content.valueCount {
+        case 0: mark(of: message)
+        case 1: nil
+        case let valueCount: MessageMark(valueCount: valueCount)
+        }
+    }
+
+    func isRepair(_ message: InFlightMessage) -> Bool {
+        message.role == .repair || isAntiEntropy(message.content.kind)
     }
 
     /// Draws the `marks`, which are ordered by importance, and then their headings.

@@ -56,11 +56,7 @@ extension ClusterPicture {
     /// Returns the head of a message.
     func headCell(of message: InFlightMessage, _ rank: ImportanceRank, heading: Direction) -> Cell {
         switch rank {
-        case .selected where message.content.valueCount > 1:
-            Cell(
-                glyph: MessageMark(valueCount: message.content.valueCount).glyph(in: glyphs),
-                style: .selected)
-        case .selected: Cell(glyph: glyphs.head(heading), style: .selected)
+        case .selected: selectedHead(of: message, heading: heading)
         case .featured:
             Cell(glyph: glyphs.head(heading), style: focusValue == nil ? .useful : .focus)
         case .repair: Cell(glyph: glyphs.repair, style: .repair)
@@ -70,8 +66,20 @@ extension ClusterPicture {
         case .redundant where isAntiEntropy(message.content.kind):
             Cell(glyph: glyphs.repair, style: .redundant)
         case .redundant: Cell(glyph: glyphs.redundantHead, style: .redundant)
+        // Among marks, a hollow dot is an empty batch.
+        case .lost where marksAllMessages:
+            Cell(glyph: isRepair(message) ? glyphs.repair : glyphs.useful, style: .faint)
         case .lost: Cell(glyph: glyphs.redundantHead, style: .faint)
         }
+    }
+
+    private func selectedHead(of message: InFlightMessage, heading: Direction) -> Cell {
+        guard let mark = selectedMark(of: message) else {
+            return Cell(glyph: glyphs.head(heading), style: .selected)
+        }
+        // The largest mark fills its cell, and so would vanish in reverse video.
+        let fillsCell = mark == MessageMark(valueCount: .max)
+        return Cell(glyph: mark.glyph(in: glyphs), style: fillsCell ? .metric : .selected)
     }
 
     /// Returns true for a message of anti-entropy: the periodic gossip that repairs losses. In a

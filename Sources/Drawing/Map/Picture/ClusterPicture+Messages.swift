@@ -45,7 +45,7 @@ extension ClusterPicture {
         var marks: [(index: Int, mark: MessageMark)] = []
         var quietMarks: [(index: Int, mark: MessageMark)] = []
         for index in orderedByImportance(ranks) {
-            switch mark(of: messages[index], ranks[index]) {
+            switch ranks[index] == .selected ? nil : mark(of: messages[index]) {
             case nil: needingHeads.append(index)
             case let mark? where mark == .emptyBatch || mark == .control:
                 quietMarks.append((index, mark))

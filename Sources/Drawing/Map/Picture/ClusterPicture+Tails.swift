@@ -14,9 +14,14 @@ extension ClusterPicture {
     mutating func drawTail(
         of index: Int, _ rank: ImportanceRank, at place: MessagePlace, style: Style
     ) {
-        // Behind the mark of a batch, a thick tail would look like another message.
-        let isSelectedBatch = rank == .selected && messages[index].content.valueCount > 1
-        let hasFullTail = (rank == .selected || rank == .featured) && !isSelectedBatch
+        // Behind a mark, a dot would look like another message, so an arrow points at it instead.
+        if rank == .selected, selectedMark(of: messages[index]) != nil {
+            guard let near = place.nearTail, isVacant(near) else { return }
+            let arrow = glyphs.arrows[Direction(from: near, to: place.head).rawValue]
+            return put(Cell(glyph: arrow, style: .selected), at: near, for: index)
+        }
+
+        let hasFullTail = rank == .selected || rank == .featured
         let deservesNumber = hasFullTail || (rank == .useful && !hasManyMessages)
         // Where nodes show only their numbers (`12` for n12), a value would look like a node.
         let layoutAllowsNumber = !layout.shortensNamesToNumbers && layout.nodeSize != .dot

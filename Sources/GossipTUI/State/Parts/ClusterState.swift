@@ -83,7 +83,7 @@ struct ClusterState: Hashable {
             return nil
         }
 
-        // The value does not exist yet. It will get the next number, and no node has it.
+        // The value does not exist yet. It has the next number for now, and no node has it.
         return ValueSpread(
             value: ValueID(snapshot.valueCount), origin: origin, acceptedAt: snapshot.now,
             holders: NodeSet())

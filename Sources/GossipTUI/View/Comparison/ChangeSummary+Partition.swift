@@ -52,7 +52,8 @@ extension ChangeSummary {
     private mutating func addHolderBars(
         of spread: ValueSpread, on sides: PartitionSides, in snapshot: ClusterSnapshot
     ) {
-        headings = ["nodes that have value \(spread.value)"]
+        let name = snapshot.isProvisional(spread.value) ? "the new value" : "value \(spread.value)"
+        headings = ["nodes that have \(name)"]
         mainFigure = (spread.holderCount.grouped, "of \(snapshot.liveCount.grouped) nodes")
         fullBarLength = 1  // The lengths are shares, from 0 to 1.
         bars = sides.inReadingOrder.map { side in
