@@ -80,6 +80,8 @@ struct MessageMarkTests {
     ) throws {
         let snapshot = batching(.line, nodeCount: 2)
             .sending(.useful, from: 0, to: 1, hundredths: 50, values: Array(0..<size))
+            .sending(.useful, from: 0, to: 1, hundredths: 49, values: [20, 21, 22, 23])
+            .sending(.useful, from: 0, to: 1, hundredths: 48, values: [24, 25, 26, 27])
         let picture = snapshot.picture(40, 1, selectingMessage: 0)
         let arrow = try #require(picture.cells(styled: .selected).first)
         #expect(picture.text.contains(expected) && picture[arrow.moved(.right)].style == style)

@@ -54,7 +54,13 @@ extension ClusterPicture {
         }
 
         let tails = drawHeads(of: needingHeads, ranks: ranks)
+        // The tail of the selected message may be all that tells it from the marks around it.
+        drawTails(tails.filter { $0.rank == .selected })
         drawMarks(marks + quietMarks)
+        drawTails(tails.filter { $0.rank != .selected })
+    }
+
+    private mutating func drawTails(_ tails: [PendingTail]) {
         for tail in tails {
             drawTail(of: tail.index, tail.rank, at: tail.place, style: tail.style)
         }
