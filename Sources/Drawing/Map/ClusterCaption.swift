@@ -26,6 +26,8 @@ package struct ClusterCaption {
     package var explainsObstacle = true
     /// True if the value finished spreading before the latest change of settings.
     package var isFromEarlierSettings = false
+    /// False if the value is still on its way to its first node, and may get another number.
+    package var isNumberKnown = true
 
     package init(
         snapshot: ClusterSnapshot, focus: ValueSpread?, latency: TimeSpan? = nil,
@@ -124,7 +126,7 @@ package struct ClusterCaption {
                 : .label(snapshot.valueCount.groupedWithNoun("value") + " so far.")
         }
 
-        guard !snapshot.isProvisional(focus.value) else {
+        guard isNumberKnown else {
             return .label("A new value is on its way to \(snapshot.label(of: focus.origin)).")
         }
 

@@ -31,11 +31,6 @@ extension ClusterSnapshot {
         return isUnderLoad || (sendsBursts && spreadsValues)
     }
 
-    /// Returns true if `value` has not begun, and another value may yet take its number.
-    package func isProvisional(_ value: ValueID) -> Bool {
-        value.index >= valueCount && hasOverlappingValues
-    }
-
     /// True if the workload has values, and the protocol spreads them.
     package var spreadsValues: Bool { hasSpreadingWorkload && protocolState.hasValues }
 }

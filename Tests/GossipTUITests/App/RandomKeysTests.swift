@@ -333,10 +333,12 @@ private struct Audit {
     private mutating func checkPartition(_ links: LinkGroup) {
         outcomes.append("partition")
         #expect(answer.hasPrefix("partitioned for"), note)
-        guard let value = number(/have value (\d+)/, in: answer) else {
+        let value = number(/have value (\d+)/, in: answer).map { ValueID(Int($0)) }
+        // A value that no node has accepted yet may have no number.
+        guard value != nil || answer.contains("have the new value") else {
             return #expect(player.state.run.cluster.snapshot.valueCount == 0, note)
         }
-        let holders = replay.run.arrivals(of: ValueID(Int(value)))?.arrivals.map(\.node) ?? []
+        let holders = value.flatMap { replay.run.arrivals(of: $0) }?.arrivals.map(\.node) ?? []
         for side in [links.sources, links.destinations] {
             #expect(
                 answer.contains(

@@ -1,3 +1,4 @@
+import Drawing
 import Engine
 import Formats
 
@@ -87,6 +88,11 @@ struct ClusterState: Hashable {
         return ValueSpread(
             value: ValueID(snapshot.valueCount), origin: origin, acceptedAt: snapshot.now,
             holders: NodeSet())
+    }
+
+    /// Returns false for the `awaitedValue` if a client's value may yet take its number.
+    func isNumberKnown(of spread: ValueSpread) -> Bool {
+        !snapshot.hasOverlappingValues || spread != awaitedValue
     }
 
     /// Gives the statistics the messages per value of the control run, while that compares batch

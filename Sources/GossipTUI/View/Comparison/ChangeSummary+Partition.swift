@@ -41,6 +41,9 @@ extension ChangeSummary {
         }
 
         guard let spread else { return }
+        let name =
+            shown.cluster.isNumberKnown(of: spread) ? "value \(spread.value)" : "the new value"
+        headings = ["nodes that have \(name)"]
         addHolderBars(of: spread, on: sides, in: snapshot)
 
         // If the bars would surprise the user, the first sentence explains them instead of the cut.
@@ -52,8 +55,6 @@ extension ChangeSummary {
     private mutating func addHolderBars(
         of spread: ValueSpread, on sides: PartitionSides, in snapshot: ClusterSnapshot
     ) {
-        let name = snapshot.isProvisional(spread.value) ? "the new value" : "value \(spread.value)"
-        headings = ["nodes that have \(name)"]
         mainFigure = (spread.holderCount.grouped, "of \(snapshot.liveCount.grouped) nodes")
         fullBarLength = 1  // The lengths are shares, from 0 to 1.
         bars = sides.inReadingOrder.map { side in

@@ -52,6 +52,7 @@ extension MapView {
             isRepaired: pane.arrivalMap?.hasRepairedLateNode ?? false)
         caption.isFromEarlierSettings = shouldMentionLastChange(in: pane, state)
         caption.explainsObstacle = !traits.withholdsAnswer
+        caption.isNumberKnown = pane.focus.map(state.run.cluster.isNumberKnown) ?? true
 
         // Outside a lesson, count down to the next value once this value has stopped moving.
         let isMoving = pane.focus.map { snapshot.valueStates.state(of: $0.value).isMoving } ?? false
