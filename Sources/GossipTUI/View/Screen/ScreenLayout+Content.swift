@@ -57,7 +57,7 @@ extension ScreenLayout {
         var intervalCount = 0
         /// True if several values spread at once, so that the value sets are a raster.
         var hasRaster = false
-        /// False under load, where no value stands out unless the user follows one.
+        /// False under load, where no value stands out until the user follows one or the run ends.
         var hasNotableValue = true
         /// True if charts of the protocol take the place of the value sets or the histogram.
         var hasProtocolCharts = false
@@ -130,6 +130,7 @@ extension ScreenLayout {
         content.hasRaster = cluster.snapshot.hasOverlappingValues
         content.hasNotableValue =
             state.run.selection.followedValue != nil || !cluster.snapshot.isUnderLoad
+            || cluster.snapshot.phase == .finished
         content.hasProtocolCharts = !cluster.snapshot.protocolState.charts.isEmpty
 
         switch state.run.mode {

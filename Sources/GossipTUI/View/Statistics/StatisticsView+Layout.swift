@@ -67,7 +67,7 @@ extension StatisticsView {
             } else {
                 latency = PaneClaim(.latency, rows: 8, weight: 3)
             }
-            // Under load, a single value has a pane only if the user asks for it.
+            // A value that does not stand out has a pane only if the user asks for it.
             let hidesValue = !content.hasNotableValue && content.mainPane != .value
             value = PaneClaim(
                 .value, rows: content.broadcastsValues && !hidesValue ? 6 : 0, weight: 2)
