@@ -25,7 +25,7 @@ extension ChangeDetector {
             id: ChangeID(start: change.start, commandCount: commandCountAfterChange),
             kind: kind(of: difference), difference: difference, settingChange: change,
             antiEntropyStart: commandSummary.antiEntropyStart)
-        if latest.kind == .batching, !difference.sideLabels.changed.differsInSeveralSettings {
+        if latest.kind == .batching, !difference.changesSeveralSettings {
             latest.earlierBatchings = earlierBatchings(than: difference)
         }
         return latest

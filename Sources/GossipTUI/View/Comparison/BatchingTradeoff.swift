@@ -47,7 +47,7 @@ struct BatchingTradeoff {
     /// True if other settings have changed too, so that a difference between the sides cannot be
     /// put down to the batches.
     var hasOtherChanges: Bool {
-        comparison.change.difference.sideLabels.changed.differsInSeveralSettings
+        comparison.change.difference.changesSeveralSettings
     }
 
     /// The title that only states the present interval, for use while no saving is known.
