@@ -38,17 +38,20 @@ extension ClusterPane {
         guard focus == nil, hasManyControlMessages else { return wordings }
 
         let control = StyledText.sign(MessageMark.control.glyph(in: ClusterGlyphs(glyphs)), .label)
-        let entries = [" control, without values", " control"].map { control + .label($0) }
+        let meanings = hasRealNodes ? [" no values"] : [" control, without values", " control"]
+        let entries = meanings.map { control + .label($0) }
         return wordings.each(followedBy: entries) + wordings
     }
 
-    /// True if more than a tenth of the messages only steer the protocol.
+    /// True if more than a tenth of the messages only steer the protocol. The empty batches of
+    /// real nodes count too, because they have the same mark.
     private var hasManyControlMessages: Bool {
         // Plain forwarding has no such messages except those of anti-entropy, with their own sign.
         guard hasRealNodes || !snapshot.scenario.broadcastProtocol.rule.forwardsWithoutRetries
         else { return false }
         let outcomes = snapshot.statistics.traffic.outcomes
-        return 10 * outcomes[.control] > outcomes.total
+        let count = outcomes[.control] + (hasRealNodes ? outcomes[.empty] : 0)
+        return 10 * count > outcomes.total
     }
 
     private func sizeWordings(in layout: ClusterLayout) -> [StyledText] {

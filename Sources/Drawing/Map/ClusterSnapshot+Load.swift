@@ -31,6 +31,11 @@ extension ClusterSnapshot {
         return isUnderLoad || (sendsBursts && spreadsValues)
     }
 
+    /// True if clients will broadcast further values.
+    package var hasActiveClients: Bool {
+        phase == .operating && scenario.workload.rate > 0 && !scenario.endsAtConvergence
+    }
+
     /// True if the workload has values, and the protocol spreads them.
     package var spreadsValues: Bool { hasSpreadingWorkload && protocolState.hasValues }
 }

@@ -43,8 +43,9 @@ struct RasterValues {
         return [power, 2 * power].first { $0 >= least } ?? 5 * power
     }
 
-    /// Chooses among the values of `sets` that end at its `scrollEnd`.
-    init(of sets: ValueSets, spanning wantedCount: Int, in grid: RasterGrid) {
+    /// Chooses among the values of `sets` that end at its `scrollEnd`. `isGrowing` says whether
+    /// clients still add values.
+    init(of sets: ValueSets, spanning wantedCount: Int, in grid: RasterGrid, isGrowing: Bool) {
         let valueCount = (sets.ranges.last?.values.upperBound ?? -1) + 1
         let capacity = max(1, grid.capacity)
         // A line may fall short of the wanted span by a third.
@@ -62,13 +63,16 @@ struct RasterValues {
                 max(capacity * stride, selected + 1 + cellsAfter * grid.shape.valueCount * stride))
         }
 
-        // The sample includes the highlighted value. A value keeps its place within a cell, so the
-        // raster scrolls by whole cells.
+        // The sample includes the highlighted value.
         let first = (sets.highlightedValueNumber ?? 0) % stride
         let count = max(0, end - first).dividedRoundingUp(by: stride)
-        let perCell = grid.shape.valueCount
-        let skippedCells = max(0, count.dividedRoundingUp(by: perCell) - grid.cellCount)
-        numbers = (min(count, skippedCells * perCell)..<count).map { first + $0 * stride }
+
+        // While the raster moves on, it does so by whole cells, so that a value keeps its place
+        // within a cell. At rest, its last cell is full: an unused half would look like a gap.
+        let isMoving = isGrowing && end == valueCount
+        let step = isMoving ? grid.shape.valueCount : 1
+        let skippedCount = max(0, count - grid.capacity).dividedRoundingUp(by: step) * step
+        numbers = (min(count, skippedCount)..<count).map { first + $0 * stride }
             .filter { $0 >= valueCount - ValueSets.maxDepth }
     }
 }

@@ -44,7 +44,8 @@ package struct ValueRaster {
         self.area = area
         let bounds = Rect(columns: area.columns, rows: area.rows)
         grid = RasterGrid.fitting(nodes, valueCount: wantedCount, in: bounds, glyphs: glyphs)
-        values = RasterValues(of: sets, spanning: wantedCount, in: grid)
+        values = RasterValues(
+            of: sets, spanning: wantedCount, in: grid, isGrowing: snapshot.hasActiveClients)
     }
 
     /// Returns the rows that give each of up to 26 nodes a row of its own, above the axis and the

@@ -245,6 +245,16 @@ struct LoadPictureTests {
         #expect(map.contains("• a message with one value ▫ control") && !map.contains("8+"))
     }
 
+    @Test func `The legend explains the mark of a real node's empty batch`() throws {
+        var player = try Player(options: "--preset blog-heap-batched")
+        player.play(for: 600)
+        var pane = ClusterPane(snapshot: player.state.run.cluster.snapshot, glyphs: .braille)
+        pane.hasRealNodes = true
+        var canvas = Canvas(columns: 100, rows: 35)
+        pane.draw(on: &canvas, in: canvas.bounds)
+        #expect(canvas.text.contains("▫ no values"), "\(canvas.text)")
+    }
+
     // MARK: The raster
 
     @Test func `Only the holders of the followed value have its colour`() throws {
@@ -311,6 +321,16 @@ struct LoadPictureTests {
         }
         let text = try player.text(of: .values)
         #expect(text.contains("◂ lacks older") && text.contains("n4◂"))
+    }
+
+    @Test(arguments: ["2", "2.02", "2.04", "2.06"])
+    func `The raster has no gap once every node has every value`(timeLimit: String) throws {
+        var player = try Player(
+            options: "\(Self.steadyHeap) --batch-interval 50ms --time-limit \(timeLimit)")
+        player.play(for: 3_200)
+        let raster = try RasterReading(player)
+        #expect(raster.holders.values.allSatisfy { $0.count == 25 }, "\(raster.text)")
+        #expect(raster.holders.count >= 20)
     }
 
     @Test func `The title admits a sample of the nodes, also beside a sample of the values`() throws
@@ -396,6 +416,16 @@ struct LoadPictureTests {
                 #expect(!figures.isEmpty && figures.allSatisfy { Double($0.1) == cost }, "\(text)")
             }
         }
+    }
+
+    @Test(.needsOptimizedEngine, arguments: ["3", "4", "6"])
+    func `The end of a stream does not raise the costs in the answer`(timeLimit: String) throws {
+        var player = try Player(options: "\(Self.steadyHeap) --time-limit \(timeLimit)")
+        player.play(for: 1_000)
+        player.press("i")
+        player.play(for: 7_000)
+        let costs = try BatchScreen(player).bars.map(\.number)
+        #expect(costs.count == 2 && zip(costs, [48.0, 18]).allSatisfy { abs($0 - $1) <= 1 })
     }
 
     @Test(.needsOptimizedEngine, arguments: [("0ms", "200ms", 5.0), ("200ms", "50ms", 18)])

@@ -87,6 +87,15 @@ struct MessageMarkTests {
         #expect(picture.text.contains(expected) && picture[arrow.moved(.right)].style == style)
     }
 
+    @Test(arguments: [3, 9])
+    func `A selected batch of any size highlights the label of its link`(size: Int) {
+        let picture = batching(.heap, nodeCount: 25)
+            .sending(.useful, from: 17, to: 10, hundredths: 50, values: Array(0..<size))
+            .picture(72, 33, selectingMessage: 0)
+        let highlighted = picture.cells(styled: .selected).map { String(picture[$0].glyph) }
+        #expect(highlighted.joined().contains("n10"))
+    }
+
     @Test func `Gossip to a node that is down does not look like an empty batch`() {
         let text = batching(.grid, nodeCount: 9)
             .sending(.repair, from: 0, to: 5, hundredths: 30, values: [0, 1], fate: .lost)

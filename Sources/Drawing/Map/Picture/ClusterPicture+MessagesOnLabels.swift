@@ -40,7 +40,8 @@ extension ClusterPicture {
             let isOnFollowedPath = canvas[label.markCell].style == .tree
             if !isOnFollowedPath { write(label, style: head.style) }
         } else {
-            write(label, style: head.style)
+            // The largest mark has no highlight of its own when it is selected.
+            write(label, style: importance == .selected ? .selected : head.style)
             // The label must still read as "to n6": `→6` may become `▶6`, but not `•6`.
             if label.hasArrow && isArrow(head.glyph) { canvas[label.markCell] = head }
         }

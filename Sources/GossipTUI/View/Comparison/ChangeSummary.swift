@@ -122,10 +122,3 @@ extension ClusterCommands {
         return "Broadcast a value with \(context.keys.label(for: .cluster(.broadcast(at: nil))))"
     }
 }
-
-extension ClusterSnapshot {
-    /// True if clients will broadcast further values.
-    var hasActiveClients: Bool {
-        phase == .operating && scenario.workload.rate > 0 && !scenario.endsAtConvergence
-    }
-}

@@ -157,7 +157,7 @@ struct IntervalTable {
         let low = line(
             ["batches", "batch"], ["messages/\(unit)", brief],
             isStable
-                ? ["max latency", "latency"] : ["time to reach all", "time to all", "max time"])
+                ? ["max latency", "latency"] : ["max time to all", "max time"])
         return (high, [low])
     }
 

@@ -78,7 +78,7 @@ struct MessageCostText {
         guard snapshot.phase != .finished else { return [] }
         return [
             "Empty batches after the last request will raise it to about 16.",
-            "rises to about 16 once the clients stop", "will rise to about 16",
+            "empty batches will raise it to about 16", "will rise to about 16",
         ]
     }
 
