@@ -19,7 +19,8 @@ extension PairedRun {
         /// The records on each side; never empty, and oldest first.
         let records: Pair<[ValueRecord]>
         /// The cost of these and all earlier values, except those of the *warm-up*: the first
-        /// groups under a rapid load, while the traffic is still building up.
+        /// groups under a rapid load, while the traffic is still building up. The last group of a
+        /// run includes them, because it pays for the traffic as it ebbs.
         let cumulativeCosts: Pair<SpreadingCost>
 
         var start: Instant { records.changed[0].requestedAt }
@@ -82,9 +83,15 @@ extension PairedRun {
         extendForecastToNextGroup(isWarmUp: isWarmUp)
 
         var costs = valueGroups.last?.cumulativeCosts ?? Pair { _ in SpreadingCost() }
-        if !isWarmUp {
-            for record in records.baseline { costs.baseline.add(record.cost) }
-            for record in records.changed { costs.changed.add(record.cost) }
+        var counted = isWarmUp ? [] : [records]
+        let isLast = changed.recorder.records.isEmpty && !expectsRequests
+        if isLast {
+            costs = Pair { _ in SpreadingCost() }
+            counted = valueGroups.map(\.records) + [records]
+        }
+        for group in counted {
+            for record in group.baseline { costs.baseline.add(record.cost) }
+            for record in group.changed { costs.changed.add(record.cost) }
         }
 
         valueGroups.append(ValueGroup(records: records, cumulativeCosts: costs))

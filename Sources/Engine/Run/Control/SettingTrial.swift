@@ -11,6 +11,17 @@ package struct SettingTrial: Sendable {
         package fileprivate(set) var maxLatency: TimeSpan? = .zero
         /// The longest stable latency; nil in the same case.
         package fileprivate(set) var maxStableLatency: TimeSpan? = .zero
+
+        fileprivate mutating func add(_ record: ValueRecord) {
+            cost.add(record.cost)
+            guard record.outcome == .complete else {
+                maxLatency = nil
+                maxStableLatency = nil
+                return
+            }
+            maxLatency = maxLatency.map { max($0, record.latencies.last ?? .zero) }
+            maxStableLatency = maxStableLatency.map { max($0, record.stableLatency) }
+        }
     }
 
     /// The simulated time between two looks for finished values.
@@ -22,6 +33,7 @@ package struct SettingTrial: Sendable {
 
     @Indirect private var side: ExperimentSide
     private var sum = Result()
+    private var sumWithWarmUp = Result()
     private var forecast = CostForecast()
     /// The end of the present slice.
     private var horizon = Instant.zero + slice
@@ -51,35 +63,36 @@ package struct SettingTrial: Sendable {
         side.giveUpIdleValues(at: now)
 
         // A value pays for periodic messages until the next one begins, so the newest must wait.
-        let isOver = side.cluster.simulation.phase == .finished
-        let keptCount = isOver ? 0 : 1
+        let phase = side.cluster.simulation.phase
+        let hasLastValue =
+            side.recorder.conditions.isStream ? phase != .operating : phase == .finished
+        let keptCount = hasLastValue ? 0 : 1
         while side.recorder.records.count > keptCount, side.haveOldestValuesSettled(1, at: now) {
             for record in side.takeRecords(1) { count(record) }
         }
+
+        // The last value pays for the traffic as it ebbs, which makes up for the warm-up.
+        let hasAllValues = hasLastValue && side.recorder.records.isEmpty
+        if hasAllValues { sum = sumWithWarmUp }
 
         // Slices count as work, so that a run without values ends too.
         let work = side.work + Int(now.sinceStart.microseconds / Self.slice.microseconds)
         let valueCount = sum.cost.valueCount
         let hasEnough = valueCount > 0 && !forecast.hasRoom(afterValues: valueCount, work: work)
         let hasFailed = side.cluster.simulation.protocolFailure != nil
+        let isOver = hasAllValues || phase == .finished
         isFinished = hasEnough || isOver || hasFailed || work > PairedRun.limit.work
     }
 
     private mutating func count(_ record: ValueRecord) {
+        sumWithWarmUp.add(record)
+
         // As in a `PairedRun`, the traffic of a stream counts once it has built up.
         let end = warmUpEnd ?? record.lastDeliveryAt
         warmUpEnd = end
         if side.recorder.conditions.isStream, record.requestedAt < end {
             return forecast.renewWorkAllowance(workSoFar: side.work)
         }
-
-        sum.cost.add(record.cost)
-        guard record.outcome == .complete else {
-            sum.maxLatency = nil
-            sum.maxStableLatency = nil
-            return
-        }
-        sum.maxLatency = sum.maxLatency.map { max($0, record.latencies.last ?? .zero) }
-        sum.maxStableLatency = sum.maxStableLatency.map { max($0, record.stableLatency) }
+        sum.add(record)
     }
 }

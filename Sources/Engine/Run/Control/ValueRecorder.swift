@@ -129,10 +129,6 @@ struct ValueRecorder: Sendable {
         let newest = records.count - 1
         guard newest >= 0 else { return }
 
-        // The cost of a stream leaves out its warm-up, in which the traffic builds up. So it must
-        // leave out the ebbing traffic too, or the last value would pay for all that still spread.
-        if conditions.isStream, haveClientsStopped { return }
-
         guard let value = content.chargedValue else {
             records[newest].cost.messageCount += 1
             return
