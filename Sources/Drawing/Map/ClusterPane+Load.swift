@@ -35,7 +35,7 @@ extension ClusterPane {
     func markWordings(in layout: ClusterLayout) -> [StyledText] {
         guard marksAllMessages, isTrafficExpected else { return [] }
         let wordings = sizeWordings(in: layout)
-        guard focus == nil, hasManyControlMessages else { return wordings }
+        guard focus == nil || hasRealNodes, hasManyControlMessages else { return wordings }
 
         let control = StyledText.sign(MessageMark.control.glyph(in: ClusterGlyphs(glyphs)), .label)
         let meanings = hasRealNodes ? [" no values"] : [" control, without values", " control"]

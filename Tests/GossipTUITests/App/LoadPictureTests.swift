@@ -333,6 +333,13 @@ struct LoadPictureTests {
         #expect(raster.holders.count >= 20)
     }
 
+    @Test func `A small raster says that it is scrolled`() throws {
+        var player = try Player(options: Self.steadyHeap, columns: 80, rows: 24)
+        player.play(for: 2_000)
+        player.press(.pageUp)
+        #expect(try player.text(of: .values).contains("every 5th, PgDn for newer"))
+    }
+
     @Test func `The title admits a sample of the nodes, also beside a sample of the values`() throws
     {
         var player = try Player(
@@ -425,7 +432,28 @@ struct LoadPictureTests {
         player.press("i")
         player.play(for: 7_000)
         let costs = try BatchScreen(player).bars.map(\.number)
-        #expect(costs.count == 2 && zip(costs, [48.0, 18]).allSatisfy { abs($0 - $1) <= 1 })
+        #expect(costs.count == 2 && zip(costs, [49.0, 18]).allSatisfy { abs($0 - $1) <= 1 })
+    }
+
+    @Test(.needsOptimizedEngine, arguments: [("50ms", 2_500), ("500ms", 1_000), ("200ms", 2_000)])
+    func `A stream that ends within its warm-up has the cost of all its values`(
+        interval: String, time: Int
+    ) throws {
+        var player = try Player(options: "\(Self.steadyHeap) --time-limit 3")
+        player.play(for: time)
+        player.type("batch-interval \(interval)")
+        player.play(for: 6_000)
+        let costs = try BatchScreen(player).bars.map(\.number)
+        #expect(costs.count == 2 && costs[0] == 49 && costs[1] > 0 && costs[1] < 24, "\(costs)")
+    }
+
+    @Test(.needsOptimizedEngine)
+    func `An earlier interval has the cost of all values of a short stream`() throws {
+        var player = try Player(options: "\(Self.steadyHeap) --time-limit 0.8")
+        player.play(for: 100)
+        for _ in 0..<2 { player.press("i") }
+        player.play(for: 2_000)
+        #expect(try BatchScreen(player).bars.first?.number == 49)
     }
 
     @Test(.needsOptimizedEngine, arguments: [("0ms", "200ms", 5.0), ("200ms", "50ms", 18)])

@@ -58,7 +58,8 @@ struct ValuesPane: Pane {
         if raster.valueStride > 1 { remarks.append("every \(raster.valueStride.ordinal) value") }
         if raster.nodeStride > 1 { remarks.append("every \(raster.nodeStride.ordinal) node") }
         let samplesBoth = remarks.count == 2
-        if scrollEnd != nil { remarks.append("PgDn for newer") }
+        let scrollRemark = "PgDn for newer"
+        if scrollEnd != nil { remarks.append(scrollRemark) }
         if !raster.nodesLackingOlderValues.isEmpty {
             remarks.append("\(raster.olderSign) lacks older")
         }
@@ -83,6 +84,12 @@ struct ValuesPane: Pane {
             if count == 1, raster.valueStride > 1 { titles.append("value sets ── showing \(note)") }
             titles += ["value sets ── \(note)", "sets ── \(note)"]
             if samplesBoth, count == 2 { titles.append("sample of nodes and values") }
+            // Old values are solid, so without this remark all nodes would seem up to date.
+            if count > 1, kept.last == scrollRemark {
+                let sample =
+                    raster.nodeStride > 1 ? "sample" : "every \(raster.valueStride.ordinal)"
+                titles.append("\(sample), \(scrollRemark)")
+            }
         }
         return titles
     }
