@@ -333,11 +333,15 @@ struct LoadPictureTests {
         #expect(raster.holders.count >= 20)
     }
 
-    @Test func `A small raster says that it is scrolled`() throws {
+    @Test func `A small raster says that it is scrolled, and one key undoes that`() throws {
         var player = try Player(options: Self.steadyHeap, columns: 80, rows: 24)
         player.play(for: 2_000)
         player.press(.pageUp)
-        #expect(try player.text(of: .values).contains("every 5th, PgDn for newer"))
+        #expect(try player.text(of: .values).contains("every 5th value, PgDn: newer"))
+
+        player.play(for: 1_000)
+        player.press(.pageDown)
+        #expect(try !player.text(of: .values).contains("PgDn"))
     }
 
     @Test func `The title admits a sample of the nodes, also beside a sample of the values`() throws

@@ -10,12 +10,18 @@ import Engine
 struct ValuesBrowser: Hashable {
     /// The number of the value after the pane's last column; nil to keep showing the newest values.
     var end: Int?
+    /// The number of values when the user began to scroll back; nil if they have not.
+    private var startCount: Int?
 
     /// Scrolls by `columns`, to newer values if positive, in a run with `valueCount` values.
     mutating func scroll(by columns: Int, valueCount: Int) {
+        if end == nil { startCount = valueCount }
+
+        // Under load, values come faster than one can scroll. So returning to where the scrolling
+        // began is enough to show the newest values again.
         let wantedEnd = (end ?? valueCount) + columns
-        guard wantedEnd < valueCount else {
-            end = nil
+        guard wantedEnd < min(valueCount, startCount ?? valueCount) else {
+            self = ValuesBrowser()
             return
         }
 

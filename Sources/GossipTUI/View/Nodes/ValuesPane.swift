@@ -86,9 +86,8 @@ struct ValuesPane: Pane {
             if samplesBoth, count == 2 { titles.append("sample of nodes and values") }
             // Old values are solid, so without this remark all nodes would seem up to date.
             if count > 1, kept.last == scrollRemark {
-                let sample =
-                    raster.nodeStride > 1 ? "sample" : "every \(raster.valueStride.ordinal)"
-                titles.append("\(sample), \(scrollRemark)")
+                if raster.nodeStride == 1 { titles.append("\(remarks[0]), PgDn: newer") }
+                titles.append("sample, \(scrollRemark)")
             }
         }
         return titles
