@@ -167,8 +167,8 @@ struct Driver {
             var latencies = paths.flatMap { path in
                 path.arrivals.dropFirst().map { $0.at - path.acceptedAt }
             }
-            if comparison.change.isCutOrHealing, index == 1 {
-                latencies += lateLatencies(before: side.period, in: replay)
+            if comparison.change.faults != nil, index == 1 {
+                latencies += laterLatencies(before: side.period, in: replay)
             }
             let deliveries = side.period.deliveries
             precondition(
@@ -201,12 +201,13 @@ struct Driver {
             sides.changed.deliveries == expected, "the coloured side is not the live run's")
     }
 
-    /// Returns the latencies of the late deliveries during `period`, of the values before it.
-    private func lateLatencies(before period: RunPeriod, in replay: WatchedRun) -> [TimeSpan] {
+    /// Returns the latencies of the deliveries during `period`, of the values before it.
+    private func laterLatencies(before period: RunPeriod, in replay: WatchedRun) -> [TimeSpan] {
         let earlier = (0..<period.values.lowerBound).compactMap { replay.arrivals(of: ValueID($0)) }
         return earlier.flatMap { path in
-            path.arrivals.filter { $0.at > period.start && path.lateNodes.contains($0.node) }
-                .map { $0.at - path.acceptedAt }
+            path.arrivals.dropFirst().filter { $0.at > period.start }.map {
+                $0.at - path.acceptedAt
+            }
         }
     }
 

@@ -90,8 +90,20 @@ import Testing
             return rows.isEmpty
                 ? [] : ["## \(group.rawValue)", Self.table(["key", "action", "meaning"], rows)]
         }
-        try Self.check("keys", parts + ["## Commands", Self.commandIntroduction, commandTable()])
+        let digits = KeyTable.partitionMenu.filter { $0.action != .close }.map {
+            ["`\($0.label)`", $0.summary]
+        }
+        let afterPartition = [
+            "## Digits after `p`", Self.digitsIntroduction, Self.table(["key", "meaning"], digits),
+        ]
+        let commands = ["## Commands", Self.commandIntroduction, commandTable()]
+        try Self.check("keys", parts + afterPartition + commands)
     }
+
+    private static let digitsIntroduction = """
+        For a few seconds after `p`, the line above the keys offers other partitions. Until that line goes, a digit chooses one, as it
+        does in the menu that `C` opens. At any other time, `1` to `5` open a view.
+        """
 
     private static let commandIntroduction =
         "Type these after `:`. [Cluster commands](cluster-commands.md) and settings work there too."

@@ -7,7 +7,7 @@ extension TimeSpan {
     package var wholeMilliseconds: String { Int((microseconds + 500) / 1_000).grouped }
 
     /// The time in few digits: `340 ms`, `5.4 s` or, from 100 seconds on, `120 s`.
-    var briefText: String {
+    package var briefText: String {
         if self < .seconds(1) { return "\(wholeMilliseconds) ms" }
 
         // The time is rounded to the nearest tenth of a second.

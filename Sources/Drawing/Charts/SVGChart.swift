@@ -62,7 +62,7 @@ private struct SVGChart {
         let xName = chart.hasChosenAxes ? chart.xTitle : "latency"
         let title = "\(chart.yTitle) against \(xName)"
         document = SVGDocument(
-            title: title.prefix(1).uppercased() + title.dropFirst(), subtitle: chart.subtitle,
+            title: title.withCapitalInitial, subtitle: chart.subtitle,
             textColor: SVGDocument.ink)
         writeBestPoints()
 

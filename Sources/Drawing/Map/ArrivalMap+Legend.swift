@@ -89,13 +89,13 @@ extension ArrivalMap {
         return .faint("hop \(first) ") + blue + .faint(" \(colored.upperBound)\(more)")
     }
 
-    /// Returns `late: 4.8 s ████ over 7.0 s`, with `width` cells for each colour; empty if no
+    /// Returns `late, after 4.8 s ████ 7.0 s+`, with `width` cells for each colour; empty if no
     /// arrival was late.
     private func latePart(width: Int = 1) -> StyledText {
         guard let starts = scale.orangeStarts else { return .empty }
         let orange = Self.orangeBar(width: width)
-        return .faint("late: \(starts.first.briefText) ") + orange
-            + .faint(" over \(starts.last.briefText)")
+        return .faint("late, after \(starts.first.briefText) ") + orange
+            + .faint(" \(starts.last.briefText)+")
     }
 
     /// The text `████ late`.

@@ -174,6 +174,11 @@ package struct ClusterCaption {
     /// or waits for a repair, or it is still spreading, but cut links will stop it.
     private func obstacle(to focus: ValueSpread, live: Int, isDetailed: Bool) -> StyledText? {
         let state = snapshot.valueStates.state(of: focus.value)
+        if case .blocked(let obstacle) = state {
+            let share = "\((live - focus.holderCount).grouped) of \(live.grouped)"
+            return .label("The \(obstacle.noun) keeps value ") + .metric("\(focus.value)")
+                + .label(" from ") + .metric(share) + .label(isDetailed ? " nodes." : ".")
+        }
         if state.isStranded {
             return .label("Value ") + .metric("\(focus.value)") + .label(" \(state.verbPhrase()): ")
                 + .metric(focus.holderCount.grouped + (isDetailed ? " of \(live.grouped)" : ""))
@@ -221,13 +226,13 @@ package struct ClusterCaption {
 
         let sentence =
             focus == nil
-            ? "\(count.groupedWithNoun("node has", plural: "nodes have")) missed values."
+            ? "\(count.groupedWithNoun("node is", plural: "nodes are")) missing values."
             : "\(count.groupedWithNoun("node lacks", plural: "nodes lack")) other values."
         return StyledText(sentence, .fail)
     }
 
-    /// The number of *outdated* nodes, which lack a value that has stopped, is blocked, or waits
-    /// for a repair. Those that lack only the value in focus are left to the first sentence.
+    /// The number of nodes that miss a value. Those that miss only the value in focus are left to
+    /// the first sentence.
     private var countOfNodesLackingOtherValues: Int {
         guard let focus else { return snapshot.outdatedNodes.count }
 
@@ -236,6 +241,16 @@ package struct ClusterCaption {
             // If an outdated node has the value in focus, it must lack another value.
             if focus.holders.contains(node) { return true }
             return otherValues.contains { !$0.holders.contains(node) }
+        }
+    }
+}
+
+extension ValueState.Obstacle {
+    fileprivate var noun: String {
+        switch self {
+        case .cut: "cut"
+        case .pause: "pause"
+        case .crash: "crash"
         }
     }
 }

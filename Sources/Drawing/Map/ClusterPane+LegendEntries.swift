@@ -105,7 +105,7 @@ extension ClusterPane {
         if isAboutAllValues {
             let filled = TerritoryPicture.filledCell
             let current = StyledText.sign(filled.glyph, filled.style) + .faint(" up to date")
-            let missed = lackingSample + .faint(" has missed values")
+            let missed = lackingSample + .faint(" is missing values")
             let mixed = StyledText.sign("▄", filled.style) + .faint(" mixed")
             return [[current, missed, mixed], [current, missed], [current]].map { .joining($0) }
         }

@@ -7,9 +7,9 @@ import Text
 /// ```
 ///  before the cut       max 400 ms
 ///     ▂▂ ▄▄ ▇▇ ██
-///  since the cut        10 blocked
+///  since the cut        10 missing
 ///     ▂▂ ▄▄ ▇▇                  ██
-///  0    200   400      ms  blocked
+///  0    200   400      ms  missing
 /// ```
 ///
 /// A bar is a share of its own histogram, so a side with many values does not dwarf one with few.
@@ -55,6 +55,8 @@ package struct HistogramPair {
     /// True to mark, on the changed side, the limits that Maelstrom's broadcast exercises set for
     /// the median and the maximum latency.
     package var hasLimits = false
+    /// False if nothing came before the change, so that the changed side gets all rows.
+    package var showsBaseline = true
 
     package init(
         _ histograms: Pair<Histogram>, scale: LatencyScale,
@@ -94,9 +96,9 @@ package struct HistogramPair {
 
         // The last row is for the labels of the axis; the histograms share the others.
         // A spare row goes between the two.
-        let rows = (area.rows - 1) / 2
+        let rows = (area.rows - 1) / (showsBaseline ? 2 : 1)
         let changedWithLabels = area.bottomRows(rows + 1)
-        draw(.baseline, on: &canvas, in: area.topRows(rows), scales)
+        if showsBaseline { draw(.baseline, on: &canvas, in: area.topRows(rows), scales) }
         draw(.changed, on: &canvas, in: changedWithLabels.topRows(rows), scales)
         drawLabels(of: axis, on: &canvas, in: area.bottomRows(1))
     }

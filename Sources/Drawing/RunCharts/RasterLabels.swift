@@ -4,13 +4,21 @@ import Text
 /// The text around the dots of a `ValueRaster`: the names of the nodes, the numbers of the values,
 /// and a legend that also names the node which is furthest behind.
 struct RasterLabels {
+    /// The node that lacks the most values.
+    struct Laggard {
+        let node: NodeID
+        let count: Int
+        /// True if `count` has the values that are missing, and not those that are under way.
+        let isMissing: Bool
+    }
+
     let grid: RasterGrid
     let values: RasterValues
     @Indirect var snapshot: ClusterSnapshot
     let glyphs: ClusterGlyphs
     let selectedNode: NodeID?
     /// The node that lacks the most values, and their number; nil if none lacks any.
-    let slowest: (node: NodeID, lackingCount: Int)?
+    let slowest: Laggard?
     /// The nodes that get the `olderSign`.
     let nodesLackingOlderValues: NodeSet
 
@@ -119,12 +127,18 @@ struct RasterLabels {
             StyledText.sign($0, .faint) + .label(" lacks")
         }
         let dots = StyledText.joining([has, lacks ?? .empty], by: " ")
-        guard let (node, count) = slowest else { return dots }
+        guard let slowest else { return dots }
 
         // The choice allows for a long name and number, so that the wording stays.
-        let hasRoom = grid.area.columns - dots.columns >= "  n24 is 99 values behind".count
-        let amount = hasRoom ? " is \(count.groupedWithNoun("value"))" : ": \(count.grouped)"
-        let fact = StyledText("\(name(node))\(amount) behind", .lagging)
+        let hasRoom = grid.area.columns - dots.columns >= "  n24 is missing 99 values".count
+        let values = slowest.count.groupedWithNoun("value")
+        let words =
+            if !slowest.isMissing {
+                hasRoom ? " is \(values) behind" : " lacks \(values)"
+            } else {
+                hasRoom ? " is missing \(values)" : " misses \(values)"
+            }
+        let fact = StyledText(name(slowest.node) + words, .lagging)
         let fullest = StyledText.joining([dots, fact])
         return fullest.columns <= grid.area.columns ? fullest : .joining([has, fact])
     }

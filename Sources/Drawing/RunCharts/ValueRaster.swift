@@ -71,17 +71,9 @@ package struct ValueRaster {
     /// the lines are columns, which have no room for the sign.
     package var nodesLackingOlderValues: NodeSet {
         guard !grid.hasColumns else { return NodeSet() }
-        let live = snapshot.downNodes.complement(nodeCount: snapshot.nodeStates.count)
         let first = values.numbers.first ?? 0
-
-        var complete = live
-        for entry in snapshot.valueStates.incomplete {
-            guard entry.value.index < first, !complete.isEmpty else { break }
-            if entry.state.isStranded || snapshot.phase == .finished {
-                complete = complete.intersection(entry.holders)
-            }
-        }
-        return live.subtracting(complete)
+        let older = snapshot.valueStates.incomplete.prefix { $0.value.index < first }
+        return older.reduce(NodeSet()) { $0.union($1.missingNodes) }
     }
 
     // MARK: Places
@@ -133,11 +125,17 @@ package struct ValueRaster {
 
     /// The live node that lacks the most values, the first in a tie; nil if none lacks any, or if
     /// counting them would take too long for a frame.
-    private var slowest: (node: NodeID, lackingCount: Int)? {
+    private var slowest: RasterLabels.Laggard? {
         let incomplete = snapshot.valueStates.incomplete
         let states = snapshot.nodeStates
         guard grid.nodeStride == 1, incomplete.count * states.count <= Self.maxCountedDots else {
             return nil
+        }
+
+        // While values are missing, only those count, as in the nodes on the map.
+        let missing = snapshot.missingCountsByNode
+        if let worst = missing.indices.max(by: { missing[$0] < missing[$1] }), missing[worst] > 0 {
+            return RasterLabels.Laggard(node: NodeID(worst), count: missing[worst], isMissing: true)
         }
 
         var heldCounts = [Int](repeating: 0, count: states.count)
@@ -150,7 +148,8 @@ package struct ValueRaster {
         guard let slowest = live.min(by: { heldCounts[$0] < heldCounts[$1] }),
             heldCounts[slowest] < incomplete.count
         else { return nil }
-        return (NodeID(slowest), incomplete.count - heldCounts[slowest])
+        return RasterLabels.Laggard(
+            node: NodeID(slowest), count: incomplete.count - heldCounts[slowest], isMissing: false)
     }
 
     private var cellValues: [CellValues] {

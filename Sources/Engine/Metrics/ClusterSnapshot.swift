@@ -19,14 +19,17 @@ public struct ClusterSnapshot: Hashable, Sendable {
     public var sides: [Int]
     /// Entry i is the state of node i: running, paused or down.
     public var nodeStates: [NodeState]
-    /// The live nodes that lack a *stranded* value: one that has stopped spreading, is blocked by a
-    /// fault, or waits for a repair. Once the run has finished, any value that they lack counts.
+    /// The live nodes that miss a value: a fault has kept it from them, or it has stopped spreading
+    /// or waits for a repair. Once the run has finished, any value that they lack counts.
     public var outdatedNodes: NodeSet
     /// The active faults, in the order in which they began. A fault that strikes random nodes names
     /// the nodes that were chosen.
     public var faults: [Fault]
     /// True if `ClusterCommand.heal` would end a fault. That command does not end every link fault.
     public var isHealable: Bool
+    /// True if a command, and not a schedule or the nemesis, began one of the active faults. It is
+    /// set only for a simulated cluster.
+    package var hasFaultByCommand = false
     /// The number of values broadcast since the start.
     public var valueCount: Int
     /// The spread of the newest accepted values, oldest first.
@@ -128,18 +131,24 @@ extension ClusterSnapshot {
         NodeSet(nodeStates.indices.filter { nodeStates[$0] == .down }.map(NodeID.init))
     }
 
-    /// Sets the states of values, and the `outdatedNodes` that follow from them.
-    package mutating func setValueStates(_ states: ValueStates) {
+    /// Sets the states of values, with their `missingNodes` and the `outdatedNodes`. For a value
+    /// that still spreads, `nodesKeptFrom` returns the nodes that a fault has kept it from.
+    package mutating func setValueStates(
+        _ states: ValueStates, nodesKeptFrom: (ValueID) -> NodeSet = { _ in NodeSet() }
+    ) {
         valueStates = states
         outdatedNodes = NodeSet()
+        lazy var live = downNodes.complement(nodeCount: nodeStates.count)
 
-        // Once the run has finished, no value will spread further, so all count as stranded.
-        let stranded = states.incomplete.filter { $0.state.isStranded || phase == .finished }
-        guard !stranded.isEmpty else { return }
+        for (index, entry) in states.incomplete.enumerated() {
+            // Once the run has finished, no value will spread further, so all count as stranded.
+            let isStranded = entry.state.isStranded || phase == .finished
+            let candidates = isStranded ? live : nodesKeptFrom(entry.value)
+            guard !candidates.isEmpty else { continue }
 
-        // A live node is outdated unless it holds all of those values.
-        let live = downNodes.complement(nodeCount: nodeStates.count)
-        let upToDate = stranded.reduce(live) { nodes, value in nodes.intersection(value.holders) }
-        outdatedNodes = live.intersection(upToDate.complement(nodeCount: scenario.nodeCount))
+            let missingNodes = candidates.subtracting(entry.holders)
+            valueStates.incomplete[index].missingNodes = missingNodes
+            outdatedNodes = outdatedNodes.union(missingNodes)
+        }
     }
 }

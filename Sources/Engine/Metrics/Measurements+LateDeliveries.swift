@@ -57,11 +57,18 @@ extension Measurements {
         let spread = ledger.spread(of: value)
         // Events come in the order of time, so `max` is only a safeguard.
         let latency = max(.zero, instant - spread.acceptedAt)
-        let isLate =
-            lateDeliveryLog?.classifyDelivery(spread, to: node, from: source, at: instant, faults)
-            ?? false
+        let means = lateDeliveryLog?.classifyDelivery(
+            spread, to: node, from: source, at: instant, faults)
+        timelyLatencyBuffer.record(latency, of: value, isLate: means != nil)
 
-        timelyLatencyBuffer.record(latency, of: value, isLate: isLate)
-        periods.recordLateness(of: value, after: latency, isLate: isLate)
+        guard let means else { return periods.recordTimelyDelivery(of: value, after: latency) }
+        periods.record(
+            LateDeliveries.Delivery(value: value, node: node, instant: instant, means: means))
+        if means == .repair { missingCurve.recordRepair() }
+    }
+
+    /// Returns true if a fault has been in the way of `value`.
+    func hasMetFault(_ value: ValueID) -> Bool {
+        lateDeliveryLog?.isAffectedByFault(value) ?? false
     }
 }

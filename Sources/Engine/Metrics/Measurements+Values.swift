@@ -30,6 +30,7 @@ extension Measurements {
         // Update `lateDeliveryLog` and `timelyLatencyBuffer`. This asks the ledger whether the
         // value is new, so the ledger is updated last.
         if lateDeliveryLog != nil {
+            sampleMissingValues(before: instant)
             trackLateness(of: value, at: node, from: source, instant: instant)
         }
         if let firstCompletionLatency = ledger.learn(value, at: node, instant: instant) {
@@ -48,6 +49,8 @@ extension Measurements {
     /// For speed, the ledger of an unobserved simulation counts the holders without naming them.
     /// The simulation must then pass `holdings`, its own table of which node holds which value.
     mutating func crash(_ nodes: NodeSet, at instant: Instant, _ holdings: Holdings? = nil) {
+        sampleMissingValues(before: instant)
+        recordInEpisode(.nodes(nodes, .killed), at: instant)
         crashCount += 1
         faults.record(.nodes(nodes, .killed), at: instant)
         disturbances.hasFaults = true
@@ -80,6 +83,7 @@ extension Measurements {
         // Without a `lateDeliveryLog`, lateness is unknown, so no value is timely.
         let hasNoLateNodes = lateDeliveryLog?.lateNodes(of: value).isEmpty ?? false
         let isTimely = hasNoLateNodes && !isByCrash
+        lateDeliveryLog?.forgetDueTimes(of: value)
 
         // The value leaves the buffer in any case, but its latencies count only if it is timely.
         let deliveryLatencies = timelyLatencyBuffer.take(value) ?? []

@@ -31,6 +31,9 @@ public struct Measurements: Sendable {
     var periods: PeriodLog
     /// The record of late deliveries; nil unless the run is watched, as on the dashboard.
     var lateDeliveryLog: LateDeliveryLog?
+    /// The missing values over the time of the latest fault episode; empty unless the run is
+    /// watched. It stands apart from that episode, because each delivery checks it.
+    var missingCurve = MissingCurve(from: .distantFuture)
     /// The latencies of the values that are still spreading. If a value completes without a late
     /// delivery, they join the periods' sample of fault-free latencies. Empty unless the run is
     /// watched.
@@ -93,6 +96,7 @@ public struct Measurements: Sendable {
             return
         }
 
+        sampleMissingValues(before: instant)
         disturbances.record(event, at: instant)
         passToFaultLog(event, at: instant)
         apply(event, at: instant)
@@ -113,6 +117,7 @@ public struct Measurements: Sendable {
             faults.record(event, at: instant)
         default:
             faults.record(event, at: instant)
+            recordInEpisode(event, at: instant)
         }
     }
 
@@ -140,22 +145,19 @@ public struct Measurements: Sendable {
             traffic.replyCount += 1
             checker.skipHistoryEvent()
         case .changed(let change):
+            // A new loss begins an episode, whose baseline is the period that the change ends.
+            if case .network(let network) = change { recordNetworkLoss(network.loss, at: instant) }
             periods.record(change, at: instant, totals: (ledger.valueCount, traffic, sendRate))
 
             // If the change has begun a new period, move up to its first value.
             firstPossiblyIncompleteInPeriod = max(
                 firstPossiblyIncompleteInPeriod, periods.firstValue)
-        case .cut(let links):
-            let spreadingValues = ledger.firstPossiblyIncomplete..<ledger.valueCount
-            periods.recordCut(
-                of: links, at: instant, valueCount: ledger.valueCount,
-                spreadingValues: spreadingValues)
         case .nodes(let nodes, .restarted):
             ledger.restart(nodes)
 
             // A restarted node holds nothing, so complete values become incomplete again.
             firstPossiblyIncompleteInPeriod = periods.firstValue
-        case .nodes, .believed, .impaired, .entered:
+        case .cut, .nodes, .believed, .impaired, .entered:
             break
         }
     }

@@ -2,11 +2,8 @@
 /// of the clients' load. A *delivery* is the arrival of a value at a node, and is *late* if a fault
 /// has held it up.
 ///
-/// A value counts in the period of its broadcast. After a network partition has begun, the value
-/// may count a second time in `latestPartition`, which has two periods of its own:
-///
-///                    partition begins                now
-///             ├─ baseline ──┼── since the partition ──▶
+/// A value counts in the period of its broadcast. After a fault has begun, the value may count a
+/// second time in `latestEpisode`, which has two periods of its own.
 extension PeriodLog {
     /// The latencies of the whole run's deliveries.
     var deliveryLatencies: LatencyHistogram {
@@ -19,25 +16,26 @@ extension PeriodLog {
     /// Records that `count` nodes got `value`.
     @inline(__always)
     mutating func recordDeliveries(_ count: Int, of value: ValueID, after latency: TimeSpan) {
-        updateOwnAndPartitionPeriods(of: value) { $0.recordDeliveries(count, after: latency) }
+        updateOwnAndEpisodePeriods(of: value) { $0.recordDeliveries(count, after: latency) }
     }
 
-    /// Records whether a delivery of `value` was late.
-    mutating func recordLateness(of value: ValueID, after latency: TimeSpan, isLate: Bool) {
-        updateOwnAndPartitionPeriods(of: value) {
-            $0.recordLateness(after: latency, isLate: isLate)
-        }
-        if isLate { updateLatestPartition { $0?.recordLateDelivery(of: value, after: latency) } }
+    mutating func recordTimelyDelivery(of value: ValueID, after latency: TimeSpan) {
+        updateOwnAndEpisodePeriods(of: value) { $0.recordTimelyDelivery(after: latency) }
     }
 
-    /// Applies `update` to the period of `value` in this log, and to its period in
-    /// `latestPartition`, if it has one there.
+    mutating func record(_ delivery: LateDeliveries.Delivery) {
+        updateOwnAndEpisodePeriods(of: delivery.value) { $0.recordLateDelivery() }
+        updateLatestEpisode { $0?.record(delivery) }
+    }
+
+    /// Applies `update` to the period of `value` in this log, and to its periods in
+    /// `latestEpisode`.
     @inline(__always)
-    private mutating func updateOwnAndPartitionPeriods(
+    private mutating func updateOwnAndEpisodePeriods(
         of value: ValueID, _ update: (inout RunPeriod) -> Void
     ) {
         updatePeriod(of: value, update)
-        updateLatestPartition { $0?.updatePeriod(of: value, update) }
+        updateLatestEpisode { $0?.updatePeriods(of: value, update) }
     }
 
     /// Records that a value has reached every live node at `instant`.
@@ -60,19 +58,15 @@ extension PeriodLog {
             $0.record(completion, stableLatency: stableLatency, timelyLatencies: unmixedSample)
         }
 
-        let isTimely = timelyLatencies != nil
-        updateLatestPartition { partition in
-            partition?.updatePeriod(of: completion.value) { period in
+        updateLatestEpisode { episode in
+            episode?.updatePeriods(of: completion.value) { period in
                 // The baseline has ended, and takes the same sample as above. The period since the
-                // partition runs on through changes of settings, so it takes a mixed sample too.
+                // fault runs on through changes of settings, so it takes a mixed sample too.
                 let isBaseline = period.hasEnded
                 let sample = isBaseline ? unmixedSample : timelyLatencies
                 period.record(completion, stableLatency: stableLatency, timelyLatencies: sample)
             }
-            if !isTimely {
-                partition?.addToCostIfSpreadingAtCut(completion, stableLatency: stableLatency)
-            }
-            partition?.recordProgressSinceHealing(completion, at: instant)
+            episode?.recordProgressSinceEnd(completion, at: instant)
         }
     }
 }

@@ -10,8 +10,8 @@
 /// A value counts in the period of its broadcast, so that a slow value is not blamed on the next
 /// settings. An ended period therefore still gains latencies and messages.
 ///
-/// A network partition begins no period in this sequence. Instead, `latestPartition` counts the
-/// values a second time: those since the partition, and those before it under the same settings.
+/// A fault begins no period in this sequence. Instead, `latestEpisode` counts the values a second
+/// time: those since the fault, and those before it under the same settings.
 ///
 /// This file begins and ends the periods. Extensions assign latencies and messages to them.
 struct PeriodLog: Sendable {
@@ -34,15 +34,15 @@ struct PeriodLog: Sendable {
     /// The ended periods, oldest first.
     private(set) var ended: [EndedPeriod] = []
     private(set) var current: RunPeriod
-    /// The record of the latest partition; nil if there was none, or without `keepsDetail`.
-    @Indirect private(set) var latestPartition: PartitionRecovery?
+    /// The latest faults; nil if there were none, or without `keepsDetail`.
+    @Indirect private(set) var latestEpisode: FaultEpisode?
 
     /// The number of the first value under the present settings: 40 in the diagram, because the new
     /// rate changes only the load.
     private(set) var firstValueOfSettings = 0
 
-    /// True if partitions are recorded, and if the periods get exact histograms of latencies.
-    private let keepsDetail: Bool
+    /// True if faults are recorded, and if the periods get exact histograms of latencies.
+    let keepsDetail: Bool
     /// The traffic of all ended periods together.
     private(set) var endedTraffic = TrafficCounts()
 
@@ -96,26 +96,16 @@ struct PeriodLog: Sendable {
         // The change takes effect whether or not it has begun a period.
         change.apply(to: &current.scenario)
 
-        // The record of a partition runs on through changes, so it needs the new scenario too.
+        // An episode of faults runs on through changes, so it needs the new scenario too.
         let scenario = current.scenario
-        latestPartition?.recordSettings(scenario)
+        latestEpisode?.recordSettings(scenario)
     }
 
-    /// Records that exactly `links` are blocked now, which may begin or end a partition. The run
-    /// has `valueCount` values, of which `spreadingValues` may not have reached every live node.
-    mutating func recordCut(
-        of links: BlockedLinks, at instant: Instant, valueCount: Int, spreadingValues: Range<Int>
-    ) {
-        guard keepsDetail else { return }
-        let wasPartitioned = latestPartition?.isStillPartitioned ?? false
-        let isPartitioned = !links.isEmpty
-        if wasPartitioned && !isPartitioned {
-            latestPartition?.heal(valueCount: valueCount)
-        } else if !wasPartitioned && isPartitioned {
-            let periodOfPresentSettings = joinedPeriod(at: ended.count)
-            latestPartition = PartitionRecovery(
-                dividing: periodOfPresentSettings, at: instant, spreadingValues: spreadingValues)
-        }
+    /// Begins an episode of faults, to which the values from `firstValue` on belong.
+    mutating func beginEpisode(at instant: Instant, firstValue: Int) {
+        let periodOfPresentSettings = joinedPeriod(at: ended.count)
+        latestEpisode = FaultEpisode(
+            dividing: periodOfPresentSettings, at: instant, firstValue: firstValue)
     }
 
     // MARK: Updating in place
@@ -130,10 +120,10 @@ struct PeriodLog: Sendable {
         }
     }
 
-    /// Changes `latestPartition` in place, which is faster than going through its property wrapper.
+    /// Changes `latestEpisode` in place, which is faster than going through its property wrapper.
     @inline(__always)
-    mutating func updateLatestPartition(_ update: (inout PartitionRecovery?) -> Void) {
-        if keepsDetail { _latestPartition.update(update) }
+    mutating func updateLatestEpisode(_ update: (inout FaultEpisode?) -> Void) {
+        if keepsDetail { _latestEpisode.update(update) }
     }
 
     /// Applies `count` to the traffic of the ended period at `index`, and to `endedTraffic`.

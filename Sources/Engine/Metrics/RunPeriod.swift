@@ -104,14 +104,13 @@ package struct RunPeriod: Hashable, Sendable {
         deliveries.record(latency, count: count)
     }
 
-    /// Counts a delivery in `lateDeliveryCount` or in `timely`. Also call `recordDeliveries`.
-    mutating func recordLateness(after latency: TimeSpan, isLate: Bool) {
-        if isLate {
-            lateDeliveryCount += 1
-        } else {
-            _timely.update { $0.deliveries.record(latency, count: 1) }
-        }
+    // The next two methods say of which kind a delivery is. Also call `recordDeliveries`.
+
+    mutating func recordTimelyDelivery(after latency: TimeSpan) {
+        _timely.update { $0.deliveries.record(latency, count: 1) }
     }
+
+    mutating func recordLateDelivery() { lateDeliveryCount += 1 }
 
     /// Records a complete value. `timelyLatencies` are the latencies of its deliveries if the value
     /// is to count as undisturbed, and otherwise nil.

@@ -38,6 +38,7 @@ extension SimulatedCluster: WatchedCluster {
         snapshot.endsEarly = scriptResult.endsEarly
         snapshot.faults = simulation.activeFaults.map(\.fault)
         snapshot.isHealable = simulation.activeFaults.contains(where: \.isManuallyHealable)
+        snapshot.hasFaultByCommand = simulation.activeFaults.contains { $0.cause == .command }
 
         let sendsBatches = current.broadcastProtocol.batching != .eager
         if sendsBatches, nodes.all.count <= Self.maxNodesWithQueuedValueCounts {

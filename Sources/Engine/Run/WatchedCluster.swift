@@ -60,9 +60,11 @@ extension ClusterSnapshot {
             figures: cluster.statistics(states),
             nodeStates: nodeStates)
 
-        // This stores the states, and marks the nodes that lack an overdue value.
-        setValueStates(states)
         disturbances = cluster.measurements.disturbances
+        let log = disturbances.hasFaults ? cluster.measurements.lateDeliveryLog : nil
+        setValueStates(states) { [now] value in
+            log?.missingNodes(of: ledger.spread(of: value), at: now) ?? NodeSet()
+        }
 
         // The topology names the nodes, and a latency map may divide them into groups.
         names = scenario.overlay.nodeNames

@@ -80,10 +80,11 @@ extension WatchedRun {
     /// The faults of the run so far.
     package var faultLog: FaultLog { cluster.measurements.faults }
 
-    /// The course of the recovery from a partition; nil if no link was ever cut.
-    package var partitionRecovery: PartitionRecovery? {
-        cluster.measurements.periods.latestPartition
-    }
+    /// The latest faults, and what they have cost; nil if there were none.
+    package var latestEpisode: FaultEpisode? { cluster.measurements.periods.latestEpisode }
+
+    /// The missing values over the time of the `latestEpisode`.
+    package var missingCurve: MissingCurve { cluster.measurements.missingCurve(before: now) }
 
     /// Returns the present or the latest busy period of a node's *uplink*, the queue in which its
     /// messages wait for a bandwidth limit.

@@ -27,18 +27,19 @@ extension WatchedRun {
         let valuesSinceChange = cluster.measurements.periods.firstValueOfSettings..<Int.max
         let candidates = period.values.clamped(to: valuesSinceChange)
         let timelyLatencyBuffer = cluster.measurements.timelyLatencyBuffer
+        let liveCount = snapshot.nodeStates.count { $0 != .down }
 
-        for value in incompleteValues(among: candidates, in: snapshot) {
-            // Skip the value if a fault delays one of its outstanding deliveries.
-            guard value.delayedNodes.isEmpty else { continue }
+        for entry in snapshot.valueStates.incomplete where candidates.contains(entry.value.index) {
             // The buffer has the latencies of its past deliveries only if all of them were timely.
-            guard let latencies = timelyLatencyBuffer[value.entry.value] else { continue }
+            guard let latencies = timelyLatencyBuffer[entry.value] else { continue }
+            if !entry.missingNodes.isEmpty, cluster.measurements.hasMetFault(entry.value) {
+                continue
+            }
 
             undisturbed.count += 1
             for latency in latencies { undisturbed.deliveries.record(latency, count: 1) }
             undisturbed.backlog.add(
-                lackingCount: value.lackingCount, delayedCount: 0, detourCount: 0,
-                hasStopped: value.hasStopped)
+                entry, liveCount: liveCount, isRunOver: snapshot.phase == .finished)
         }
         return undisturbed
     }

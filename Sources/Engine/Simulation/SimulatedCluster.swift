@@ -38,6 +38,7 @@ struct SimulatedCluster: Sendable {
     mutating func recordLateDeliveries() {
         let nodeCount = simulation.initialScenario.nodeCount
         simulation.measurements.lateDeliveryLog = LateDeliveryLog(nodeCount: nodeCount)
+        if simulation.initialScenario.network.loss > 0 { simulation.updateRoutes(of: nodes) }
 
         // Each value needs a buffer for the latencies of its timely (not late) deliveries. Future
         // values get theirs as they begin. This loop covers a value that `init` has broadcast.

@@ -183,7 +183,7 @@ struct Simulation: Sendable {
         faultRandom = RandomStream(seed: scenario.seed, purpose: .faults)
         nemesisTimelines = NemesisTimeline.timelines(of: scenario.nemesis)
 
-        measurements.periods.begin(scenario)
+        measurements.begin(scenario)
         watchLog.scenario = scenario
         // If a protocol file never reads its neighbours, the topology does not show where its
         // messages go. Record the links that it uses, so that the dashboard can draw those.

@@ -115,11 +115,3 @@ extension LinkGroup {
         return isMutual ? "between \(sources) and \(farEnd)" : "from \(sources) to \(farEnd)"
     }
 }
-
-extension Double {
-    /// The fraction as a percentage, without trailing zeros: `30 %`, `0.1 %`.
-    fileprivate var percentage: String {
-        let percentWithSixDecimals = (self * 1e8).rounded() / 1e6
-        return "\(percentWithSixDecimals.compactText) %"
-    }
-}

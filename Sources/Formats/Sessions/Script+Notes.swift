@@ -19,9 +19,9 @@ extension Script {
     func notes(in scenario: Scenario) -> [String] {
         let isolationNote = timedFixedCommands.map(\.command).isolationNote(in: scenario)
         let editNote = randomTopologyNote(in: scenario)
-        let idleEndNote = wrongVerbNote(in: scenario) ?? idleHealNote(in: scenario)
+        let endNote = idleEndNote(in: scenario)
         let idleClientsNote = scenario.idleClientsNote(on: timedFixedCommands)
-        return [isolationNote, editNote, idleEndNote, idleClientsNote].compactMap(\.self)
+        return [isolationNote, editNote, endNote, idleClientsNote].compactMap(\.self)
     }
 
     /// The commands that are the same in every run.
@@ -47,66 +47,36 @@ extension Script {
         return nil
     }
 
-    /// Returns a note on the first `heal`, `restart` or `resume` that follows only faults of other
-    /// kinds; nil if there is none. For `kill n3@1s resume n3@2s`, the note is:
+    /// Returns a note on the first `heal`, `restart` or `resume` that ends nothing; nil if there is
+    /// none. For `kill n3@1s resume n3@2s`, the note is:
     ///
     ///     'resume' at 2s ends nothing: after a kill, use 'restart'
-    ///
-    /// Scheduled or random faults rule the note out, since the command may be meant for them.
-    private func wrongVerbNote(in scenario: Scenario) -> String? {
-        guard !scenario.hasFaults else { return nil }
+    private func idleEndNote(in scenario: Scenario) -> String? {
+        var openFaults: [Fault] = []
+        // A command may be meant for a scheduled or random fault, unless it names links.
+        var hasOtherFaults = scenario.hasFaults
 
-        // The verbs that would end the faults so far: `restart` for a kill, `resume` for a pause,
-        // and `heal` for a fault of links.
-        var fittingVerbs: [FaultEnd] = []
         for step in steps {
+            // One `restart` may stand for a command to each node, so a step is judged as a whole.
+            let before = openFaults
             for command in step.command.resolved(in: scenario) {
-                // This command configures the nemesis, the source of random faults. Any later
-                // command may be meant for those faults, so there is no note.
-                if case .change(.nemesis) = command { return nil }
-
-                if let fault = command.startedFault {
-                    fittingVerbs.append(FaultEnd(of: fault).withoutTarget)
-                }
+                if case .change(.nemesis) = command { hasOtherFaults = true }
+                openFaults = command.applied(to: openFaults, nodeCount: scenario.nodeCount)
 
                 guard let verb = command.endingVerb else { continue }
-                if let latest = fittingVerbs.last, !fittingVerbs.contains(verb) {
-                    // `faultVerbs` names the faults that `latest` ends: "kill" for `restart`.
+                if !hasOtherFaults, let latest = before.last, !before.contains(where: verb.undoes) {
+                    let fitting = FaultEnd(of: latest).withoutTarget
                     return "'\(verb)' at \(step.instant.secondsText)s ends nothing: after a "
-                        + "\(latest.faultVerbs), use '\(latest)'"
+                        + "\(fitting.faultVerbs), use '\(fitting)'"
                 }
-            }
-        }
-        return nil
-    }
 
-    /// Returns a note on the first `heal LINKS` that ends nothing; nil if there is none.
-    ///
-    /// Such a command ends only the faults that commands have begun on exactly its links. For
-    /// example, `heal n1|n2@2s` ends nothing after `cut n1|*@1s`.
-    private func idleHealNote(in scenario: Scenario) -> String? {
-        // The faults of links that have begun and not ended.
-        var openFaults: [Fault] = []
-        for step in steps {
-            for command in step.command.resolved(in: scenario) {
-                switch command {
-                case .strike(let fault) where fault.isOfLinks:
-                    openFaults.append(fault)
-                case .partition(let kind):
-                    // In the simulator, a new partition replaces the earlier cuts and partitions.
-                    openFaults.removeAll(where: \.isCut)
-                    openFaults.append(.partition(kind))
-                case .heal:
-                    openFaults = []
-                case .healLinks(let links):
-                    let heal = FaultEnd.heal(links)
-                    guard openFaults.contains(where: heal.undoes) else {
-                        return Self.note(
-                            on: heal, at: step.instant, among: openFaults, in: scenario)
-                    }
-                    openFaults.removeAll(where: heal.undoes)
-                default:
-                    break
+                // `heal LINKS` ends only the faults that commands have begun on exactly its links.
+                if case .healLinks(let links) = command,
+                    !before.contains(where: FaultEnd.heal(links).undoes)
+                {
+                    let faultsOfLinks = before.filter(\.isOfLinks)
+                    return Self.note(
+                        on: .heal(links), at: step.instant, among: faultsOfLinks, in: scenario)
                 }
             }
         }
@@ -130,12 +100,32 @@ extension Script {
 }
 
 extension LiveCommand {
-    /// The fault that the command begins; nil if it begins none.
-    fileprivate var startedFault: Fault? {
+    /// Returns the faults that are open after this command, given those before it. A kill or a
+    /// pause of random nodes stays open, because it is not known which nodes it has struck.
+    fileprivate func applied(to faults: [Fault], nodeCount: Int) -> [Fault] {
+        func remaining(_ group: NodeGroup, without node: NodeID) -> NodeTarget? {
+            var nodes = group.nodes(nodeCount: nodeCount)
+            nodes.remove(node)
+            return nodes.isEmpty ? nil : .nodes(.nodes(nodes))
+        }
+
         switch self {
-        case .strike(let fault): fault
-        case .partition(let kind): .partition(kind)
-        default: nil
+        case .strike(let fault): return faults + [fault]
+        // In the simulator, a new partition replaces the earlier cuts and partitions.
+        case .partition(let kind): return faults.filter { !$0.isCut } + [.partition(kind)]
+        case .heal: return faults.filter { !$0.isOfLinks }
+        case .healLinks(let links): return faults.filter { !FaultEnd.heal(links).undoes($0) }
+        case .restart(let node):
+            return faults.compactMap { fault in
+                guard case .kill(.nodes(let group)) = fault else { return fault }
+                return remaining(group, without: node).map(Fault.kill)
+            }
+        case .resume(let node):
+            return faults.compactMap { fault in
+                guard case .pause(.nodes(let group)) = fault else { return fault }
+                return remaining(group, without: node).map(Fault.pause)
+            }
+        case .broadcast, .change, .message: return faults
         }
     }
 

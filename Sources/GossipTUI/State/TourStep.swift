@@ -80,8 +80,8 @@ enum TourStep: CaseIterable, Hashable {
 
         // The screen shows the effect of the user's latest change in a comparison.
         let change = run.cluster.comparison?.change
-        let comparesCut = change?.isCutOrHealing ?? false
-        let comparesHealedCut = change?.healing != nil
+        let comparesCut = change?.faults?.isByLinkCommand ?? false
+        let comparesHealedCut = change?.healingOfCut != nil
 
         return allCases.filter { step in
             switch step {

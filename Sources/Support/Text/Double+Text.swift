@@ -87,6 +87,12 @@ extension Double {
     /// The number as a percentage with two decimals: `82.60 %` for 0.826.
     package var percentText: String { "\((self * 100).fixed(2)) %" }
 
+    /// The fraction as a percentage, without trailing zeros: `30 %`, `0.1 %`.
+    package var percentage: String {
+        let percentWithSixDecimals = (self * 1e8).rounded() / 1e6
+        return "\(percentWithSixDecimals.compactText) %"
+    }
+
     /// The number without a fraction if it is whole: `100`, `2.5`.
     package var compactText: String { Int(exactly: self).map { "\($0)" } ?? "\(self)" }
 

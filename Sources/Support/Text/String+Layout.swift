@@ -49,6 +49,9 @@ extension String {
         return String(mayCutWord ? fitting : beforeWord)
     }
 
+    /// The text as the start of a sentence.
+    package var withCapitalInitial: String { prefix(1).uppercased() + dropFirst() }
+
     /// The text without spaces at its end.
     package var trimmingTrailingBlanks: String {
         guard let lastNonblank = lastIndex(where: { $0 != " " }) else { return "" }

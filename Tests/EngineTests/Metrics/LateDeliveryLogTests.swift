@@ -41,7 +41,7 @@ struct LateDeliveryLogTests {
 
     private var late: NodeSet? { run.arrivals(of: ValueID(0))?.lateNodes }
 
-    private var backlog: Backlog { run.backlog(of: 0..<1, in: run.snapshot(newest: 1)) }
+    private var backlog: Backlog { run.snapshot(newest: 1).backlog(of: 0..<1) }
 
     @Test mutating func `Without a fault, the slowest delivery is not late`() {
         run = Self.start(.line)
@@ -53,15 +53,18 @@ struct LateDeliveryLogTests {
                 ), 0
             ))
         play((broadcast, 10))
-        #expect(backlog.pending.deliveryCount == 8 && backlog.blocked.deliveryCount == 0)
+        #expect(backlog.underWay.deliveryCount == 8 && backlog.missing.deliveryCount == 0)
         run.run(until: run.now + .seconds(60))
         #expect(late == NodeSet() && run.currentPeriod.timely.deliveries.count == 8)
     }
 
-    @Test mutating func `The nodes that need a detour are late, but never blocked`() {
+    @Test mutating func `Nodes behind a detour miss a value from their due times on, and are late`()
+    {
         play((.strike(.cut(Self.links([0], [1]))), 0), (broadcast, 10))
-        #expect(backlog.pending.deliveryCount == 8 && backlog.detourCount == 4)
-        #expect(backlog.blocked.deliveryCount == 0)
+        #expect(backlog.underWay.deliveryCount == 8 && !backlog.hasMissing)
+        // Only n1 would have had the value by now.
+        run.run(until: run.now + .milliseconds(190))
+        #expect(backlog.missing.deliveryCount == 1)
         run.run(until: run.now + .seconds(1))
         #expect(late == Self.nodes(1...4) && run.currentPeriod.lateDeliveryCount == 4)
         #expect(run.currentPeriod.timely.deliveries.maximum == .milliseconds(400))
@@ -76,9 +79,9 @@ struct LateDeliveryLogTests {
     @Test mutating func `A cut that heals before the value gets there delays nothing`() {
         run = Self.start(.line)
         play((.strike(.cut(Self.links(0...4, 5...8))), 0), (broadcast, 250))
-        #expect(backlog.blocked.deliveryCount == 4)
+        #expect(backlog.missing.deliveryCount == 4)
         play((.heal, 0))
-        #expect(backlog.blocked.deliveryCount == 0)
+        #expect(backlog.missing.deliveryCount == 0)
         run.run(until: run.now + .seconds(1))
         #expect(late == NodeSet() && run.currentPeriod.timely.deliveries.count == 8)
     }
@@ -94,7 +97,7 @@ struct LateDeliveryLogTests {
     @Test mutating func `What waits at a cut is late after the repair`() {
         run = Self.start(.line, repairs: true)
         play((.strike(.cut(Self.links(0...4, 5...8))), 0), (broadcast, 1_000), (.heal, 0))
-        #expect(backlog.blocked.deliveryCount == 4 && backlog.spreadingValueCount == 0)
+        #expect(backlog.missing.deliveryCount == 4 && backlog.spreadingValueCount == 0)
         run.run(until: run.now + .seconds(10))
         #expect(late == Self.nodes(5...8))
     }
@@ -102,7 +105,7 @@ struct LateDeliveryLogTests {
     @Test mutating func `Without a repair, it is missing`() {
         run = Self.start(.line)
         play((.strike(.cut(Self.links(0...4, 5...8))), 0), (broadcast, 1_000))
-        #expect(backlog.missing.deliveryCount == 4 && backlog.blocked.deliveryCount == 0)
+        #expect(backlog.missing.deliveryCount == 4 && backlog.hasStoppedValue)
     }
 
     @Test mutating func `A paused node is late, with the nodes behind it`() {
@@ -122,7 +125,7 @@ struct LateDeliveryLogTests {
         run = Self.start(.line, repairs: true)
         let kill = LiveCommand.strike(.kill(.nodes(.nodes(Self.nodes([3])))))
         play((broadcast, 1_000), (kill, 100), (.restart(NodeID(3)), 0))
-        #expect(backlog.blocked.deliveryCount == 1)
+        #expect(backlog.missing.deliveryCount == 1)
         run.run(until: run.now + .seconds(20))
         #expect(late == Self.nodes([3]) && run.currentPeriod.timely.deliveries.count == 8)
     }

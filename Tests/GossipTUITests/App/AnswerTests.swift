@@ -88,6 +88,7 @@ struct AnswerTests {
     @Test(.needsOptimizedEngine)
     func `The line under the large figure names gossip if the hops do not explain it`() throws {
         var player = try player(after: ["gossip-mode push", "kill n1", "kill n5"])
+        player.press(.escape)
         var gossipCount = 0
         for _ in 0..<60 {
             player.play(for: 500)
@@ -96,6 +97,11 @@ struct AnswerTests {
             }
 
             let text = try player.text(of: .statistics)
+            guard player.state.run.cluster.snapshot.missingValues.isEmpty else {
+                #expect(text.contains("missing values") && !text.contains(" ms"), "\(text)")
+                continue
+            }
+
             let isExplained =
                 try abs(#require(path.duration).inMilliseconds - 100 * Double(path.lastHopCount))
                 < 10
@@ -105,22 +111,22 @@ struct AnswerTests {
         #expect(gossipCount > 0)
     }
 
-    @Test func `What a cut blocks is counted once`() throws {
+    @Test func `What a cut keeps from nodes is counted once`() throws {
         let text = try player(after: ["p", "t"]).text(of: .latency)
-        #expect(text.matches(of: /blocked/).count == 1, "\(text)")
+        #expect(text.matches(of: /missing/).count == 1, "\(text)")
     }
 
     @Test func `A cut is blamed for the deliveries of an earlier value`() throws {
         let options = "--rate 0 --gossip-mode push"
         let start = "broadcast n0@1.3 partition n20-n24@1.5"
         let cut = try Player(options: options, doing: "\(start) end@2.9")
-        #expect(try cut.histogramHeadings()[1] == "since the cut 5 blocked")
+        #expect(try cut.histogramHeadings()[1] == "since the cut 5 deliveries missing")
 
         let healed = try Player(options: options, doing: "\(start) heal@3 end@9")
         let path = try #require(healed.clusters.first.arrivals(of: ValueID(1)))
         let time = try Int(#require(path.duration).inMilliseconds.rounded())
         #expect(time > 1_700)
-        #expect(try healed.histogramHeadings()[1] == "since the cut max \(time) ms, 5 late")
+        #expect(try healed.histogramHeadings()[1] == "since cut max \(time) ms, 5 deliveries late")
         #expect(try healed.text(of: .changeSummary).contains("since cut \(time.grouped) ms"))
     }
 }

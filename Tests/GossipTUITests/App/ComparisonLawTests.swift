@@ -73,7 +73,7 @@ private struct ScreenReading {
         guard ScreenLayout(player.state).isVisible(.changeSummary) else { return nil }
         let lines = try player.lines(of: .changeSummary).map { $0.replacing(",", with: "") }
         title = lines[0]
-        guard !title.contains(/partitioned|healed|agreed/) else { return nil }
+        guard player.comparison?.change.faults == nil else { return nil }
 
         isAboutLatency = lines[1].contains(/^(max )?time/)
         replay = ReplayedRun(player.clusters.first.session)

@@ -53,7 +53,7 @@ struct ComparisonSourceTests {
             options: "--rate 0 --node-count 2 --topology line --gossip-mode push "
                 + "--gossip-interval 300s --gossip-clock synchronous",
             doing: "unlink n0 n1@1 broadcast n0@1 end@200")
-        #expect(player.comparison?.measuredSides?.changed.backlog.blocked.deliveryCount == 1)
+        #expect(player.comparison?.measuredSides?.changed.backlog.missing.deliveryCount == 1)
 
         player.play(for: 101_000)
         #expect(player.state.run.cluster.snapshot.valueStates.incomplete.isEmpty)

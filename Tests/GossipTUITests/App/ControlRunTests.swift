@@ -29,7 +29,7 @@ struct ControlRunTests {
         var player = try player()
         player.press("t")
         #expect(try player.text(of: .changeSummary).hasPrefix("heap against grid"))
-        #expect(try player.text(of: .changeSummary).contains("grid 800 ms heap pending"))
+        #expect(try player.text(of: .changeSummary).contains("grid 800 ms heap under way"))
 
         player.play(for: 550)
         #expect(try player.text(of: .changeSummary).contains("from n0 grid 800 ms heap 400 ms"))
@@ -139,7 +139,7 @@ struct ControlRunTests {
 
         player.type("loss 5%")
         let headings = try player.histogramHeadings()
-        #expect(headings[0].contains("with no loss") && headings[1].hasPrefix("5 % loss"))
+        #expect(headings[0].hasPrefix("before the loss") && headings[1].hasPrefix("since the loss"))
     }
 
     @Test func `A topology that misses nodes does not win by that`() throws {

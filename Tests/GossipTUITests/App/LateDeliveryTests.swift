@@ -25,11 +25,11 @@ struct LateDeliveryTests {
         player.play(for: 650)
         player.press("p")
         player.play(for: 600)
-        #expect(try player.histogramHeadings()[1].hasSuffix(" 10 blocked"))
+        #expect(try player.histogramHeadings()[1].hasSuffix(" missing at 10 nodes"))
 
         player.press("p")
         for _ in 0..<100 where player.value?.holderCount != 25 { player.play(for: 50) }
-        #expect(try player.histogramHeadings()[1].contains(" 10 late"))
+        #expect(try player.histogramHeadings()[1].contains(" 10 nodes late"))
         #expect(player.state.run.cluster.details.shownValueArrivals?.lateNodes.count == 10)
     }
 
@@ -41,7 +41,7 @@ struct LateDeliveryTests {
         player.play(for: 400)
         let headings = try player.histogramHeadings()
         #expect(headings[0] == "same values without batches max 500 ms")
-        #expect(headings[1].hasSuffix("pending") && !headings[1].contains("max"))
+        #expect(headings[1].hasSuffix("under way") && !headings[1].contains("max"))
     }
 
     @Test(.needsOptimizedEngine)
@@ -52,10 +52,11 @@ struct LateDeliveryTests {
     }
 
     @Test(.needsOptimizedEngine)
-    func `No bar exceeds every maximum`() throws {
+    func `The slowest value since a cut is the maximum of its histogram`() throws {
         let player = try Player(
             options: "--preset low-latency", doing: "cut n0-n12|n13-n24@2 heal@4.1 end@8.2")
-        #expect(try player.text(of: .changeSummary).contains("since cut 4,937 ms"))
+        let slowest = player.comparison?.change.faults?.episode.periods.changed.propagation.maximum
+        #expect(slowest?.wholeMilliseconds == "4,937")
         #expect(try player.histogramHeadings()[1].contains("max 4937"))
     }
 
@@ -74,7 +75,7 @@ struct LateDeliveryTests {
             options: "--topology line --rate 0",
             doing: "origin=n0 pause n1@0.01 resume n1@1 end@1.35")
         let text = try player.text(of: .latency)
-        #expect(text.hasSuffix(" 20 deliveries overdue"))
+        #expect(text.contains("8 deliveries missing, 4 late") && !text.contains("max"))
     }
 
     @Test func `A value from another topology says so`() {
@@ -152,7 +153,7 @@ struct LateDeliveryTests {
     @Test func `The first value has no maximum while it spreads`() throws {
         var player = Player(Scenario.interactiveDefault.withoutAntiEntropy)
         player.play(for: 250)
-        #expect(try player.text(of: .latency).hasSuffix("19 deliveries pending"))
+        #expect(try player.text(of: .latency).hasSuffix("19 deliveries under way"))
         player.play(for: 600)
         #expect(try player.text(of: .latency).hasSuffix("max 800 ms"))
     }

@@ -39,7 +39,7 @@ struct LatestChangeTests {
         player.press("p")
         #expect(try #require(player.value).holderCount < 25)
         player.play(to: player.now + .seconds(6))
-        try Self.expect("ms later", "got across by gossip", on: player)
+        try Self.expect("partition healed after 1.4 s", "late at", "across", on: player)
         player.press("i")
         try Self.expect("fewer messages, but slower", "per value", "50 ms", on: player)
         let framesUnderLoad = ScreenLayout(player.state).slots.map(\.frame)
@@ -72,7 +72,8 @@ struct LatestChangeTests {
             player.press("p")
             player.play(to: player.now + .seconds(2))
         }
-        try Self.expect("lost at a cut", "never", ":gossip-mode push", on: player)
+        try Self.expect(
+            "missing at 10 nodes", "Nothing repairs that", "never", ":gossip-mode push", on: player)
     }
 
     @Test(.needsOptimizedEngine, arguments: ["t", "p", "i"] as [Key])

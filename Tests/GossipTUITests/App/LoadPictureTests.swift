@@ -302,8 +302,14 @@ struct LoadPictureTests {
         // A low pane has no legend.
         if raster.hasLegend, !player.state.run.cluster.snapshot.valueStates.incomplete.isEmpty {
             let name = try #require(
-                raster.text.firstMatch(of: /n(\d+)[ is:]+(\d+) [a-z ]*behind/), note)
+                raster.text.firstMatch(of: /n(\d+) (?:is missing|is|lacks|misses) (\d+) value/),
+                note)
             let node = try #require(Int(name.1))
+            let missing = player.state.run.cluster.snapshot.missingCountsByNode
+            if let most = missing.max(), most > 0 {
+                return #expect(missing[node] == most && Int(name.2) == most, note)
+            }
+
             let spreads = run.spreads(of: 0..<10_000)
             let counts = states.indices.map { index in
                 states[index] == .down ? .max : spreads.count { $0.holders.contains(NodeID(index)) }

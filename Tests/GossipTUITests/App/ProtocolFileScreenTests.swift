@@ -73,7 +73,7 @@ import Testing
         let line = "cut n0-n9|n10-n24@1 broadcast n0@1 heal@2 end@8"
         try open(Self.leader, options: "--rate 0", doing: line) { player in
             let headings = try player.histogramHeadings()
-            #expect(headings[1].hasSuffix(" 15 unfinished"))
+            #expect(headings[1].hasSuffix(" missing at 15 nodes"))
         }
     }
 
@@ -142,14 +142,14 @@ import Testing
         player.play(for: 500)
         player.press("p")
         player.play(for: 900)
-        #expect(try player.histogramHeadings()[1].hasSuffix(" 6 blocked"))
+        #expect(try player.histogramHeadings()[1].hasSuffix(" missing at 6 nodes"))
     }
 
     @Test func `Behind a cut through a tree, all nodes wait`() throws {
         let player = try Player(
             options: "--protocol tree.py --rate 0",
             doing: "cut n0-n9|n10-n24@1 broadcast n17@1 end@1.5")
-        #expect(try player.histogramHeadings()[1].hasSuffix(" 24 blocked"))
+        #expect(try player.histogramHeadings()[1].hasSuffix(" missing at 24 nodes"))
         #expect(!render(player.state).text.contains("can get"))
     }
 

@@ -123,13 +123,13 @@ private struct LatenessAudit {
         if comparison.controlRunResult?.hasOmittedValues == true { cases.insert(.lateValueOmitted) }
         let headings = try player.histogramHeadings()
         for (index, side) in sides.both.enumerated()
-        where index == 1 || comparison.change.isCutOrHealing {
+        where index == 1 || comparison.change.faults != nil {
             var values = side.period.values.clamped(
                 to: 0..<player.state.run.cluster.snapshot.valueCount)
             if comparison.controlRunResult != nil { values = values.prefix(side.valueCount) }
 
             // A cut also answers for the earlier values that were still spreading.
-            let isSinceCut = comparison.change.isCutOrHealing && index == 1
+            let isSinceCut = comparison.change.faults != nil && index == 1
             let caught = paths.filter {
                 isSinceCut && $0.value.index < side.period.values.lowerBound
             }
@@ -165,7 +165,8 @@ private struct LatenessAudit {
             cases.insert(.noFault)
         }
 
-        for cut in met where cut.period.start <= path.acceptedAt {
+        for cut in met where cut.period.start <= path.acceptedAt && path.acceptedAt < cut.period.end
+        {
             let before = path.arrivals.filter { $0.at < cut.period.end }
             let hasStalled = before.allSatisfy { $0.at + .milliseconds(700) < cut.period.end }
             guard hasStalled else { continue }
@@ -207,18 +208,14 @@ private struct LatenessAudit {
         _ side: ComparedValues, _ note: Comment
     ) -> Double? {
         let paths = values.own
-        func count(_ words: String) -> Int {
-            heading.matches(of: /(\d+) ([a-z]+(?: up)?)/)
-                .filter { words.split(separator: "|").contains($0.2) }
-                .reduce(0) { $0 + (Int($1.1) ?? 0) }
-        }
+        let counts = HeadingCounts(heading)
         let lateCount = (paths + values.caught).reduce(0) { $0 + $1.lateNodes.count }
         let absentCount = paths.reduce(0) { $0 + 25 - $1.arrivals.count }
         let maximum = heading.firstMatch(of: /max (\d+)/).flatMap { Double($0.1) }
-        if maximum == nil, count("pending|unfinished") > 0 { cases.insert(.unfinishedPeriod) }
+        if maximum == nil, heading.contains("under way") { cases.insert(.unfinishedPeriod) }
 
         guard side.selection == .all else {
-            #expect(count("late|blocked|overdue|held up") == 0, note)
+            #expect(counts.late == 0, note)
             guard let maximum else { return nil }
             if lateCount > 0 { cases.insert(.lateValueOmitted) }
 
@@ -232,26 +229,21 @@ private struct LatenessAudit {
             return absentCount + lateCount > 0 ? nil : maximum
         }
 
-        // Of a caught value, only the nodes that the cut affects are counted.
-        let least = lateCount + absentCount - side.backlog.pending.deliveryCount
-        let most = values.caught.reduce(least) { $0 + 25 - $1.arrivals.count }
-        let heldUpCount = side.lateBlockedOrMissingCount(.delivery)
-        #expect((least...most).contains(heldUpCount), note)
-        #expect(count("late") == lateCount || count("held up") > 0, note)
-        if heldUpCount > 0 {
-            #expect(count("late|blocked|overdue|unfinished|missing|held up") == heldUpCount, note)
-        }
-        if count("blocked|missing") > 0 { cases.insert(.blocked) }
+        let absentInAll = values.caught.reduce(absentCount) { $0 + 25 - $1.arrivals.count }
+        let heldUpCount = side.lateOrMissingCount(.delivery)
+        #expect(heldUpCount == lateCount + absentInAll - side.backlog.underWay.deliveryCount, note)
+        #expect(counts.late == lateCount && counts.late + counts.missing == heldUpCount, note)
+        if counts.missing > 0 { cases.insert(.blocked) }
 
         guard let maximum else { return nil }
         let caughtLatencies = values.caught.flatMap { path in
-            path.arrivals.filter { path.lateNodes.contains($0.node) }
+            path.arrivals.filter { $0.at > side.period.start }
                 .map { ($0.at - path.acceptedAt).inMilliseconds }
         }
         let longest = caughtLatencies.reduce(Self.longest(in: paths, includesLate: true), max)
         #expect(abs(maximum - longest) <= Self.rounding(of: maximum), note)
         #expect(heldUpCount == lateCount, note)
-        return side.backlog.pending.deliveryCount > 0 ? nil : maximum
+        return side.backlog.underWay.deliveryCount > 0 ? nil : maximum
     }
 
     /// Lets the run go on, with all cuts healed, and checks that no finished figure is exceeded.

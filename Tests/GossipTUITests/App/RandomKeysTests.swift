@@ -3,6 +3,7 @@ import Engine
 import Formats
 import TestSupport
 import Testing
+import Text
 
 @testable import GossipTUI
 
@@ -30,7 +31,7 @@ struct RandomKeysTests {
                 "waits for a value",
             ]
             // Under load, the caption is not about a value.
-            return common.union(self == .challenge ? ["new run"] : ["agreed", "late"])
+            return common.union(self == .challenge ? ["new run"] : ["repaired", "late"])
                 .union(self == .idle ? ["caption"] : [])
         }
     }
@@ -96,7 +97,7 @@ private struct Audit {
     mutating func check(after key: Key, earlier: Session) throws {
         // A setting that was changed during a cut is compared after the repair.
         let comparison = player.comparison
-        if key == "p", comparison?.change.isCutOrHealing == false {
+        if key == "p", comparison != nil, comparison?.change.faults == nil {
             let cut = try #require(replay.cut)
             #expect(replay.settings.last?.instant ?? .zero >= cut.mark.instant, note)
             #expect(player.state.run.cluster.snapshot.blockedLinks.isEmpty, note)
@@ -179,9 +180,10 @@ private struct Audit {
         let maximum = number(/max (\d+)/, in: heading)
         let longest = includesLate ? part.latencies.max() : timely.last
         let isBlocked = !part.heldUpValues.isEmpty
-        let hasWholeValue = (includesLate ? part : part.undisturbed).paths.contains {
-            $0.arrivals.count == 25
-        }
+        let hasWholeValue = (includesLate ? part.paths + part.caughtPaths : part.undisturbed.paths)
+            .contains {
+                $0.arrivals.count == 25
+            }
         // A value that a fault has stopped gives no maximum.
         let isAwaited = shown.selection == .paired && part.missingCount > 0
         let hasMaximum = hasWholeValue && !(includesLate && isBlocked) && !isAwaited
@@ -198,18 +200,16 @@ private struct Audit {
             #expect(!(1...5).contains(abs(maximum.remainder(dividingBy: 100))), note)
         }
 
-        // In a narrow pane, the number of the extra column loses its word.
-        let heldUpCount = [
-            /(\d+) late/, /(\d+) (?:blocked|overdue)/, /(\d+) missing/, /(\d+) held up/,
-            /max \d+ (?:\+ )?(\d+)$/,
-        ].reduce(0) { $0 + Int(number($1, in: heading) ?? 0) }
-        let pendingCount = shown.backlog.pending.deliveryCount
-        // Of an earlier value, the nodes that the cut does not affect belong to neither side.
+        // A narrow pane has room for only the missing deliveries.
+        let counts = HeadingCounts(heading)
+        let omitsLate = counts.missing > 0 && counts.late == 0 && pane.columns < 42
+        let heldUpCount = counts.missing + (omitsLate ? late.count : counts.late)
+        let pendingCount = shown.backlog.underWay.deliveryCount
         #expect(
             heldUpCount + pendingCount == late.count + part.missingCount + part.caughtCount, note)
         if maximum == nil, heldUpCount == 0, pendingCount > 0 {
             #expect(
-                number(/(\d+) (?:pending|unfinished)/, in: heading) == Double(pendingCount), note)
+                number(/(\d+) under way/, in: heading) == Double(pendingCount), note)
         }
         if heldUpCount > late.count { outcomes.append("held up") }
 
@@ -333,6 +333,7 @@ private struct Audit {
     private mutating func checkPartition(_ links: LinkGroup) {
         outcomes.append("partition")
         #expect(answer.hasPrefix("partitioned for"), note)
+        guard !player.state.run.cluster.showsMissingCurve else { return }
         let value = number(/have value (\d+)/, in: answer).map { ValueID(Int($0)) }
         // A value that no node has accepted yet may have no number.
         guard value != nil || answer.contains("have the new value") else {
@@ -352,21 +353,23 @@ private struct Audit {
         let earlier = replay.part(from: replay.settings[0], to: healing)
         let last = earlier.paths.compactMap(\.arrivals.last?.at).reduce(.zero, max)
         let hasAgreed = earlier.missingCount == 0 && last > healing.instant
-        outcomes.append(hasAgreed ? "agreed" : "healing")
-        #expect(
-            isClose(
-                number(/agreed (\d+) ms later/, in: answer),
-                to: hasAgreed ? last - healing.instant : nil), note)
-        #expect(
-            answer.contains(" ago") == (earlier.missingCount > 0) && !answer.contains("usually"),
-            note)
+        outcomes.append(hasAgreed ? "repaired" : "healing")
+
+        let episode = try #require(replay.run.latestEpisode)
+        if episode.spans.all.count == 1 {
+            let length = (healing.instant - episode.start).inSeconds.withOneDecimal
+            #expect(answer.hasPrefix("partition healed after \(length) s"), note)
+        }
+        let isMissing = !player.state.run.cluster.snapshot.outdatedNodes.isEmpty
+        #expect(answer.contains(/[Mm]issing[ :,]+(at|\d)/) == isMissing, note)
+        guard !player.state.run.cluster.showsMissingCurve else { return }
 
         // Once the repair is over, the bar is the slowest value that the cut has met.
         let bar = number(/since cut (\d+) ms/, in: answer)
         guard hasAgreed || bar != nil else { return }
         let cut = try #require(replay.cut)
         let since = replay.part(sinceCut: cut.mark)
-        let paths = since.paths + since.caughtPaths.filter { !$0.lateNodes.isEmpty }
+        let paths = since.paths + since.caughtPaths
         let durations = paths.filter { $0.arrivals.count == 25 }.compactMap(\.duration)
         #expect(isClose(bar, to: durations.max()), note)
     }

@@ -68,9 +68,11 @@ struct RandomSettingsTests {
         let note: Comment = "gossip-tui \(options), then :\(line)"
         player.type(line)
         player.play(for: 3_000)
-        guard let comparison = player.comparison, let sides = comparison.measuredSides else {
-            return []
-        }
+
+        // A new loss alone gets the answer to a fault, which `RandomFaultsTests` checks.
+        guard let comparison = player.comparison, let sides = comparison.measuredSides,
+            comparison.change.faults == nil
+        else { return [] }
 
         try checkLabels(of: player, after: typed, over: before, note)
         checkDeliveries(of: player, note)

@@ -10,8 +10,9 @@ struct ReplayedRun {
         let paths: [ValueArrivals]
         /// The values that some node lacks because of a fault.
         var heldUpValues = Set<ValueID>()
-        /// Earlier values, of which only the deliveries that a cut has held up belong to the part.
+        /// Earlier values, of which only the deliveries since `caughtAt` belong to the part.
         var caughtPaths: [ValueArrivals] = []
+        var caughtAt = Instant.zero
         /// Those of these deliveries that have not happened yet.
         var caughtCount = 0
 
@@ -29,8 +30,9 @@ struct ReplayedRun {
         /// Returns the latencies of the nodes that the map shows as late, or of the others,
         /// ascending.
         func latencies(late: Bool) -> [TimeSpan] {
-            (late ? paths + caughtPaths : paths).flatMap { path in
-                path.arrivals.dropFirst().filter { path.lateNodes.contains($0.node) == late }
+            (paths + caughtPaths).flatMap { path in
+                path.arrivals.dropFirst()
+                    .filter { $0.at > caughtAt && path.lateNodes.contains($0.node) == late }
                     .map { $0.at - path.acceptedAt }
             }.sorted()
         }
@@ -78,7 +80,12 @@ struct ReplayedRun {
                 settings.append(mark)
             }
             if case .strike(.cut(let links)) = entry.liveCommand {
-                cut = (mark, settings[settings.count - 1], links)
+                // A cut that meets missing values continues the answer to the previous cut.
+                let continued = run.latestEpisode?.start == run.now ? nil : cut
+                cut = (
+                    continued?.mark ?? mark, continued?.settings ?? settings[settings.count - 1],
+                    links
+                )
             }
             if case .healLinks = entry.liveCommand { healing = mark }
         }
@@ -92,8 +99,7 @@ struct ReplayedRun {
         let snapshot = run.snapshot(newest: 0)
         // Without a fault, a flood misses no node.
         let heldUp = snapshot.valueStates.incomplete.map(\.value).filter {
-            let backlog = run.backlog(of: $0.index..<$0.index + 1, in: snapshot)
-            return backlog.expectsLateOrMissing
+            snapshot.backlog(of: $0.index..<$0.index + 1).hasMissing
         }
         return Part(
             scenario: start.scenario, paths: values.compactMap { run.arrivals(of: $0.value) },
@@ -115,14 +121,8 @@ struct ReplayedRun {
         let earlier = part(from: settings[0], to: cut)
         var since = part(from: cut)
         since.caughtPaths = earlier.paths.compactMap { $0.caught(at: cut.instant) }
-        let snapshot = run.snapshot(newest: 0)
-        for path in since.caughtPaths {
-            let value = path.value.index
-            let backlog = run.backlog(of: 0..<0, andDelaysOf: value..<value + 1, in: snapshot)
-            since.caughtCount +=
-                backlog.pending.deliveryCount + backlog.blocked.deliveryCount
-                + backlog.missing.deliveryCount
-        }
+        since.caughtAt = cut.instant
+        since.caughtCount = since.caughtPaths.reduce(0) { $0 + 25 - $1.arrivals.count }
         since.heldUpValues.formUnion(earlier.heldUpValues)
         return since
     }

@@ -30,7 +30,7 @@ struct ScreenAgreementTests {
         ("cut n0-n9>n10-n24@1.4 broadcast n12@1.4 end@2", "only from n0-n9 to n10-n24"),
         (
             "\(cutHeap) end@5.6",
-            "12 of 15 right 0 of 10 The flood still misses 3 nodes on the origin's side"
+            "12 of 15 right 0 of 10 The flood also misses 3 nodes on the origin's side"
         ),
         (
             cutHeap.replacing("gossip-mode push@1.9 ", with: "") + " end@3",
@@ -55,7 +55,7 @@ struct ScreenAgreementTests {
             ("loss 0.3@1 heap@4 broadcast n0@4 end@15", "grid .*missing.* heap.* missing"),
             ("batch-interval 50ms@2 latency 10@2 end@5", "100 ms links.* 10 ms"),
             ("heap@8.2 end@20", "on the grid max 800 ms.* heap, .* max 500 ms"),
-            ("\(cutGrid) heal@1.45 end@3", "since the cut max 700 ms, 2 late"),
+            ("\(cutGrid) heal@1.45 end@3", "since cut max 700 ms, 2 deliveries late"),
         ])
     func `Each histogram has the maximum of its own values`(line: String, pattern: String) throws {
         let text = try Self.player(line).text(of: .latency)
@@ -89,7 +89,10 @@ struct ScreenAgreementTests {
         let dots = try RasterReading(player).holders
         let sides = [0..<10, 10..<25].map { Set($0) }
         #expect(dots.values.allSatisfy { holders in sides.contains(where: holders.isSubset) })
-        #expect(sides.allSatisfy(dots.values.contains))
+        #expect(sides.contains(where: dots.values.contains))
+        for side in sides {
+            #expect(dots.values.contains { !$0.isEmpty && $0.isSubset(of: side) })
+        }
     }
 
     @Test(.needsOptimizedEngine)

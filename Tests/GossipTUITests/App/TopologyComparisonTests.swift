@@ -174,14 +174,14 @@ struct TopologyComparisonTests {
                 == NodeID(line == "kill n0" ? 4 : 0))
     }
 
-    @Test func `Esc and other experiments bring the usual panes back`() {
+    @Test func `Esc brings the usual panes back, and a crash gets its own answer`() {
         for key: Key in [.escape, "x"] {
             var player = Self.player(size: (80, 24))
             player.press("t")
             player.press(key)
-            #expect(
-                ScreenLayout(player.state).isVisible(.values)
-                    && !ScreenLayout(player.state).isVisible(.changeSummary))
+            #expect(ScreenLayout(player.state).isVisible(.values))
+            #expect(player.comparison?.change.topologies == nil)
+            #expect(ScreenLayout(player.state).isVisible(.changeSummary) == (key == "x"))
             player.press("t")
             #expect(ScreenLayout(player.state).isVisible(.changeSummary))
         }

@@ -44,7 +44,7 @@ struct TourTests {
 
         let steps: [(Key, [String])] = [
             ("t", ["next: p cuts", "All 25 nodes"]), ("p", ["next: p heals", "15 of 15"]),
-            ("p", ["next: i sends", "ms later", "Repaired"]),
+            ("p", ["next: i sends", "partition healed after", "Repaired"]),
         ]
         for (key, phrases) in steps {
             try finish(key, &player)
@@ -79,7 +79,7 @@ struct TourTests {
 
         #expect(player.state.run.cluster.snapshot.valueStates.incomplete.isEmpty)
         let crossing = try #require(
-            player.state.run.cluster.comparison?.change.healing?.arrivalAcrossCut)
+            player.state.run.cluster.comparison?.change.healingOfCut?.arrivalAcrossCut)
         let layout = ScreenGeometry(state: player.state).clusterLayout
         let map = try map(of: player)
         #expect(map.cells(styled: .cut, .tree).isEmpty && !map.text.contains("╳"))

@@ -61,8 +61,8 @@ struct ClusterCaptionTests {
         #expect(text(snapshot, about: 0, within: 40) == "All 4 nodes have value 0.")
         snapshot.outdatedNodes = NodeSet([NodeID(2), NodeID(3)])
         #expect(text(snapshot, about: 0).hasSuffix("   2 nodes lack other values."))
-        #expect(text(snapshot, about: nil).hasSuffix("   2 nodes have missed values."))
-        #expect(text(snapshot, about: nil, within: 40) == "2 nodes have missed values.")
+        #expect(text(snapshot, about: nil).hasSuffix("   2 nodes are missing values."))
+        #expect(text(snapshot, about: nil, within: 40) == "2 nodes are missing values.")
         // The warning matters more than the time.
         var spreading = cluster.knowing([0, 1]).knowing([0])
         #expect(text(spreading, about: 0, within: 40) == "Value 0: 2 of 4 nodes have it.")

@@ -76,7 +76,7 @@ struct LargeHeapTests {
             return style == .holder || style == .informed
         }
         #expect(areGreen == [true, false])
-        #expect(screen.text.contains("has missed values") == geometry.clusterLayout.isTerritory)
+        #expect(screen.text.contains("is missing values") == geometry.clusterLayout.isTerritory)
     }
 
     @Test func `A band is not all green if a hidden level has missed a value`() throws {

@@ -76,7 +76,7 @@ struct TrailTests {
         player.play(for: 16_900)
         let text = render(player.state).text
         #expect(text.contains("Gossip from n0 has brought 72 missing values to n4."))
-        #expect(text.contains(" 0 messages in flight"))
+        #expect(player.state.run.cluster.snapshot.messages.isEmpty)
     }
 
     @Test func `A repair within one side leaves the cut visible`() throws {

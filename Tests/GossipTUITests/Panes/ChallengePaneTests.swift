@@ -26,8 +26,10 @@ import Testing
     }
 
     private func reasons(_ snapshot: ClusterSnapshot) -> String {
-        drawn(
-            ChallengePane(snapshot: snapshot, challenges: BroadcastChallenge.withLimits),
+        let advice = DashboardState(snapshot: snapshot, columns: 200, rows: 50).context.repairAdvice
+        return drawn(
+            ChallengePane(
+                snapshot: snapshot, challenges: BroadcastChallenge.withLimits, repairAdvice: advice),
             columns: 200, rows: 5
         ).text
             .split(separator: "\n").joined(separator: " ")
@@ -75,7 +77,9 @@ import Testing
                 #expect(words(run)[0] == "3d NOT PASSED  values are missing")
                 #expect(words(run)[1] == "3e NOT PASSED  values are missing")
                 #expect(reasons(run).hasPrefix("3 values were lost at a cut."))
-                #expect(reasons(run).contains(":gossip-mode push") == (antiEntropy == nil))
+                // A run that is over takes no command.
+                let isRepairable = antiEntropy == nil && run.phase == .operating
+                #expect(reasons(run).contains(":gossip-mode push") == isRepairable)
             }
         }
     }

@@ -60,7 +60,7 @@ import Text
         let canvas = drawn(
             InFlightPane(snapshot: snapshot, glyphs: .braille), columns: 48, rows: 5)
         let words = canvas.text.split(separator: "\n").map { $0.suffix(8) }
-        #expect(words == ["     cut", "    9 ms", "    lost", "   30 ms", " blocked"])
+        #expect(words == ["     cut", "    9 ms", "    lost", "   30 ms", "  paused"])
     }
 
     @Test func `What waits for a paused node does not crowd out what arrives`() {

@@ -34,8 +34,9 @@ struct SplitBrainTests {
     }
 
     @Test func `the advice is a rejoin, and not gossip`() throws {
-        let snapshot = try splitCluster().state.run.cluster.snapshot
+        let state = try splitCluster().state
+        let snapshot = state.run.cluster.snapshot
         #expect(snapshot.needsRejoin && !snapshot.needsGossip)
-        #expect(snapshot.repairAdvice?.contains(":rejoin-interval") == true)
+        #expect(state.context.repairAdvice?.contains(":rejoin-interval") == true)
     }
 }

@@ -64,7 +64,7 @@ struct OneFigureTests {
     func `A setting that was changed during a cut is compared after the repair`(key: Key) throws {
         var player = try Self.player(after: ["p", key])
         player.press("p")
-        #expect(player.state.run.cluster.comparison?.change.healing != nil)
+        #expect(player.state.run.cluster.comparison?.change.healingOfCut != nil)
 
         player.play(for: 12_000)
         let title = key == "t" ? "heap beats grid" : "batches: fewer messages"
@@ -89,19 +89,21 @@ struct OneFigureTests {
     }
 
     @Test(.needsOptimizedEngine)
-    func `During a cut, the heading counts the blocked deliveries`() throws {
+    func `During a cut, the heading counts the missing deliveries`() throws {
         let player = try Player(
             options: "--preset default-node", doing: "cut n0-n12|n13-n24@3 end@8")
         let heading = try player.histogramHeadings()[1]
-        #expect(heading.contains(/\d{4} blocked$/) && !heading.contains("max"))
+        #expect(heading.contains(/\d{4} deliveries missing/) && !heading.contains("max"))
     }
 
-    @Test func `Only the nodes beyond a cut are blocked, and not those on a detour`() throws {
+    @Test func `Only the nodes beyond a cut miss a value at once, and not those on a detour`()
+        throws
+    {
         // The shortest paths from n1 to n3 and n4 lead through n2.
         let player = try Player(
             options: "--rate 0",
             doing: "broadcast n0@0 cut n2|n0-n1,n3-n24@1 broadcast n1@1 end@1.15")
-        #expect(try player.histogramHeadings()[1].hasSuffix(" 1 blocked"))
+        #expect(try player.histogramHeadings()[1].hasSuffix(" missing at 1 node"))
     }
 
     @Test func `A topology that has only met a cut does not win`() throws {

@@ -127,7 +127,7 @@ extension InFlightMessage.Fate {
     package func dropReason(in glyphs: ClusterGlyphs) -> (sign: Cell, word: String)? {
         switch self {
         case .arrives: nil
-        case .waits: (Cell(glyph: glyphs.paused, style: .paused), "blocked")
+        case .waits: (Cell(glyph: glyphs.paused, style: .paused), "paused")
         case .lost: (Cell(glyph: glyphs.down, style: .crashed), "lost")
         case .cut: (Cell(glyph: glyphs.cut, style: .cut), "cut")
         }

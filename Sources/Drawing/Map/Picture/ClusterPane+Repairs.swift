@@ -1,4 +1,4 @@
-import Engine
+package import Engine
 import Text
 
 /// The repairs that the map highlights, and the words for them.
@@ -21,7 +21,7 @@ extension ClusterPane {
     package func repairCaption(within columns: Int) -> StyledText? {
         guard arrivalAcrossCut == nil, let repair = largestRepairTrails.first else { return nil }
 
-        let name = repairName.prefix(1).uppercased() + repairName.dropFirst()
+        let name = repairName.withCapitalInitial
         let source = snapshot.names[repair.source]
         let receiver = snapshot.names[repair.destination]
         let values = repair.repairedCount.groupedWithNoun("missing value")
@@ -33,10 +33,13 @@ extension ClusterPane {
     }
 
     /// The word for a message that repairs a loss.
-    var repairName: String {
-        let spreading = snapshot.scenario.broadcastProtocol
-        let hasAntiEntropy = spreading.antiEntropy != nil
-        if hasAntiEntropy { return "gossip" }
-        return spreading.repair?.name ?? "repair"
-    }
+    var repairName: String { snapshot.scenario.broadcastProtocol.repairName }
+}
+
+extension BroadcastProtocol {
+    /// True if anti-entropy is switched on, which the screen calls *gossip*.
+    package var hasGossip: Bool { antiEntropy != nil }
+
+    /// The screen's word for what repairs losses, such as `gossip` or `retries`.
+    package var repairName: String { hasGossip ? "gossip" : repair?.name ?? "repair" }
 }

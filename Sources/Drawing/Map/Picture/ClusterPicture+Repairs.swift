@@ -107,9 +107,16 @@ extension ClusterPicture {
     /// line gets these words: with several pairs, nobody could tell which belong together.
     private mutating func markEndsOfUnroutedRepair(from source: NodeID, to destination: NodeID) {
         guard endsOfUnroutedRepair.isEmpty else { return }
-        endsOfUnroutedRepair = NodeSet([source, destination])
-        annotate(source.index, with: "from", style: .crossing)
-        annotate(destination.index, with: "to", style: .crossing)
+
+        // One word without the other would explain nothing.
+        let unmarked = canvas
+        if annotate(source.index, with: "from", style: .crossing),
+            annotate(destination.index, with: "to", style: .crossing)
+        {
+            endsOfUnroutedRepair = NodeSet([source, destination])
+        } else {
+            canvas = unmarked
+        }
     }
 
     /// Returns the route for a heavy line, if there is one and it is free: at most one of its cells

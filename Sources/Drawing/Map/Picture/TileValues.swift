@@ -6,7 +6,7 @@ import Engine
 /// All texts of one picture have the same form. They are either *sets*, such as `{0-4 7}`, or
 /// *counts* of the values that the node lacks, such as `-8`, or `all` if it lacks none. Counts are
 /// the fallback, for example if the set of some node does not fit. While values overlap, every node
-/// lacks some, so the counts then cover only missed values, and a node without any has no text.
+/// lacks some, so the counts then cover only missing values, and a node without any has no text.
 struct TileValues {
     /// Entry i is the text of node i.
     let texts: [String]
@@ -14,7 +14,7 @@ struct TileValues {
     let areCounts: Bool
     /// True if no live node lacks a value, and the clients have stopped sending values.
     private let isComplete: Bool
-    private let countsOnlyMissed: Bool
+    private let countsOnlyMissing: Bool
 
     /// The highest rate of requests, per second, at which values seldom overtake each other.
     private static let maxOrderlyRate = 5.0
@@ -34,12 +34,12 @@ struct TileValues {
             triesSets ? Self.sets(in: snapshot, heldRanges: heldRanges, columns: columns) : nil
 
         areCounts = sets == nil
-        let countsOnlyMissed = snapshot.hasOverlappingValues && snapshot.phase != .finished
-        self.countsOnlyMissed = countsOnlyMissed
+        let countsOnlyMissing = snapshot.hasOverlappingValues && snapshot.phase != .finished
+        self.countsOnlyMissing = countsOnlyMissing
         texts =
             sets
             ?? Self.lackingCounts(
-                in: snapshot, countsOnlyMissed: countsOnlyMissed, columns: columns)
+                in: snapshot, countsOnlyMissing: countsOnlyMissing, columns: columns)
 
         let haveClientsStopped = snapshot.phase != .operating
         isComplete = haveClientsStopped && snapshot.valueStates.incomplete.isEmpty
@@ -86,14 +86,15 @@ struct TileValues {
     /// Returns the count of each node, such as `-8`, or `all` if it lacks no value. A count that is
     /// too wide becomes `-12k`, or else `-…`. Values that every live node holds are not counted.
     private static func lackingCounts(
-        in snapshot: ClusterSnapshot, countsOnlyMissed: Bool, columns: Int
+        in snapshot: ClusterSnapshot, countsOnlyMissing: Bool, columns: Int
     ) -> [String] {
-        var incomplete = snapshot.valueStates.incomplete
-        if countsOnlyMissed { incomplete.removeAll { !$0.state.isStranded } }
+        let incomplete = snapshot.valueStates.incomplete
+        let missingCounts = countsOnlyMissing ? snapshot.missingCountsByNode : nil
 
         return snapshot.nodeStates.indices.map { index in
-            let count = incomplete.count { !$0.holders.contains(NodeID(index)) }
-            guard count > 0 else { return countsOnlyMissed ? "" : "all" }
+            let count =
+                missingCounts?[index] ?? incomplete.count { !$0.holders.contains(NodeID(index)) }
+            guard count > 0 else { return countsOnlyMissing ? "" : "all" }
 
             let text = "-\(count)"
             if text.utf8.count <= columns { return text }
@@ -113,8 +114,8 @@ struct TileValues {
         }
         if texts.allSatisfy(\.isEmpty) { return [] }
         if isComplete { return versions("all", long: " has every value", short: " values") }
-        if countsOnlyMissed {
-            return versions("-8", long: " has missed 8 values", short: " missed 8")
+        if countsOnlyMissing {
+            return versions("-N", long: " in a node: N values are missing there", short: " missing values")
         }
         return versions("-8", long: " lacks 8 values", short: " lacks 8")
     }

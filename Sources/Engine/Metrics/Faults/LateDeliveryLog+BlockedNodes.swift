@@ -29,16 +29,22 @@ extension LateDeliveryLog {
 
         // Only a node that got the value on time can pass it on in time.
         let onTimeHolders = spread.holders.subtracting(entry.arrivedLate)
+        let separated = obstacles.reachableNodes(from: onTimeHolders, nodeCount: nodeCount)
+            .complement(nodeCount: nodeCount)
         let blocked = routeMap(from: spread.origin)
-            .nodesCutOff(from: onTimeHolders, by: obstacles)
-            .intersection(candidates)
+            .nodesWithoutRoute(from: onTimeHolders, despite: obstacles)
+            .union(separated).intersection(candidates)
 
         // With inexact routes, `blocked` may miss some of the nodes that the faults delay.
         if !routes.areExact { setDeadlinesForAllNodes(of: spread, at: instant) }
 
         guard !blocked.isEmpty else { return }
-        update(spread.value) { [routeVersion] in
+
+        // A clogged link is slow, but cuts no node off.
+        let cutOff = obstacles.clogs.isEmpty ? separated : NodeSet()
+        update(spread) { [routeVersion] in
             $0.block(blocked, at: instant, routeVersion: routeVersion)
+            $0.cutOff = $0.cutOff.union(cutOff)
         }
     }
 
@@ -57,7 +63,7 @@ extension LateDeliveryLog {
         // delivery by a repair, such as anti-entropy. A value that is just beginning gets no such
         // deadline here.
         let isValueUnderWay = spread.acceptedAt < instant
-        if isValueUnderWay { setRepairDeadline(of: spread.value, to: instant) }
+        if isValueUnderWay { setRepairDeadline(of: spread, to: instant) }
     }
 
     /// Ends the blocks of the `previous` faults, which were active until `instant`. A blocked node
@@ -67,7 +73,7 @@ extension LateDeliveryLog {
     ) {
         guard let entry = self[spread.value], !entry.blocked.isEmpty else { return }
 
-        let inTime: NodeSet
+        var inTime: NodeSet
         if routes.areExact {
             inTime = nodesReachedWithoutWaiting(by: spread, entry, despite: previous, at: instant)
         } else {
@@ -75,7 +81,10 @@ extension LateDeliveryLog {
             let wasShorterThanHop = instant - entry.firstBlockedAt < routes.hopTime
             inTime = wasShorterThanHop ? entry.blocked : NodeSet()
         }
-        update(spread.value) { $0.releaseBlocked(inTime: inTime) }
+        if routes.arePredictable {
+            inTime = inTime.subtracting(entry.dueTimes.overdueNodes(among: inTime, at: instant))
+        }
+        update(spread) { $0.releaseBlocked(inTime: inTime) }
     }
 
     /// Returns the blocked nodes that have a route on which the value has not had to wait for the

@@ -41,10 +41,11 @@ extension LateDeliveryLog {
         let needsDeadlinesForAllNodes = isRandomLoss || !routes.areExact
 
         for value in values {
-            setDroppedCopyDeadline(of: value, at: receiver, to: expectedArrival)
+            let spread = ledger.spread(of: value)
+            setDroppedCopyDeadline(of: spread, at: receiver, to: expectedArrival)
             if needsDeadlinesForAllNodes {
-                setOverallDeadline(of: ledger.spread(of: value))
-                setRepairDeadline(of: value, to: expectedArrival)
+                setOverallDeadline(of: spread)
+                setRepairDeadline(of: spread, to: expectedArrival)
             }
         }
     }
@@ -53,27 +54,29 @@ extension LateDeliveryLog {
     //
     // Each of these methods keeps the existing deadline if that is earlier.
 
-    /// Makes the arrival of `value` at `receiver` late if it comes after `deadline`.
+    /// Makes the arrival of a value at `receiver` late if it comes after `deadline`.
     private mutating func setDroppedCopyDeadline(
-        of value: ValueID, at receiver: NodeID, to deadline: Instant
+        of spread: ValueSpread, at receiver: NodeID, to deadline: Instant
     ) {
-        update(value) { entry in
+        update(spread) { entry in
             let existing = entry.droppedCopyDeadlines[receiver] ?? deadline
             entry.droppedCopyDeadlines[receiver] = min(existing, deadline)
         }
     }
 
     /// Makes a value's arrivals late if they take longer than the `usualLatency`, the time in which
-    /// values reach all nodes without faults. While that time is unknown, there is no limit.
+    /// values reach all nodes without faults. While that time is unknown, there is no limit. For a
+    /// predictable flood, the due times alone decide.
     mutating func setOverallDeadline(of spread: ValueSpread) {
-        let deadline = usualLatency.map { spread.acceptedAt + $0 } ?? .distantFuture
-        update(spread.value) { $0.overallDeadline = min($0.overallDeadline, deadline) }
+        let allowance = routes.arePredictable ? .zero : usualLatency
+        let deadline = allowance.map { spread.acceptedAt + $0 } ?? .distantFuture
+        update(spread) { $0.overallDeadline = min($0.overallDeadline, deadline) }
     }
 
-    /// Makes the arrivals of `value` late if a repair brings them after `deadline`.
-    mutating func setRepairDeadline(of value: ValueID, to deadline: Instant) {
+    /// Makes the arrivals of a value late if a repair brings them after `deadline`.
+    mutating func setRepairDeadline(of spread: ValueSpread, to deadline: Instant) {
         // In some protocols, anti-entropy is the normal way to spread values, and no sign of delay.
         guard routes.countsAntiEntropyAsRepair else { return }
-        update(value) { $0.repairDeadline = min($0.repairDeadline, deadline) }
+        update(spread) { $0.repairDeadline = min($0.repairDeadline, deadline) }
     }
 }

@@ -13,10 +13,15 @@ extension LateDeliveryLog {
     /// is randomly lost. No node is blocked, so n1 gets a deadline of its own, and two deadlines
     /// for all nodes catch the delay of n2 and n3.
     struct Entry: Sendable {
+        var dueTimes = DueTimes()
+
         // MARK: Sets of nodes
 
         /// The nodes to which the active faults leave no route.
         var blocked = NodeSet()
+        /// The nodes to which a present or an earlier fault has left no way at all, not even by a
+        /// detour or by gossip.
+        var cutOff = NodeSet()
         /// The nodes that were blocked, and have lost time by it. Some may have the value by now.
         var expectedLate = NodeSet()
         /// The nodes that were blocked, but have lost no time by it.
@@ -110,6 +115,7 @@ extension LateDeliveryLog {
                 longestGap = max(longestGap, instant - lastProgressAt)
             }
             lastProgressAt = instant
+            blocked.remove(node)
 
             // The dropped copy has been made up for.
             droppedCopyDeadlines.removeValue(forKey: node)

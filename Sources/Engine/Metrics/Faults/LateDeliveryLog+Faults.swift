@@ -15,7 +15,15 @@ extension LateDeliveryLog {
     /// Records that a node has accepted a new value from a client.
     mutating func recordAcceptance(_ spread: ValueSpread, _ ledger: SpreadLedger) {
         markBlockedNodes(of: spread, at: spread.acceptedAt)
-        if isRecovering(ledger) { setOverallDeadline(of: spread) }
+        if isRecovering(ledger) || isClogged(at: spread.acceptedAt) {
+            setOverallDeadline(of: spread)
+        }
+    }
+
+    /// Returns true if a message that a clog has delayed may be in flight. A receiver takes its
+    /// messages in order, so such a message can also hold up those from other links.
+    func isClogged(at instant: Instant) -> Bool {
+        !obstacles.clogs.isEmpty || instant < lastCloggedArrival
     }
 
     /// Returns true during a recovery. The log assumes that a recovery lasts until the values that
@@ -34,7 +42,7 @@ extension LateDeliveryLog {
         let previousObstacles = obstacles
         switch event {
         case .cut(let links): obstacles.cuts = links
-        case .impaired(let faults): obstacles.clogs = cloggedLinks(by: faults)
+        case .impaired(let faults): recordClogs(among: faults, at: instant)
         case .nodes(let nodes, let change): record(change, of: nodes, at: instant)
         default: return
         }
@@ -51,16 +59,23 @@ extension LateDeliveryLog {
         for spread in ledger.incompleteSpreads() {
             releaseBlockedNodes(of: spread, blockedBy: previousObstacles, at: instant)
             markBlockedNodes(of: spread, at: instant)
+            if isClogged(at: instant) { setOverallDeadline(of: spread) }
         }
     }
 
-    /// Returns the links that the clogs among `faults` delay.
-    private func cloggedLinks(by faults: [Fault]) -> BlockedLinks {
-        .union(
-            of: faults.compactMap { fault in
-                guard case .clog(let links, _) = fault else { return nil }
-                return BlockedLinks(links, nodeCount: nodeCount)
-            })
+    /// Replaces the clogs with those among `faults`.
+    private mutating func recordClogs(among faults: [Fault], at instant: Instant) {
+        if clogDelay > .zero {
+            lastCloggedArrival = max(lastCloggedArrival, instant + clogDelay + routes.hopTime)
+        }
+
+        var links: [BlockedLinks] = []
+        clogDelay = .zero
+        for case .clog(let group, let delay) in faults {
+            links.append(BlockedLinks(group, nodeCount: nodeCount))
+            clogDelay = clogDelay + delay
+        }
+        obstacles.clogs = .union(of: links)
     }
 
     /// Records that `nodes` were killed, paused, resumed or restarted. A killed node is *down*, and

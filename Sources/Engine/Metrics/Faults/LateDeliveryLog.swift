@@ -2,7 +2,8 @@
 /// arrival of one value at one node. Only a watched run, such as the dashboard's, keeps this log.
 ///
 /// Latency alone cannot tell what is late: a second is slow for a flood, and fast for an epidemic.
-/// The log therefore follows causes. A delivery to a node is *late* if
+/// The log therefore follows causes. A delivery to a node is *late* if it comes after the time at
+/// which it was due without faults, and
 ///
 /// * a fault has held the value up on all of its routes to the node;
 /// * a fault has dropped a copy for the node that would have arrived sooner;
@@ -27,7 +28,7 @@ struct LateDeliveryLog: Sendable {
         didSet {
             guard routes != oldValue else { return }
             routeVersion += 1
-            cachedMap = nil
+            cachedMaps = [:]
         }
     }
 
@@ -38,6 +39,10 @@ struct LateDeliveryLog: Sendable {
     let nodeCount: Int
     /// The active faults.
     var obstacles = Obstacles()
+    /// The sum of the delays of the active clogs.
+    var clogDelay = TimeSpan.zero
+    /// The time by which all messages have arrived that earlier clogs have delayed.
+    var lastCloggedArrival = Instant.zero
     var downNodes = NodeSet()
     /// The latest restart of each node that has had one, oldest first.
     var restarts: [Restart] = []
@@ -56,8 +61,10 @@ struct LateDeliveryLog: Sendable {
     private(set) var routeVersion = 0
     private var entries = ValueTable<Entry?>()
 
-    /// The latest result of `routeMap(from:)`, while the routes stay the same.
-    private var cachedMap: RouteMap?
+    /// The latest results of `routeMap(from:)`, while the routes stay the same.
+    private var cachedMaps: [NodeID: RouteMap] = [:]
+    /// The most nodes in all those maps together.
+    private static let maxCachedNodeCount = 250_000
     /// The cache that the network model uses to look up the latency of a link.
     var latencyCache = RouteCache()
 
@@ -78,6 +85,13 @@ struct LateDeliveryLog: Sendable {
         usualLatency = max(usualLatency ?? .zero, latency + smallestTolerance)
     }
 
+    /// Frees the due times of a value that has reached every live node, unless a node that is down
+    /// may yet get it on time.
+    mutating func forgetDueTimes(of value: ValueID) {
+        guard downNodes.isEmpty, isAffectedByFault(value) else { return }
+        entries.update(value.index) { $0?.dueTimes = DueTimes() }
+    }
+
     /// Forgets the usual latency, because the settings have changed.
     mutating func resetUsualLatency() { usualLatency = nil }
 
@@ -90,21 +104,28 @@ struct LateDeliveryLog: Sendable {
 
     func isAffectedByFault(_ value: ValueID) -> Bool { self[value] != nil }
 
-    /// Changes the entry of `value`, and creates the entry first if there is none.
-    mutating func update(_ value: ValueID, _ change: (inout Entry) -> Void) {
-        while entries.count <= value.index { entries.append(nil) }
-        entries.update(value.index) { stored in
-            var entry = stored.take() ?? Entry()
-            change(&entry)
-            stored = entry
-        }
+    /// Changes the entry of a value, and creates the entry first if there is none.
+    mutating func update(_ spread: ValueSpread, _ change: (inout Entry) -> Void) {
+        let index = spread.value.index
+        while entries.count <= index { entries.append(nil) }
+
+        var entry = entries.update(index) { $0.take() } ?? newEntry(for: spread)
+        change(&entry)
+        entries.update(index) { $0 = entry }
+    }
+
+    private mutating func newEntry(for spread: ValueSpread) -> Entry {
+        let map = routeMap(from: spread.origin)
+        return Entry(dueTimes: DueTimes(of: spread, over: map, routes, usualLatency: usualLatency))
     }
 
     /// Returns the routes of the values that begin at `origin`. O(links), unless they are cached.
     mutating func routeMap(from origin: NodeID) -> RouteMap {
-        if let cachedMap, cachedMap.origin == origin { return cachedMap }
+        if let cached = cachedMaps[origin] { return cached }
+        if cachedMaps.count * nodeCount >= Self.maxCachedNodeCount { cachedMaps = [:] }
+
         let map = RouteMap(routes, from: origin, nodeCount: nodeCount)
-        cachedMap = map
+        cachedMaps[origin] = map
         return map
     }
 }

@@ -12,6 +12,10 @@ struct Routes: Equatable, Sendable {
     var areShortest = false
     /// The longest time that one hop usually takes, including the wait at the sender.
     var hopTime = TimeSpan.zero
+    /// The part of `hopTime` that only allows for a slow message.
+    var tolerance = TimeSpan.zero
+    /// True if the hops tell the time that a value takes: in a flood over equal, constant links.
+    var arePredictable = false
     /// True if a value that arrives by anti-entropy or another exchange counts as repaired. It is
     /// false if such exchanges are the normal way in which the protocol works.
     var countsAntiEntropyAsRepair = true
@@ -39,12 +43,18 @@ extension Routes {
         let waitAtSender = (broadcast.batching.interval ?? .zero) + broadcast.validationTime
         let hopTime = slowestLink + waitAtSender + network.tolerance(onLinkOf: slowestLink)
 
+        let floodsAtConstantPace =
+            broadcast.rule.floods && network.constantLatency != nil && !network.hasBandwidthLimit
+
         // Exchanges are no repairs if the protocol has no other way to spread values, or if it
         // works towards a goal of its own, such as push-sum's average.
         let areExchangesNormal = broadcast.rule.sendsNothing || broadcast.traits.goal != nil
         self.init(
             links: links, areShortest: usesAllLinks && network.hasSingleMeanLatency,
             hopTime: hopTime,
+            tolerance: network.tolerance(onLinkOf: slowestLink)
+                - network.delivery.longestUsualDelay,
+            arePredictable: links != nil && floodsAtConstantPace,
             countsAntiEntropyAsRepair: !areExchangesNormal,
             nodesDetectFailures: scenario.detectsFailures)
     }
@@ -53,17 +63,16 @@ extension Routes {
 /// The routes of a value from one origin. If the routes `areShortest`, a value only follows links
 /// that lead one hop further from the origin; any other link is a detour, and no route.
 struct RouteMap: Sendable {
-    let origin: NodeID
     private let routes: Routes
     private let nodeCount: Int
     /// Entry i is the number of hops from the origin to node i; empty if the links are not known.
-    private var hops: [Int32] = []
+    private(set) var hops: [Int32] = []
+    private(set) var mostHops: Int32 = 0
     /// The nodes that the links connect to the origin while there is no fault.
     private var connectedNodes = NodeSet()
 
     /// Creates the routes from `origin`. O(links).
     init(_ routes: Routes, from origin: NodeID, nodeCount: Int) {
-        self.origin = origin
         self.routes = routes
         self.nodeCount = nodeCount
         guard let links = routes.links else { return }
@@ -75,18 +84,16 @@ struct RouteMap: Sendable {
             return true
         }
         self.hops = hops
+        mostHops = hops.max() ?? 0
     }
 
-    /// Returns the nodes to which `obstacles` leave no route from any of the `sources`. O(links).
-    func nodesCutOff(from sources: NodeSet, by obstacles: Obstacles) -> NodeSet {
-        // These nodes would be out of reach even if any node could send to any other.
-        let separated = obstacles.reachableNodes(from: sources, nodeCount: nodeCount)
-            .complement(nodeCount: nodeCount)
-        guard routes.hasKnownLinks else { return separated }
+    var connectsAllNodes: Bool { connectedNodes.count == nodeCount }
 
-        // These nodes have routes, but the obstacles block all of them.
-        let blocked = connectedNodes.subtracting(reach(from: sources, despite: obstacles))
-        return separated.union(blocked)
+    /// Returns the nodes that have routes, all of which `obstacles` block for a value that the
+    /// `sources` hold; none if the links are not known. O(links).
+    func nodesWithoutRoute(from sources: NodeSet, despite obstacles: Obstacles) -> NodeSet {
+        guard routes.hasKnownLinks else { return NodeSet() }
+        return connectedNodes.subtracting(reach(from: sources, despite: obstacles))
     }
 
     /// Returns the nodes to which a route leads from `sources`, in spite of `obstacles`.

@@ -26,6 +26,7 @@ extension CostLog {
         var valueCount = 0
         /// The messages that are charged to the values.
         var chargedCount = 0
+        var gossipCount = 0
         /// The useful messages that brought the values.
         var usefulCount = 0
         /// The new values that the useful messages brought.
@@ -34,6 +35,7 @@ extension CostLog {
         mutating func add(_ entry: Entry) {
             valueCount += 1
             chargedCount += Int(entry.chargedCount)
+            gossipCount += Int(entry.gossipCount)
             usefulCount += Int(entry.usefulCount)
             newValueCount += Int(entry.newValueCount)
         }
@@ -80,6 +82,7 @@ extension CostLog {
             }
 
         var cost = ValueCost(messageCount: messagesPerValue, usefulCount: usefulPerValue)
+        cost.gossipCount = perFinishedValue(traffic.antiEntropyCount - spreading.gossipCount)
         if sample.usefulCount > 0 {
             cost.newValuesPerUsefulMessage =
                 Double(sample.newValueCount) / Double(sample.usefulCount)

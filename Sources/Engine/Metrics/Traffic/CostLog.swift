@@ -25,6 +25,8 @@ struct CostLog: Sendable {
 
         /// The messages that are charged to the value.
         var chargedCount: Int32 = 0
+        /// Those of them that belong to anti-entropy.
+        var gossipCount: Int32 = 0
         /// The useful messages whose first new value was this one. A message with new values from
         /// before and after a change can count once on each side.
         var usefulCount: Int32 = 0
@@ -70,6 +72,7 @@ struct CostLog: Sendable {
     mutating func countSent(_ content: Message.Content) {
         sentCount += 1
         update(content.chargedValue) { $0.chargedCount += 1 }
+        if content.isAntiEntropy { update(nil) { $0.gossipCount += 1 } }
 
         switch content.payload {
         case .one(let value): update(value) { $0.copyCount += 1 }

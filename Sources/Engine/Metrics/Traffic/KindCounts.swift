@@ -48,7 +48,7 @@ package struct KindCounts: Hashable, Sendable {
         if !content.controlMessages.isEmpty {
             // A message with several verbs counts under the first.
             add(kind: content.controlMessages[0].verb, bytes: bytes)
-        } else if content.kind != .dissemination {
+        } else if content.isAntiEntropy {
             add(kind: Self.antiEntropy, bytes: bytes)
         }
     }
@@ -77,7 +77,23 @@ package struct KindCounts: Hashable, Sendable {
     }
 }
 
+extension Message.Content {
+    /// True if the message is of the kind `anti-entropy`.
+    @inline(__always)
+    var isAntiEntropy: Bool { kind != .dissemination && controlMessages.isEmpty }
+}
+
 extension TrafficCounts {
+    /// The number of messages of the kind `anti-entropy`.
+    var antiEntropyCount: Int {
+        kinds.entries.first { $0.kind == KindCounts.antiEntropy }?.messageCount ?? 0
+    }
+
+    /// The share of that kind in the messages between nodes.
+    package var antiEntropyShare: Double {
+        Double(antiEntropyCount) / Double(max(1, serverSendCount))
+    }
+
     /// The messages between nodes ("servers"), including duplicates, that have neither arrived nor
     /// been dropped.
     var inFlightCount: Int {

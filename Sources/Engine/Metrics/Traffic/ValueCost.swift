@@ -5,6 +5,8 @@ package struct ValueCost: Hashable, Sendable {
     package var messageCount: Double
     /// The number of useful messages per value: messages that brought their receiver a new value.
     package var usefulCount: Double
+    /// The number of messages per value that belong to anti-entropy.
+    package var gossipCount = 0.0
     /// The mean number of new values in a useful message.
     package var newValuesPerUsefulMessage = 1.0
     /// The number of copies per value that reached a node which had the value already, again
@@ -22,6 +24,7 @@ package struct ValueCost: Hashable, Sendable {
         let endedCount = outcomes.total - outcomes[.undelivered] + traffic.droppedCount
         self = other ?? ValueCost(messageCount: 0, usefulCount: 0)
         self.messageCount = messageCount
+        gossipCount = messageCount * traffic.antiEntropyShare
         usefulCount = messageCount * Double(outcomes[.useful]) / Double(max(1, endedCount))
     }
 

@@ -1,62 +1,40 @@
-/// The deliveries that have not happened yet, for some values. A *delivery* is the arrival of one
-/// value at one live node. The dashboard shows these counts with its latency histogram.
+/// The deliveries that have not happened yet, for some values. The dashboard shows these counts
+/// with its latency histogram.
 ///
-/// Each delivery is in one of three groups:
-///
-///     pending   no fault delays it, or the value can take a *detour* around the fault
-///     blocked   a fault delays it, and there is no detour
-///     missing   the value has stopped spreading for good
+/// A delivery is *missing* if a fault has kept the value from the node, or if the value has stopped
+/// spreading. Any other is *under way*.
 package struct Backlog: Hashable, Sendable {
-    /// The size of a group. A value counts in only one group: in `missing` if it has stopped, in
-    /// `blocked` if any of its deliveries is blocked, and otherwise in `pending`.
+    /// The size of a group. A value counts as missing if any of its deliveries is.
     package struct Count: Hashable, Sendable {
         package var deliveryCount = 0
         package var valueCount = 0
     }
 
-    /// The deliveries that are under way, perhaps on a detour.
-    package private(set) var pending = Count()
-    /// The deliveries that a fault blocks, or has blocked. They will be late.
-    package private(set) var blocked = Count()
-    /// The deliveries that will never happen.
+    package private(set) var underWay = Count()
     package private(set) var missing = Count()
-    /// The number of pending deliveries that are on a detour. They will be late, too.
-    package private(set) var detourCount = 0
-    /// The number of values that have a pending delivery without a detour.
+    /// The number of values that have a delivery under way.
     package private(set) var spreadingValueCount = 0
+    /// True if a value will never reach the nodes that miss it.
+    package private(set) var hasStoppedValue = false
 
     package init() {}
 
-    /// True if a delivery will be late, or will never happen.
-    package var expectsLateOrMissing: Bool {
-        blocked.valueCount + missing.valueCount + detourCount > 0
+    package var hasMissing: Bool { missing.valueCount > 0 }
+
+    /// Adds a value of a cluster with `liveCount` live nodes.
+    mutating func add(_ entry: ValueStates.Entry, liveCount: Int, isRunOver: Bool) {
+        add(
+            lackingCount: liveCount - entry.holders.count, missingCount: entry.missingNodes.count,
+            hasStopped: entry.state.hasStopped || isRunOver)
     }
 
-    /// Adds the outstanding deliveries of one value.
-    ///
-    /// - Parameters:
-    ///   - lackingCount: The number of nodes that lack the value.
-    ///   - delayedCount: The number of those nodes for which a fault delays it.
-    ///   - detouredCount: The number of the delayed nodes that it can reach by a detour.
-    ///   - hasStopped: True if the value will reach none of the nodes that lack it.
-    mutating func add(
-        lackingCount: Int, delayedCount: Int, detourCount detouredCount: Int, hasStopped: Bool
-    ) {
-        if hasStopped {
-            missing.deliveryCount += lackingCount
-            missing.valueCount += 1
-            return
-        }
+    /// Adds a value that `lackingCount` nodes lack, of which `missingCount` miss it.
+    mutating func add(lackingCount: Int, missingCount: Int, hasStopped: Bool = false) {
+        underWay.deliveryCount += lackingCount - missingCount
+        missing.deliveryCount += missingCount
+        if missingCount > 0 { missing.valueCount += 1 } else { underWay.valueCount += 1 }
 
-        // Of 10 lacking nodes, let 4 be delayed, 1 of them on a detour. Then 3 deliveries are
-        // blocked, and 7 are pending: the 6 that are not delayed, and the detour.
-        let blockedCount = delayedCount - detouredCount
-        detourCount += detouredCount
-        pending.deliveryCount += lackingCount - blockedCount
-        blocked.deliveryCount += blockedCount
-        if blockedCount > 0 { blocked.valueCount += 1 } else { pending.valueCount += 1 }
-
-        let undelayedCount = lackingCount - delayedCount
-        if undelayedCount > 0 { spreadingValueCount += 1 }
+        if lackingCount > missingCount { spreadingValueCount += 1 }
+        if hasStopped { hasStoppedValue = true }
     }
 }

@@ -13,6 +13,9 @@ package struct ValueStates: Hashable, Sendable {
         package var state: ValueState
         /// The nodes to which a message is bringing it.
         package internal(set) var receiversOfMessagesInFlight = NodeSet()
+        /// The live nodes at which the value is *missing*: a fault has kept it from them, or it no
+        /// longer spreads by itself. Only a snapshot sets them.
+        package internal(set) var missingNodes = NodeSet()
 
         /// The nodes that hold the value, or to which a message is bringing it.
         fileprivate var reachedNodes: NodeSet { holders.union(receiversOfMessagesInFlight) }
@@ -36,7 +39,7 @@ package struct ValueStates: Hashable, Sendable {
     }
 
     /// The values that some live node lacks, ascending.
-    package let incomplete: [Entry]
+    package internal(set) var incomplete: [Entry]
     /// The number of accepted values.
     package let acceptedCount: Int
     /// The disjoint sets of live nodes that no message can enter from outside, such as the sides of
@@ -85,18 +88,6 @@ package struct ValueStates: Hashable, Sendable {
         return count
     }
 
-    /// Returns the nodes that a value can get to while the faults last: those in the parts that it
-    /// has reached. Empty unless the value is in flight or waiting to be sent.
-    func reachableNodes(of entry: Entry) -> NodeSet {
-        guard entry.state.isUnderWay else { return NodeSet() }
-        let reached = entry.reachedNodes
-        var nodes = NodeSet()
-        for part in isolatedParts where !part.intersection(reached).isEmpty {
-            nodes = nodes.union(part)
-        }
-        return nodes
-    }
-
     /// Returns the values that a live node lacks, ascending.
     package func values(missingAt node: NodeID) -> [ValueID] {
         incomplete.filter { !$0.holders.contains(node) }.map(\.value)
@@ -131,8 +122,22 @@ extension [ValueStates.Entry] {
 }
 
 extension ClusterSnapshot {
-    /// The values to report as missing, counted by state. During the run, these are the values that
-    /// have stopped, are blocked, or wait for a repair. At its end, they are all incomplete values.
+    /// The values that are missing at some live node, ascending.
+    package var missingEntries: [ValueStates.Entry] {
+        valueStates.incomplete.filter { !$0.missingNodes.isEmpty }
+    }
+
+    /// Entry i is the number of values that are missing at node i. O(missing deliveries).
+    package var missingCountsByNode: [Int] {
+        var counts = [Int](repeating: 0, count: nodeStates.count)
+        for entry in valueStates.incomplete {
+            for node in entry.missingNodes { counts[node.index] += 1 }
+        }
+        return counts
+    }
+
+    /// The values that no longer spread by themselves, counted by state: those that have stopped,
+    /// are blocked, or wait for a repair. At the end of the run, they are all incomplete values.
     package var missingValues: [ValueStates.StateCount] {
         valueStates.incompleteCountsByState.filter { $0.state.isStranded || phase == .finished }
     }

@@ -106,7 +106,7 @@ extension ControlledResult.SideResult {
         let start = record.acceptedAt ?? record.requestedAt
         let latencies = record.latencies.filter { start + $0 <= now }
         for latency in latencies { period.recordDeliveries(1, after: latency) }
-        backlog.addSpreadingValue(lackingCount: record.receiverCount - latencies.count)
+        backlog.add(lackingCount: record.receiverCount - latencies.count, missingCount: 0)
     }
 
     private mutating func addFinished(_ record: ValueRecord) {
@@ -116,9 +116,11 @@ extension ControlledResult.SideResult {
         let lackingCount = record.receiverCount - record.latencies.count
         switch record.outcome {
         case .complete: addCompletion(of: record)
-        case .stopped: backlog.addStoppedValue(lackingCount: lackingCount)
         // A record that is still `spreading`, or was `disturbed` by a fault, never gets here.
-        case .stalled, .spreading, .disturbed: backlog.addStalledValue(lackingCount: lackingCount)
+        case .stopped, .stalled, .spreading, .disturbed:
+            backlog.add(
+                lackingCount: lackingCount, missingCount: lackingCount,
+                hasStopped: record.outcome == .stopped)
         }
     }
 
@@ -138,23 +140,5 @@ extension RunPeriod {
     /// recorded separately, so none is passed here.
     fileprivate mutating func recordTimely(_ completion: Completion, stableLatency: TimeSpan) {
         record(completion, stableLatency: stableLatency, timelyLatencies: [])
-    }
-}
-
-/// Each method adds one value that `count` nodes lack.
-extension Backlog {
-    /// Adds a value that is on its way. The backlog counts its deliveries as `pending`.
-    fileprivate mutating func addSpreadingValue(lackingCount count: Int) {
-        add(lackingCount: count, delayedCount: 0, detourCount: 0, hasStopped: false)
-    }
-
-    /// Adds a value that has not moved for a long time. Its deliveries count as `blocked`.
-    fileprivate mutating func addStalledValue(lackingCount count: Int) {
-        add(lackingCount: count, delayedCount: count, detourCount: 0, hasStopped: false)
-    }
-
-    /// Adds a value that nothing is passing on any more. Its deliveries count as `missing`.
-    fileprivate mutating func addStoppedValue(lackingCount count: Int) {
-        add(lackingCount: count, delayedCount: count, detourCount: 0, hasStopped: true)
     }
 }

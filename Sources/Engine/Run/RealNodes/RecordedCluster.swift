@@ -58,7 +58,7 @@ struct RecordedCluster: WatchedCluster {
         self.recording = recording
         current = recording.scenario
         measurements = Measurements(nodeCount: nodeCount)
-        measurements.periods.begin(current)
+        measurements.begin(current)
         measurements.lateDeliveryLog = LateDeliveryLog(nodeCount: nodeCount)
         watchLog = WatchLog(nodeCount: nodeCount)
         watchLog.scenario = recording.scenario
@@ -178,7 +178,10 @@ struct RecordedCluster: WatchedCluster {
     private mutating func updateRoutes() {
         let areRoutesKnown = recording.hasTopology && usedLinks.followsSuggestion
         let routeLinks = areRoutesKnown ? usedLinks.suggested : nil
-        measurements.lateDeliveryLog?.routes = Routes(routeLinks, in: current)
+        var routes = Routes(routeLinks, in: current)
+        // A program may wait before it forwards a value, whatever the scenario says.
+        routes.arePredictable = false
+        measurements.lateDeliveryLog?.routes = routes
     }
 
     /// Returns false for a message from or to a service, whose number follows those of the nodes.

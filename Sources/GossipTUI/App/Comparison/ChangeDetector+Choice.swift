@@ -2,97 +2,58 @@ import Drawing
 import Engine
 import Formats
 
-/// Choosing the change whose *comparison* the screen shows: the latencies with and without it.
+/// Choosing the change whose comparison the screen shows.
 ///
-/// A comparison stays until the user closes it, or until the next *intervention*: a new setting, a
-/// fault, or the end of a fault. That of a setting also ends when the clients' load changes. A
-/// setting that was changed during a fault is compared again after that fault:
+/// A comparison stays until the user closes it, until a setting changes, or until a fault begins or
+/// ends. That of a setting also ends when the clients' load changes. A setting that was changed
+/// during a fault is compared again after that fault:
 ///
 ///     what happens                             what is compared
 ///     `partition`                              the partition
 ///     `topology heap`                          the topology
-///     `heal`                                   the healing
+///     `heal`                                   the partition
 ///     the repair ends, and a new value begins  the topology again
-///
-/// The *repair* brings the values from before the healing to the nodes that missed them.
 extension ChangeDetector {
     /// Returns the change to compare; nil if there is none, or if the user has closed it.
-    ///
-    /// `latest` is the change that the last intervention has made: new settings, a partition or a
-    /// healing. It is nil after any other intervention, such as a crash or a restart.
     func changeToCompare(latest: LatestChange?, isMapShowingRepair: Bool) -> LatestChange? {
         // If the user has closed the latest comparison, no earlier one takes its place.
-        if isClosed(latest) { return nil }
+        guard let latest, !isClosed(latest) else { return nil }
+        guard let faults = latest.faults else { return latest }
 
-        // New settings are compared at once.
-        if commandSummary.lastIntervention.kind == .settings { return latest }
-
-        // A fault has begun or ended, which may bring back earlier settings.
-        let change: LatestChange?
-        if let latest {
-            change = changeToCompare(
-                afterPartitionOrHealing: latest, isMapShowingRepair: isMapShowingRepair)
-        } else {
-            change = settingsUnlessFaultBeganSince
+        let isRepairOver = !isMapShowingRepair && hasRecovered(from: faults)
+        if isRepairOver, let settings = settingsChanged(during: faults.episode) {
+            return isClosed(settings) ? nil : settings
         }
-        return isClosed(change) ? nil : change
+        return showsFaults ? latest : nil
     }
 
-    /// Returns true if the user has closed the comparison of `change`.
-    private func isClosed(_ change: LatestChange?) -> Bool {
-        guard let change else { return false }
-        return change.id == cluster.comparisonRunner.facts.closedChange
+    private func isClosed(_ change: LatestChange) -> Bool {
+        change.id == cluster.comparisonRunner.facts.closedChange
     }
 
-    /// The latest change of settings; nil if a fault has begun since then.
-    ///
-    ///     crash, new topology, restart    the topology
-    ///     new topology, crash             nil: the crash has ended the comparison
-    ///     new topology, crash, restart    still nil
-    private var settingsUnlessFaultBeganSince: LatestChange? {
-        guard commandSummary.latestSettingChange != nil, !commandSummary.hasFaultSinceSetting
-        else { return nil }
-        return settingsToCompare
-    }
-
-    // MARK: After a partition or a healing
-
-    /// Returns the `latest` change or, once the repair is over, the settings that were changed
-    /// during the partition.
-    private func changeToCompare(
-        afterPartitionOrHealing latest: LatestChange, isMapShowingRepair: Bool
-    ) -> LatestChange? {
-        let isRepairOver = !isMapShowingRepair && hasRecovered(after: latest)
-        if isRepairOver, wasSettingChangedSincePartitionBegan, let settings = settingsToCompare {
-            return settings
-        }
-
-        // Partitions and healings are compared only in the playground, for simulated nodes that
-        // just spread values.
-        return isPlainPlayground ? latest : nil
-    }
-
-    /// Returns true if `change` is a healing, the values from before it have stopped moving, and a
+    /// Returns true if a fault has ended, the values from before its end have stopped moving, and a
     /// new value has begun.
-    private func hasRecovered(after change: LatestChange) -> Bool {
-        guard let healing = change.healing,
-            let valueCountAtHealing = run.latestPartition?.valueCountAtHealing
+    private func hasRecovered(from faults: FaultProgress) -> Bool {
+        guard let healing = faults.healing, let oldValueCount = faults.episode.valueCountAtEnd
         else { return false }
 
         let haveOldValuesStopped = healing.incompleteOldValues.allSatisfy(\.state.hasStopped)
-        let hasNewValue = snapshot.valueCount > valueCountAtHealing
-        return haveOldValuesStopped && hasNewValue
+        return haveOldValuesStopped && snapshot.valueCount > oldValueCount
     }
 
-    /// True if the latest change of a setting came after the start of the latest partition.
-    private var wasSettingChangedSincePartitionBegan: Bool {
-        guard let settingChange = commandSummary.latestSettingChange,
-            let partitionStart = run.latestPartition?.periodSinceCut.start
-        else { return false }
-        if settingChange.start > partitionStart { return true }
+    /// Returns the latest change of settings, if it was made after the episode's latest fault had
+    /// begun.
+    private func settingsChanged(during episode: FaultEpisode) -> LatestChange? {
+        guard let settingTime = commandSummary.latestSettingChange?.start,
+            let faultTime = episode.spans.all.map(\.start).max(), settingTime >= faultTime
+        else { return nil }
 
-        // Commands share one time while the clock is paused, so their order matters too. If none
-        // has started a fault since the setting, then any `partition` command came before it.
-        return !commandSummary.hasFaultSinceSetting
+        // Commands share one time while the clock is paused, so their order matters too. A new run
+        // has its setting before any fault.
+        let isSettingFirst = commandSummary.hasFaultSinceSetting || settingTime == .zero
+        if settingTime == faultTime, isSettingFirst { return nil }
+
+        let settings = settingsToCompare
+        return showsFaults && settings?.difference.changesOnlyLoss == true ? nil : settings
     }
 }

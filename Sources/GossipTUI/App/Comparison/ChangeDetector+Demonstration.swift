@@ -24,7 +24,7 @@ extension ChangeDetector {
         guard modeHasDemonstrations else { return nil }
 
         var shown: Demonstration?
-        if let change {
+        if let change, isDemonstrated(change) {
             shown = demonstrationByKind(of: change)
         } else {
             shown = demonstrationOfLatestBroadcast() ?? demonstrationOfOpening()
@@ -37,6 +37,12 @@ extension ChangeDetector {
             shown?.isBeingRepaired = false
         }
         return shown
+    }
+
+    /// Returns false for faults, unless a command has just made a partition or healed a cut.
+    private func isDemonstrated(_ change: LatestChange) -> Bool {
+        guard let faults = change.faults else { return true }
+        return faults.isByLinkCommand && !faults.isActive(.cut)
     }
 
     /// Returns the demonstration of `change`, as in the table above; nil for a healing with neither
@@ -60,11 +66,11 @@ extension ChangeDetector {
             }
             return shown
 
-        case .partition:
-            if let broadcast { return pausingAtCut(broadcast) }
-            return demonstrationOfFirstValue(since: changeTime, from: nil)
-
-        case .healing(let healing):
+        case .faults(let faults):
+            guard let healing = faults.healing else {
+                if let broadcast { return pausingAtCut(broadcast) }
+                return demonstrationOfFirstValue(since: changeTime, from: nil)
+            }
             if let broadcast { return broadcast }
             guard let value = healing.exampleValue else { return nil }
             return repairDemonstration(of: healing, with: value, at: changeTime)
@@ -84,7 +90,7 @@ extension ChangeDetector {
 
     /// Returns true if `value` is no longer spreading, whether or not it has reached all nodes.
     private func hasStoppedSpreading(_ value: ValueID) -> Bool {
-        run.backlog(of: value.index..<value.index + 1, in: snapshot).spreadingValueCount == 0
+        snapshot.backlog(of: value.index..<value.index + 1).spreadingValueCount == 0
     }
 
     // MARK: Finding the value

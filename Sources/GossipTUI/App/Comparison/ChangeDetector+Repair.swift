@@ -19,7 +19,7 @@ import Formats
 extension ChangeDetector {
     /// Returns the demonstration of a `healing` at `start`, in which the map follows `value`.
     func repairDemonstration(
-        of healing: LatestChange.Healing, with value: ValueID, at start: Instant
+        of healing: FaultProgress.Healing, with value: ValueID, at start: Instant
     ) -> Demonstration {
         var shown = Demonstration(
             start: start, value: value, readingTime: Demonstration.partitionReadingTime)
@@ -58,9 +58,4 @@ extension ChangeDetector {
         shown.isBeingRepaired = snapshot.now <= convergenceTime + pauseDelay
         return shown
     }
-}
-
-extension LatestChange.Healing {
-    /// The values from before the healing that some live node still lacks, each with its state.
-    var incompleteOldValues: [ValueStates.Entry] { unrepairedValues.incomplete }
 }

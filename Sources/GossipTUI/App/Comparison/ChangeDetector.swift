@@ -7,8 +7,6 @@ import Formats
 /// The screen shows the effect of that change in two ways. A *comparison* has the latencies with
 /// and without the change. A `Demonstration` is a value that the map follows. The detector chooses
 /// both, and returns them as its `findings`. It is created again for each update of the state.
-///
-/// It starts from the last *intervention*: a new setting, a fault, or the end of a fault.
 struct ChangeDetector {
     @Indirect private(set) var cluster: ClusterRun
     @Indirect private(set) var snapshot: ClusterSnapshot
@@ -53,16 +51,8 @@ struct ChangeDetector {
         return (compared, demonstration)
     }
 
-    /// The change that the last intervention has made: new settings, a partition or a healing. Nil
-    /// for anything else, such as a crash or a restart.
-    var latestChange: LatestChange? {
-        let intervention = commandSummary.lastIntervention
-        switch intervention.kind {
-        case .settings: return settingsToCompare
-        case .cutOrHealing: return partitionOrHealing(madeBy: intervention)
-        case .otherFault: return nil
-        }
-    }
+    /// The latest faults or the latest change of settings, whichever came later.
+    var latestChange: LatestChange? { faultsUnlessSettingIsLater ?? settingsToCompare }
 
     // MARK: The kind of cluster
 
@@ -74,11 +64,13 @@ struct ChangeDetector {
             || snapshot.scenario.broadcastProtocol.traits.goal != nil
     }
 
-    /// True in the playground mode, if the nodes are simulated and only spread values. Only there
-    /// is a partition compared, or a new batch interval summarized. Other clusters have a result of
-    /// their own to show, which matters more.
-    var isPlainPlayground: Bool {
+    /// True if a fault gets an answer: in the playground mode, if the nodes only spread values.
+    /// Other clusters have a result of their own to show, which matters more.
+    var showsFaults: Bool {
         guard case .playground = state.mode else { return false }
-        return !run.hasRealNodes && !doesMoreThanSpreadValues
+        return !doesMoreThanSpreadValues
     }
+
+    /// True if the nodes are also simulated. Only then is a new batch interval summarized.
+    var isPlainPlayground: Bool { showsFaults && !run.hasRealNodes }
 }

@@ -17,7 +17,7 @@ struct CommandSummary {
             case settings
             /// A cut (a fault that blocks links), or its healing.
             case cutOrHealing
-            /// Another fault, or its end. It has no comparison of its own.
+            /// Another fault, or its end.
             case otherFault
         }
 
@@ -34,6 +34,8 @@ struct CommandSummary {
     private(set) var lastIntervention = Intervention(kind: .settings, commandCount: 0)
     /// The latest change of a setting; nil if there is none, or if its comparison has ended.
     private(set) var latestSettingChange: SettingChange?
+    /// The time of the latest change of a setting, even if its comparison has ended; nil for none.
+    private(set) var latestSettingTime: Instant?
     /// The latest time at which a command switched on anti-entropy; zero if none has. Latencies
     /// from before that time are not comparable with later ones.
     private(set) var antiEntropyStart = Instant.zero
@@ -57,6 +59,7 @@ struct CommandSummary {
         after predecessor: Scenario?
     ) {
         latestSettingChange = predecessor.map { SettingChange(from: $0) }
+        latestSettingTime = latestSettingChange?.start
         batchings = [scenario.broadcastProtocol.batching]
         var scenario = scenario
         var index = commands.startIndex
@@ -112,6 +115,7 @@ struct CommandSummary {
             lastIntervention = Intervention(kind: .settings, commandCount: group.endIndex)
             latestSettingChange = SettingChange(
                 from: previous, at: instant, commands: group.indices)
+            latestSettingTime = instant
         } else if endsComparison(from: previous, to: scenario) {
             latestSettingChange = nil
         }

@@ -21,9 +21,7 @@ extension ComparedValues {
         self.init(
             period: period, selection: .all, valueCount: values.count, omittedCount: 0,
             origin: origin, deliveries: period.timely.deliveries,
-            backlog: run.backlog(of: values, in: snapshot),
-            willBacklogArrive: Self.isProtocolBuiltIn(run, snapshot),
-            hasBlockingFault: snapshot.hasBlockingFault)
+            backlog: snapshot.backlog(of: values))
     }
 
     /// Measures the undisturbed values of one `period` of `run`, whose state is `snapshot`.
@@ -37,41 +35,29 @@ extension ComparedValues {
         self.init(
             period: period, selection: .undisturbed, valueCount: undisturbed.count,
             omittedCount: values.count - undisturbed.count, origin: origin,
-            deliveries: undisturbed.deliveries, backlog: undisturbed.backlog,
-            willBacklogArrive: Self.isProtocolBuiltIn(run, snapshot), hasBlockingFault: false)
+            deliveries: undisturbed.deliveries, backlog: undisturbed.backlog)
     }
 
-    /// Measures all values since the cut that began a `partition`. The cut may also delay earlier
-    /// values that were still spreading, and those delayed deliveries count too.
-    init(since partition: PartitionRecovery, in run: WatchedRun, _ snapshot: ClusterSnapshot) {
-        let period = partition.periodSinceCut
+    /// Measures all values since an `episode` of faults began, and the deliveries of earlier values
+    /// that had not happened by then.
+    init(since episode: FaultEpisode, in run: WatchedRun, _ snapshot: ClusterSnapshot) {
+        let period = episode.periods.changed
         self.init(allIn: period, of: run, snapshot)
 
-        let backlogWithEarlierValues = run.backlog(
-            of: period.values, andDelaysOf: partition.valuesSpreadingAtCut, in: snapshot)
-        let earlierValuesAddToBacklog = backlogWithEarlierValues != backlog
-        let earlierValueArrivedLate = partition.hasDelayedEarlierValue
-
-        backlog = backlogWithEarlierValues
-        includesEarlierValues = earlierValueArrivedLate || earlierValuesAddToBacklog
+        let withEarlierValues = snapshot.backlog(of: 0..<snapshot.valueCount)
+        includesEarlierValues = episode.includesEarlierValues || withEarlierValues != backlog
+        backlog = withEarlierValues
     }
 
     /// Takes the paired values of one `side` of an experiment's `result`.
     ///
     /// The experiment has already left out the values that met a passing fault, such as a
-    /// partition. So nothing more is omitted here, and no fault counts as blocking.
+    /// partition. So nothing more is omitted here.
     init(_ side: ControlledResult.SideResult, of result: ControlledResult) {
         self.init(
             period: side.period, selection: .paired, valueCount: result.values.count,
             omittedCount: 0, origin: result.origin, deliveries: side.period.deliveries,
-            backlog: side.backlog, willBacklogArrive: !side.hasStalledValue,
-            hasBlockingFault: false)
-    }
-
-    /// Returns true if the nodes run a built-in protocol, whose backlog is expected to arrive. The
-    /// user's own code, in real nodes or a protocol file, may never send it.
-    private static func isProtocolBuiltIn(_ run: WatchedRun, _ snapshot: ClusterSnapshot) -> Bool {
-        !run.hasRealNodes && !snapshot.runsProtocolFile
+            backlog: side.backlog)
     }
 
     /// Returns the origin of the only undisturbed value among the `values` of `period`; nil if it
@@ -85,12 +71,6 @@ extension ComparedValues {
         guard let slowestUndisturbed = period.timely.slowest else { return nil }
         return run.spread(of: slowestUndisturbed.value)?.origin
     }
-}
-
-extension ControlledResult.SideResult {
-    /// True if a value has not moved for a long time, and so may never arrive. An experiment counts
-    /// such a value in the `blocked` part of its backlog.
-    fileprivate var hasStalledValue: Bool { backlog.blocked.valueCount != 0 }
 }
 
 extension WatchedRun {

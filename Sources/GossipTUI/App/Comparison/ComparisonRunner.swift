@@ -7,7 +7,7 @@ import Formats
 ///
 /// * for a setting, a control run, which repeats the same values without the change;
 /// * for a setting of a cluster that cannot be simulated twice, the values before the change;
-/// * for a partition, the values before the cut.
+/// * for a fault, the values before it.
 ///
 /// Each `ClusterRun` has a runner. The dashboard calls `measure` for its first cluster whenever it
 /// updates its state.
@@ -80,12 +80,13 @@ struct ComparisonRunner: Sendable {
     private static func comparisonWithEarlierValues(
         of change: LatestChange, in run: WatchedRun, at snapshot: ClusterSnapshot
     ) -> Comparison {
-        let isPartitionOrHealing = change.settingChange == nil
         let sides =
-            isPartitionOrHealing
-            ? run.valuesBeforeAndSinceCut(at: snapshot)
-            : run.valuesBeforeAndSinceNewSettings(
-                at: snapshot, antiEntropyStart: change.antiEntropyStart)
+            if let faults = change.faults {
+                run.valuesBeforeAndSince(faults.episode, at: snapshot)
+            } else {
+                run.valuesBeforeAndSinceNewSettings(
+                    at: snapshot, antiEntropyStart: change.antiEntropyStart)
+            }
         return Comparison(change: change, measuredSides: sides)
     }
 

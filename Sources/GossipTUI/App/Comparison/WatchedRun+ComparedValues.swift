@@ -4,18 +4,20 @@ import Formats
 
 /// Comparing the values before an event with those since, within one run. `ComparisonRunner` does
 /// that when it has no *control run*, a second simulation of the same values without the change.
-/// For example, there is none for a partition, for real nodes, or for a very large cluster.
+/// For example, there is none for a fault, for real nodes, or for a very large cluster.
 ///
 /// The two *sides* of such a comparison are the earlier values (`baseline`) and the later ones
-/// (`changed`). A value is *undisturbed* if no fault has held it up.
+/// (`changed`). A value is *undisturbed* if no fault has delayed it.
 extension WatchedRun {
-    /// Returns the values before and since the cut that began the latest partition; nil if there
-    /// was none.
-    func valuesBeforeAndSinceCut(at snapshot: ClusterSnapshot) -> Pair<ComparedValues>? {
-        guard let partition = latestPartition else { return nil }
+    /// Returns the values before and since an `episode` of faults began; nil for real nodes, whose
+    /// own histogram has the figures of their verdict.
+    func valuesBeforeAndSince(_ episode: FaultEpisode, at snapshot: ClusterSnapshot)
+        -> Pair<ComparedValues>?
+    {
+        guard !hasRealNodes else { return nil }
         return Pair(
-            baseline: ComparedValues(undisturbedIn: partition.periodBeforeCut, of: self, snapshot),
-            changed: ComparedValues(since: partition, in: self, snapshot))
+            baseline: ComparedValues(undisturbedIn: episode.periods.baseline, of: self, snapshot),
+            changed: ComparedValues(since: episode, in: self, snapshot))
     }
 
     /// Returns the values before and since the latest change of settings; nil unless the two sides

@@ -47,14 +47,7 @@ extension DashboardModel {
         let hasTimeLimit = clusters.first.scenario.workload.timeLimit != nil
         let endsInVerdict = state.getsVerdict && hasTimeLimit
         // A new run would end a fault that the user has started.
-        return endsInVerdict && !mayHaveUserFault
-    }
-
-    /// True if a fault is active, and the user has started a fault in this run. They may be
-    /// different faults, because an active fault does not say who has started it.
-    private var mayHaveUserFault: Bool {
-        let isAnyFaultActive = !state.run.cluster.snapshot.faults.isEmpty
-        return isAnyFaultActive && clusters.first.history.entries.contains(where: \.startsFault)
+        return endsInVerdict && !state.run.cluster.snapshot.hasFaultByCommand
     }
 
     /// Decides whether the present run can show a new topology, by the first rule that applies.
@@ -122,15 +115,6 @@ extension DashboardModel {
             startValueForComparison()
         } else {
             repeatShownValue(of: previous, under: scenario.workload)
-        }
-    }
-}
-
-extension RunHistory.Entry {
-    fileprivate var startsFault: Bool {
-        switch liveCommand {
-        case .partition, .strike: true
-        case .broadcast, .change, .heal, .healLinks, .restart, .resume, .message: false
         }
     }
 }

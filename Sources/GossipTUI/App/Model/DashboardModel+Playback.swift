@@ -117,7 +117,7 @@ extension DashboardModel {
     /// Starts a pause for reading. The pause after a cut has healed is meant to show that all nodes
     /// agree, so it is skipped if a new value is already spreading.
     private mutating func beginPause(forReading readingTime: Duration) {
-        let isAfterHealing = state.run.cluster.comparison?.change.healing != nil
+        let isAfterHealing = state.run.cluster.comparison?.change.healingOfCut != nil
         // The snapshot in `state` is a frame old.
         if isAfterHealing, freshSnapshot.hasSpreadingValue { return }
 

@@ -28,19 +28,10 @@ struct ComparedValues: Hashable {
     let origin: NodeID?
     /// The latencies of the timely deliveries of the selected values.
     let deliveries: LatencyHistogram
-    /// The deliveries of the selected values that have not happened. Each is one of these:
-    ///
-    ///     pending   under way, perhaps on a detour around a fault
-    ///     blocked   stuck, as behind a cut
-    ///     missing   it will never happen
+    /// The deliveries of the selected values that have not happened.
     var backlog: Backlog
-    /// True if we can tell that the pending and blocked deliveries will still happen. We cannot
-    /// with real nodes, for example, whose next steps are unknown.
-    let willBacklogArrive: Bool
-    /// True if a fault, such as a cut, is still in the way of the selected values.
-    let hasBlockingFault: Bool
-    /// True if this side begins with a cut, and also counts the deliveries of older values that the
-    /// cut has delayed. `valueCount` leaves those values out.
+    /// True if this side begins with a fault, and also counts the deliveries of older values since
+    /// then. `valueCount` leaves those values out.
     var includesEarlierValues = false
 
     var scenario: Scenario { period.scenario }
@@ -48,8 +39,8 @@ struct ComparedValues: Hashable {
     /// The number of undisturbed values that are *complete*: they have reached every live node.
     private var completeUndisturbedCount: Int { period.timely.propagation.count }
 
-    /// True if a delivery was late, will be late (it is blocked or on a detour), or is missing.
-    var hasDisturbedDeliveries: Bool { lateCount(.delivery) > 0 || backlog.expectsLateOrMissing }
+    /// True if a delivery was late, or is missing.
+    var hasDisturbedDeliveries: Bool { lateCount(.delivery) > 0 || backlog.hasMissing }
 
     /// True if enough values have finished spreading for a maximum latency to be shown. While the
     /// first value is still on its way, the longest latency so far would be too low.
@@ -66,16 +57,6 @@ struct ComparedValues: Hashable {
             // A value that is no longer spreading has reached every node, or has died out.
             return valueCount > backlog.spreadingValueCount
         }
-    }
-
-    /// The screen's word for the deliveries that are stuck (`backlog.blocked`):
-    ///
-    ///     blocked      a fault is still in their way
-    ///     overdue      the fault has ended, and they are still stuck, but they will happen
-    ///     unfinished   we cannot tell if they will happen
-    var blockedDeliveriesWord: String {
-        if hasBlockingFault { return "blocked" }
-        return willBacklogArrive ? "overdue" : "unfinished"
     }
 
     // MARK: The samples of a histogram
@@ -111,10 +92,10 @@ struct ComparedValues: Hashable {
         return completeValueCount - completeUndisturbedCount
     }
 
-    /// Returns the number of samples that the screen sums up as "held up". Even undisturbed values
-    /// can have missing samples, for example if random gossip dies out.
-    func lateBlockedOrMissingCount(_ measure: LatencyMeasure) -> Int {
-        lateCount(measure) + backlog.blocked[measure] + backlog.missing[measure]
+    /// Returns the number of samples that are late or missing. Even undisturbed values can have
+    /// missing samples, for example if random gossip dies out.
+    func lateOrMissingCount(_ measure: LatencyMeasure) -> Int {
+        lateCount(measure) + backlog.missing[measure]
     }
 }
 

@@ -30,13 +30,7 @@ struct Comparison: Hashable {
 
     /// True if the screen shows this comparison in place of the *earlier run*, the run as it went
     /// before a rewind.
-    var isShownInsteadOfEarlierRun: Bool { measuredSides != nil && !change.isCutOrHealing }
-
-    /// The values from before the cut, if the change is a cut or a healing; nil if not measured.
-    var valuesBeforeCut: ComparedValues? { measuredSides?.baseline }
-
-    /// The values since the cut, if the change is a cut or a healing; nil if not measured.
-    var valuesSinceCut: ComparedValues? { measuredSides?.changed }
+    var isShownInsteadOfEarlierRun: Bool { measuredSides != nil && change.faults == nil }
 
     /// True if a control run has yet to catch up with the moment shown, or a trial to finish.
     var awaitsControl: Bool {
@@ -47,7 +41,7 @@ struct Comparison: Hashable {
 
 extension Comparison {
     /// Returns the maxima of the two histograms or, while their first values still spread, those
-    /// that the control run has found for them. Nil if they are unknown, or a value is held up.
+    /// that the control run has found for them. Nil if they are unknown, or a value is missing.
     func expectedMaxima(_ measure: LatencyMeasure, in snapshot: ClusterSnapshot) -> Pair<TimeSpan>?
     {
         var sides = measuredSides
@@ -68,8 +62,8 @@ extension Pair<ComparedValues> {
         }
     }
 
-    /// True if a delivery on either side will be late, or will never happen.
+    /// True if a delivery on either side is missing.
     var isDisturbed: Bool {
-        baseline.backlog.expectsLateOrMissing || changed.backlog.expectsLateOrMissing
+        baseline.backlog.hasMissing || changed.backlog.hasMissing
     }
 }

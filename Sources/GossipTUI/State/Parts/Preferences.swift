@@ -85,12 +85,13 @@ struct Preferences: Hashable {
     /// Returns the measure that the histogram shows: that of a lesson's question, or else the
     /// user's choice, or else the default for the run. A measure that is unavailable is replaced.
     func measure(of cluster: ClusterState, in mode: Mode) -> LatencyMeasure {
-        // The summary of a partition is about deliveries to single nodes, so they are its default.
-        let isAboutPartition = cluster.comparison?.change.isCutOrHealing ?? false
+        // The answer to a fault is about deliveries to single nodes, so they are its default.
+        let isAboutFaults =
+            cluster.comparison?.change.faults != nil && cluster.comparison?.measuredSides != nil
         let measureOfQuestion = mode.traits.latencyMeasure
         let wanted =
             measureOfQuestion ?? latencyMeasure
-            ?? (isAboutPartition ? .delivery : .standard(for: cluster.snapshot.scenario))
+            ?? (isAboutFaults ? .delivery : .standard(for: cluster.snapshot.scenario))
 
         // The stable latency estimates the time to the last node from the clients' reads. If there
         // are no reads, show that time itself.

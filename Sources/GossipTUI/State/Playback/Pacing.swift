@@ -69,7 +69,7 @@ struct Pacing {
     private static func newestUnrepairedValue(in cluster: ClusterState) -> ValueID? {
         guard cluster.demonstration?.isBeingRepaired == true, let healing = cluster.latestHealing
         else { return nil }
-        return healing.unrepairedValues.incomplete.last?.value
+        return healing.incompleteOldValues.last?.value
     }
 
     // MARK: Pausing for reading
@@ -117,7 +117,7 @@ struct Pacing {
 
 extension ClusterState {
     /// The progress of the repair; nil unless the latest change to the cluster healed a cut.
-    fileprivate var latestHealing: LatestChange.Healing? { comparison?.change.healing }
+    fileprivate var latestHealing: FaultProgress.Healing? { comparison?.change.healingOfCut }
 }
 
 extension ClusterSnapshot {

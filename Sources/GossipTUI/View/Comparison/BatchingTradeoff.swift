@@ -114,7 +114,7 @@ struct BatchingTradeoff {
             ? "a value waits \(waitsLonger ? "" : "only ")\(wait) at each hop"
             : "no value waits for a batch"
         if startsWithInReturn { return ["In return, \(clause)."] }
-        return [clause.prefix(1).uppercased() + "\(clause.dropFirst())."]
+        return ["\(clause.withCapitalInitial)."]
     }
 
     /// The remark for the case that the side with the longer interval was no slower than the other

@@ -113,7 +113,7 @@ extension ChangeSummary {
         let isChallenge = ChallengeLimits.areMeant(for: scenario)
         return Pair<Bar> { side in
             guard let cost = costs?[side] else {
-                return Bar(label: names[side], length: 0, number: "pending")
+                return Bar(label: names[side], length: 0, number: "under way")
             }
             let count = isChallenge ? cost.messagesPerOperation : cost.messagesPerValue
             let number = isChallenge ? OperationCost.text(of: count) : count.asMessageCount

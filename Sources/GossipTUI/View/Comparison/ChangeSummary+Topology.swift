@@ -42,7 +42,7 @@ extension ChangeSummary {
 
         // A side *misses* a node if the node still lacks a value, and will get it late or never.
         // The sentences then say on which topology that happens, and why.
-        let sidesWithMisses = measured.sides(where: \.backlog.expectsLateOrMissing)
+        let sidesWithMisses = measured.sides(where: \.backlog.hasMissing)
         guard sidesWithMisses.isEmpty else {
             reportMisses(on: sidesWithMisses, measured: measured, bars: sideBars)
             reasonWordings = explanation.missedNodesWordings(of: measured)
@@ -94,9 +94,7 @@ extension ChangeSummary {
         let names = measuredBars.map(\.label)
         var sideBars = measuredBars
         for side in sidesWithMisses {
-            let hasLostValues = measured[side].backlog.missing.valueCount > 0
-            // The `blockedDeliveriesWord` is "blocked", "overdue" or "unfinished".
-            let word = hasLostValues ? "never" : measured[side].blockedDeliveriesWord
+            let word = measured[side].backlog.hasStoppedValue ? "never" : "missing"
             sideBars[side] = Bar(
                 label: names[side], length: 2 * longest, number: word, style: .lagging)
         }
@@ -130,7 +128,7 @@ extension ChangeSummary {
     ) -> Bar {
         guard let maximum = values.maximum(measure) else {
             let isWaitingForValues = !values.hasEnoughFinishedValues
-            return Bar(label: label, length: 0, number: isWaitingForValues ? "pending" : "–")
+            return Bar(label: label, length: 0, number: isWaitingForValues ? "under way" : "–")
         }
 
         // `shownTime` removes the jitter where it can, so that 603 ms show as 600.

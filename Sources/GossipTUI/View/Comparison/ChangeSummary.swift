@@ -24,7 +24,7 @@ struct ChangeSummary {
         let label: String
         /// The measured quantity, in any unit that the bars share.
         let length: Double
-        /// The figure beside the bar, or a word in its place, such as `pending`.
+        /// The figure beside the bar, or a word in its place, such as `never`.
         let number: String
         var unit = ""
         var style = Style.bar
@@ -38,6 +38,8 @@ struct ChangeSummary {
     var bars: [Bar] = []
     /// The table that takes the place of the bars after a change of the batch interval.
     var intervals: IntervalTable?
+    /// The chart that takes the place of the bars after a fault under load.
+    var curve: MissingValuesChart?
     /// The length of a full bar; nil for that of the longest bar.
     var fullBarLength: Double?
     /// The main figure, which the pane repeats in large digits if it has room; nil for none.
@@ -61,8 +63,7 @@ extension ChangeSummary {
         switch comparison.change.kind {
         case .topology(let topologies):
             compare(topologies, in: comparison, by: measure, with: commands)
-        case .partition: explainPartition(comparison, of: shown, map: map, in: commands.context)
-        case .healing(let healing): explain(healing, of: comparison, in: commands.context)
+        case .faults(let faults): explain(faults, of: shown, map: map, in: commands.context)
         case .batching: compareBatches(in: comparison, by: measure, with: commands)
         // Other settings have no summary, only histograms.
         case .settings: break

@@ -5,7 +5,8 @@ import Text
 
 /// The pane beside the map that draws a `ChangeSummary`: what the latest change has done. A high
 /// pane adds the main figure in large digits and, for two topologies, an `OriginPlot`. Batch
-/// intervals get an `IntervalTable` and a `LinkCloseUp` instead.
+/// intervals get an `IntervalTable` and a `LinkCloseUp` instead, and a fault under load gets a
+/// `MissingValuesChart`.
 ///
 /// ```
 /// ╭ heap beats grid ───────────────╮
@@ -22,6 +23,7 @@ struct ChangeSummaryPane: Pane {
     /// The height from which the pane adds the plot and the large digits. In a lower pane, these
     /// could appear and vanish as the sentences change their length.
     private static let minRowsForExtras = 13
+    private static let maxRowsBelowCurve = 5
 
     /// The bars and the texts. Each text is a list of wordings, longest first.
     private let content: ChangeSummary
@@ -60,6 +62,12 @@ struct ChangeSummaryPane: Pane {
     /// Returns the content in a single line, for a screen that has no room for the pane.
     func summary(within columns: Int) -> StyledText {
         if let table = content.intervals { return .label(table.summary.shortened(to: columns)) }
+        if content.curve != nil {
+            let titles = content.titles.map(StyledText.metric)
+            let effect = StyledText.label(content.reasonWordings.last ?? "")
+            let title = titles.first { $0.columns + effect.columns < columns } ?? titles.last
+            return .joining([title ?? .empty, effect], within: columns)
+        }
         let bars = content.bars.map { "\($0.label) \($0.text)" }.joined(separator: ", ")
         let parts: [StyledText] = [
             .metric(content.titles.last ?? ""), .label(bars), .label(content.headings.last ?? ""),
@@ -85,6 +93,7 @@ struct ChangeSummaryPane: Pane {
     /// part takes the longest of its forms that still fits.
     func draw(on canvas: inout Canvas, in area: Rect) {
         if let table = content.intervals { return draw(table, on: &canvas, in: area) }
+        if let curve = content.curve { return draw(curve, on: &canvas, in: area) }
         let bars = barLines(columns: area.columns)
         var budget = RowBudget(freeRows: area.rows - bars.count)
         let blankLine: [StyledText] = [.empty]
@@ -131,6 +140,16 @@ struct ChangeSummaryPane: Pane {
 
         let heading = hasHighHeading ? headings.high : headings.low
         canvas.write(Array([heading, rows, reason, remark, gap, picture].joined()), in: area)
+    }
+
+    /// Draws the curve above the sentences. These have a fixed number of rows, so that the curve
+    /// keeps its height when they change.
+    private func draw(_ curve: MissingValuesChart, on canvas: inout Canvas, in area: Rect) {
+        let sentenceRows = min(Self.maxRowsBelowCurve, (area.rows * 2 + 1) / 5)
+        var budget = RowBudget(freeRows: sentenceRows)
+        curve.draw(on: &canvas, in: area.topRows(area.rows - sentenceRows), glyphs: glyphs)
+        canvas.write(
+            sentenceLines(columns: area.columns, from: &budget), in: area.bottomRows(sentenceRows))
     }
 
     /// Returns the reason and the consequence, as far as they fit, and deducts their rows.
@@ -209,6 +228,6 @@ struct ChangeSummaryPane: Pane {
 }
 
 extension PaneKind {
-    /// The summary of the latest change: of the topology, a partition or the batches.
+    /// The summary of the latest change: of the topology, the faults or the batches.
     static let changeSummary = PaneKind("comparison", in: .map)
 }

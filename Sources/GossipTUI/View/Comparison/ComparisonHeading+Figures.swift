@@ -2,55 +2,29 @@ import Drawing
 import Engine
 import Text
 
-/// The figures in the heading of a latency histogram, as in `max 400 ms + 2 late`: its times, and a
-/// note on the samples that its bars leave out. They come in several *forms*, longest first.
-///
-/// A heading belongs to one `side` of a comparison: the baseline, or the side with the user's
-/// change. `compared` has the broadcast values of that side.
-///
-/// A *sample* is one latency. A fault may delay it or stop it, which gives these states:
-///
-///     state      arrived?              on the screen
-///     timely     yes                   in the bars
-///     pending    no, on its way        in `pendingNote`
-///     late       yes, but delayed      in `heldUpNotes`
-///     blocked    no, stuck for now     in `heldUpNotes`
-///     missing    no, and never will    in `heldUpNotes`
-///
-/// The samples that have not arrived make up `compared.backlog`.
+/// The figures in the heading of a latency histogram: its times, and a note on the samples that its
+/// bars leave out, because they are late or missing.
 extension ComparisonHeading {
-    /// The forms of the figures: the times if they are known, and a note on the other samples.
+    /// The forms of the figures, longest first.
+    ///
+    ///     max 400 ms + 2 nodes late    the times leave out the late samples
+    ///     max 900 ms, 2 nodes late     the times include them
     var figureForms: [StyledText] {
         let times = finishedLatencies.map { timeForms(of: $0) } ?? []
-        let notes = heldUpNotes
+        let notes = lateOrMissingNotes
+        guard !notes.isEmpty else { return times.isEmpty ? [underWayNote] : times }
 
-        if times.isEmpty { return notes.isEmpty ? [pendingNote] : notes }
-        if !notes.isEmpty { return forms(joining: times, with: notes) }
-
-        // Beside times, pending samples need no note if they are sure to arrive.
-        let note: StyledText = compared.willBacklogArrive ? .empty : pendingNote
-        return times.map { .joining([$0, note], by: ", ") }
-    }
-
-    /// Returns each form of the `times` with each form of the `notes` on the *held up* (late,
-    /// blocked or missing) samples. The last form has only the number of those samples.
-    ///
-    ///     max 400 ms + 2 late    the times leave out the late samples
-    ///     max 900 ms, 2 late     the times include them
-    private func forms(joining times: [StyledText], with notes: [StyledText]) -> [StyledText] {
         let separator = timesIncludeLateSamples ? ", " : " + "
-        let shortestTime = times.last ?? .empty
-        let bareCount = StyledText(heldUpCount.grouped, .lagging)
-        let forms =
-            times.flatMap { time in notes.map { [time, $0] } } + [[shortestTime, bareCount]]
-        return forms.map { .joining($0, by: separator) }
+        let joined = times.flatMap { time in
+            notes.map { StyledText.joining([time, $0], by: separator) }
+        }
+        return joined + notes
     }
 
     /// True if the times cover the late samples as well as the timely ones. That is so for the
-    /// values since a partition began, if a fault has disturbed them: that is the effect to show.
+    /// values since a fault began, if it has disturbed them: that is the effect to show.
     private var timesIncludeLateSamples: Bool {
-        let showsValuesSincePartition = isAboutPartition && side == .changed
-        return showsValuesSincePartition && compared.hasDisturbedDeliveries
+        comparison.change.faults != nil && side == .changed && compared.hasDisturbedDeliveries
     }
 
     /// The latencies from which the times are taken; nil if there are none, or if it is too early
@@ -58,8 +32,7 @@ extension ComparisonHeading {
     private var finishedLatencies: LatencyHistogram? {
         let latencies: LatencyHistogram
         if timesIncludeLateSamples {
-            let hasDelayedSamplesOutstanding = compared.backlog.expectsLateOrMissing
-            if hasDelayedSamplesOutstanding { return nil }
+            if compared.backlog.hasMissing { return nil }
             latencies = compared.period.latencies(measure)  // Both timely and late.
         } else {
             guard compared.hasEnoughFinishedValues else { return nil }
@@ -68,12 +41,10 @@ extension ComparisonHeading {
         return latencies.count > 0 ? latencies : nil
     }
 
-    /// The note on the pending samples: `3 pending`, or `3 unfinished` if they are not sure to
-    /// arrive; empty if there are none.
-    private var pendingNote: StyledText {
-        let count = compared.backlog.pending[measure]
-        guard count > 0 else { return .empty }
-        return .label("\(count.grouped) \(compared.willBacklogArrive ? "pending" : "unfinished")")
+    /// A note such as `3 under way`; empty if no sample is.
+    private var underWayNote: StyledText {
+        let count = compared.backlog.underWay[measure]
+        return count > 0 ? .label("\(count.grouped) under way") : .empty
     }
 
     /// Returns the percentiles and the maximum, longest first. Each form drops the last percentile
@@ -97,27 +68,27 @@ extension ComparisonHeading {
         return forms + [maximum]
     }
 
-    /// The number of samples that are held up.
-    private var heldUpCount: Int { compared.lateBlockedOrMissingCount(measure) }
+    /// The notes on the samples that are missing or late, longest first; empty if there are none.
+    /// Where `3 deliveries missing, 2 late` does not fit, the missing ones matter more.
+    private var lateOrMissingNotes: [StyledText] {
+        let kinds = [
+            (count: compared.backlog.missing[measure], word: "missing"),
+            (count: compared.lateCount(measure), word: "late"),
+        ].filter { $0.count > 0 }
+        guard let first = kinds.first else { return [] }
 
-    /// The notes on the held up samples, longest first, such as `2 late, 3 missing` and `5 held
-    /// up`; empty if there are no such samples.
-    private var heldUpNotes: [StyledText] {
-        let parts = Self.heldUpKinds(of: compared, measure).map { "\($0.count.grouped) \($0.word)" }
-        let total = "\(heldUpCount.grouped) held up"
-        let texts = parts.count > 1 ? [parts.joined(separator: ", "), total] : parts
-        return texts.map { StyledText($0, .lagging) }
+        let main = phrase(for: first.count, first.word)
+        let both = kinds.dropFirst().map { "\(main), \($0.count.grouped) \($0.word)" }
+        return (both + [main]).map { StyledText($0, .lagging) }
     }
 
-    /// Returns the kinds of held up samples that occur among `values`, with their numbers.
-    static func heldUpKinds(of values: ComparedValues, _ measure: LatencyMeasure)
-        -> [(count: Int, word: String)]
-    {
-        // Blocked samples are called `blocked` while the fault lasts. After it, they are `overdue`
-        // if they are sure to arrive, and otherwise `unfinished`.
-        let blocked = (count: values.backlog.blocked[measure], word: values.blockedDeliveriesWord)
-        let late = (count: values.lateCount(measure), word: "late")
-        let missing = (count: values.backlog.missing[measure], word: "missing")
-        return [late, blocked, missing].filter { $0.count > 0 }
+    /// Returns a count of samples with its unit. Those of a single value are counted in nodes.
+    private func phrase(for count: Int, _ word: String) -> String {
+        guard measure == .delivery else { return "\(count.groupedWithNoun("value")) \(word)" }
+        guard compared.valueCount == 1, !compared.includesEarlierValues else {
+            return "\(count.groupedWithNoun("delivery", plural: "deliveries")) \(word)"
+        }
+        let nodes = count.groupedWithNoun("node")
+        return word == "late" ? "\(nodes) late" : "missing at \(nodes)"
     }
 }

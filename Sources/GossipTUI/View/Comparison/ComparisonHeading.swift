@@ -22,8 +22,6 @@ struct ComparisonHeading {
     /// The percentiles beside the maximum, as far as there is room.
     let percents: [Int]
 
-    var isAboutPartition: Bool { comparison.change.isCutOrHealing }
-
     /// Returns the heading: the name on the left, and the figures on the right.
     func line(within columns: Int) -> StyledText {
         let names = names
@@ -31,9 +29,15 @@ struct ComparisonHeading {
         let figures = longestFigures(beside: shortestName, within: columns)
         let columnsBeforeFigures = columns - figures.columns
 
-        // Take the longest name that leaves two blanks, or else cut the shortest to leave one.
-        let uncrowdedName = names.first { $0.displayWidth + 2 <= columnsBeforeFigures }
-        let name = uncrowdedName ?? shortestName.shortened(to: max(0, columnsBeforeFigures - 1))
+        // Take the longest name that leaves two blanks. A bare `since` is worse than one blank.
+        func longestName(leaving gap: Int, among names: some Sequence<String>) -> String? {
+            names.first { $0.displayWidth + gap <= columnsBeforeFigures }
+        }
+        let fullNames = names.dropLast(comparison.change.faults == nil ? 0 : 1)
+        let name =
+            longestName(leaving: 2, among: fullNames) ?? longestName(
+                leaving: 1, among: names.suffix(2))
+            ?? shortestName.shortened(to: max(0, columnsBeforeFigures - 1))
 
         let style: Style = side == .changed ? .bar : .comparison
         return StyledText(name, style).padded(to: max(1, columnsBeforeFigures)) + figures
@@ -52,17 +56,17 @@ struct ComparisonHeading {
 
     /// The names of the side, longest first.
     var names: [String] {
-        if isAboutPartition { return partitionNames }
+        if let faults = comparison.change.faults { return names(around: faults) }
 
         let hasControlRun = comparison.controlRunResult != nil
         return side == .baseline && hasControlRun ? controlRunNames : settingNames
     }
 
-    /// The names of a side of a partition, such as `since the cut, 3 values`.
-    private var partitionNames: [String] {
-        let plain = beforeOrSinceCut
+    /// Returns the names of the values before or since `faults`, such as `since the cut, 3 values`.
+    private func names(around faults: FaultProgress) -> [String] {
+        let plain = beforeOrSince(faults.noun)
 
-        // A cut can also hold up values that were broadcast just before it. If the histogram has
+        // A fault can also delay values that were broadcast before it. If the histogram has
         // their samples too, `valueCount` is too low, so the name gives no count.
         guard compared.valueCount > 0, !compared.includesEarlierValues else { return plain }
         let longest = plain[0]
@@ -105,15 +109,17 @@ struct ComparisonHeading {
     /// ` from n0`, with its leading blank; nil unless all values began at the same node.
     private var fromOrigin: String? { compared.origin.map { " from \(snapshot.names[$0])" } }
 
-    /// The names of the time before or since a cut, with any setting that has changed since it.
-    private var beforeOrSinceCut: [String] {
+    /// Returns the names of the time before or since a fault, with any setting that has changed.
+    private func beforeOrSince(_ fault: String) -> [String] {
         let word = side == .changed ? "since" : "before"
         let difference = comparison.change.difference
-        guard !difference.isEmpty else { return ["\(word) the cut", word] }
+        guard !difference.isEmpty else {
+            return ["\(word) the \(fault)", "\(word) \(fault)", word]
+        }
 
-        // The name says "now heap" and not just "heap", because the first values since the cut may
+        // The name says "now heap" and not just "heap", because the first values since the fault may
         // still have had the old setting.
         let setting = (side == .changed ? "now " : "") + difference.sideLabels[side].short
-        return ["\(word) the cut, \(setting)", "\(word), \(setting)", word]
+        return ["\(word) the \(fault), \(setting)", "\(word), \(setting)"]
     }
 }

@@ -7,7 +7,7 @@ import Text
 /// `HistogramPair` draws them.
 ///
 /// After a change of setting, the baseline may come from a *control run*, which repeats the same
-/// values with the old setting. For a partition, the sides are the values before and since the cut.
+/// values with the old setting. For a fault, the sides are the values before and since it.
 ///
 /// The `measure` determines what one *sample* of a histogram is:
 ///
@@ -16,7 +16,7 @@ import Text
 ///     .stable     the time until no client's read misses a value
 ///
 /// The bars count the *timely* samples, which no fault has delayed. An extra column counts the
-/// samples that are late or missing, including those that a fault still blocks.
+/// samples that are late or missing.
 struct HistogramPairPane: Pane {
     private let comparison: Comparison
     private let sides: Pair<ComparedValues>
@@ -32,10 +32,10 @@ struct HistogramPairPane: Pane {
             return nil
         }
 
-        // A cut or a healing that the user makes after a rewind is compared with the run before the
+        // A fault that the user begins or ends after a rewind is compared with the run before the
         // rewind. `LatencyPane` shows that comparison.
         let hasRunBeforeRewind = cluster.details.earlierRun != nil
-        if hasRunBeforeRewind && comparison.change.isCutOrHealing { return nil }
+        if hasRunBeforeRewind && comparison.change.faults != nil { return nil }
 
         self.comparison = comparison
         self.sides = sides
@@ -109,6 +109,7 @@ struct HistogramPairPane: Pane {
         var chart = HistogramPair(histograms, scale: scale, expectations: initialAxis)
         chart.lateOrMissingLabel = extraColumnLabel
         chart.hasLimits = marksChallengeLimits
+        chart.showsBaseline = comparison.change.faults?.episode.earlierValues.isEmpty != true
         chart.draw(on: &canvas, in: area)
     }
 
@@ -150,7 +151,7 @@ struct HistogramPairPane: Pane {
         var histogram = HistogramPair.Histogram(
             heading: heading(of: side).line(within: columns),
             latencies: compared.timelyLatencies(measure),
-            lateOrMissingCount: compared.lateBlockedOrMissingCount(measure),
+            lateOrMissingCount: compared.lateOrMissingCount(measure),
             expectedCount: expectedSampleCount(of: compared))
 
         if compared.valueCount == 0 { histogram.placeholder = placeholder(of: side) }
@@ -184,11 +185,10 @@ struct HistogramPairPane: Pane {
         return areClientsActive ? "" : "The clients have stopped."
     }
 
-    /// The label of the extra column: the word for its samples, such as `late`, or `held up` if
-    /// they are of several kinds.
+    /// The label of the extra column: `late`, `missing`, or both.
     private var extraColumnLabel: String {
-        let kinds = sides.both.flatMap { ComparisonHeading.heldUpKinds(of: $0, measure) }
-        let words = Set(kinds.map(\.word))
-        return words.count > 1 ? "held up" : words.first ?? ""
+        let hasLate = sides.both.contains { $0.lateCount(measure) > 0 }
+        let hasMissing = sides.both.contains(where: \.backlog.hasMissing)
+        return hasLate && hasMissing ? "late+missing" : hasLate ? "late" : "missing"
     }
 }

@@ -47,7 +47,7 @@ extension TopologyExplanation {
             return ["On both topologies, some nodes lack values.", "Some nodes lack values."]
         }
 
-        let count = values[side].heldUpValueCount
+        let count = values[side].lateOrMissingValueCount
         let fact =
             "\(count.groupedWithNoun("value has", plural: "values have")) not reached every node."
         return ["On \(names[side]), \(fact)", "Some nodes lack values."]
@@ -70,8 +70,8 @@ extension TopologyExplanation {
 
 extension ComparedValues {
     /// True if some node still lacks one of the values, and will get it late or never.
-    fileprivate var hasMisses: Bool { backlog.expectsLateOrMissing }
+    fileprivate var hasMisses: Bool { backlog.hasMissing }
 
     /// The number of values that reach their last node late or never.
-    fileprivate var heldUpValueCount: Int { lateBlockedOrMissingCount(.lastNode) }
+    fileprivate var lateOrMissingValueCount: Int { lateOrMissingCount(.lastNode) }
 }

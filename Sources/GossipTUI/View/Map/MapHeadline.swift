@@ -21,14 +21,15 @@ struct MapHeadline {
     ///
     /// 1. The protocol's own.
     /// 2. That of the `suspicion`, a failure detector's rumor that a node is suspected or dead.
-    /// 3. The time that a single value took to reach its last node.
-    /// 4. In a challenge of the Maelstrom test bench, the latency that the challenge limits.
-    /// 5. The maximum over all values.
+    /// 3. The number of the values that a fault has kept from some node.
+    /// 4. The time that a single value took to reach its last node.
+    /// 5. In a challenge of the Maelstrom test bench, the latency that the challenge limits.
+    /// 6. The maximum over all values.
     func content(suspicion: RumorView?) -> ProtocolState.Headline {
         if let own = snapshot.protocolState.headline { return own }
         if let suspicion { return suspicion.headline }
 
-        var headline = valueHeadline ?? challengeHeadline ?? slowestHeadline
+        var headline = missingHeadline ?? valueHeadline ?? challengeHeadline ?? slowestHeadline
         if snapshot.scenario.detectsFailures {
             let state = snapshot.disturbances.hasFaults ? "nothing detected" : "no failure so far"
             headline.notes.insert("time to detection: \(state)", at: 0)
@@ -38,7 +39,20 @@ struct MapHeadline {
 
     /// Returns true if the headline, in the absence of a suspicion, is the time that `value` took.
     func showsLatency(of value: ValueID) -> Bool {
-        snapshot.protocolState.headline == nil && valueHeadline?.value == value
+        snapshot.protocolState.headline == nil && missingHeadline == nil
+            && valueHeadline?.value == value
+    }
+
+    /// The number of missing values; nil if there are none, or if the user follows one value. Any
+    /// latency would leave out these values, which are the slowest.
+    private var missingHeadline: ProtocolState.Headline? {
+        guard snapshot.disturbances.hasFaults, selection.followedValue == nil,
+            !snapshot.hasHiddenValues, !snapshot.missingValues.isEmpty
+        else { return nil }
+
+        let nodes = snapshot.phrase(for: snapshot.outdatedNodes)
+        return ProtocolState.Headline(
+            "missing values", snapshot.missingEntries.count.grouped, "", notes: ["at \(nodes)"])
     }
 
     // MARK: The time of one value

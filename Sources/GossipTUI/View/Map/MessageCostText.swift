@@ -54,7 +54,9 @@ struct MessageCostText {
         guard let cost = OperationCost(snapshot) else {
             return (.label("messages per operation: –"), [limits])
         }
-        return (.metric(cost.text) + .label(" messages per operation"), remarkOnArticle + [limits])
+        let gossip = snapshot.gossipText(cost.gossipCount(in: snapshot))
+        let remarks = gossip.map { ["\($0) of them are gossip"] } ?? remarkOnArticle
+        return (.metric(cost.text) + .label(" messages per operation"), remarks + [limits])
     }
 
     /// The wordings of a remark on the article that this project reproduces. The article reports 16
@@ -103,6 +105,13 @@ struct MessageCostText {
         // Real programs may pass values on in a form that hides which messages were useful.
         guard snapshot.areOutcomesKnown else { return (line, []) }
 
+        if let gossip = snapshot.gossipText(cost.gossipCount) {
+            return (
+                line,
+                ["\(gossip) of them are gossip, to repair losses", "\(gossip) of them are gossip"]
+            )
+        }
+
         let valuesPerBatch = cost.newValuesPerUsefulMessage
         let sendsBatches = snapshot.scenario.broadcastProtocol.batching != .eager
         if sendsBatches, cost.hasNotableBatches {
@@ -132,7 +141,7 @@ struct MessageCostText {
     }
 
     /// Returns wordings for the messages among `total` that are not useful, longest first. They
-    /// name every outcome, then the first (`30 redundant, 2 other`), and then none (`32 other`).
+    /// name every outcome, then the first (`30 redundant, 2 other`), and then none (`32 not useful`).
     private func otherOutcomes(of counts: OutcomeCounts, among total: Int) -> [String] {
         func words(_ outcome: MessageOutcome) -> String {
             "\(text(of: counts[outcome])) \(outcome.rawValue)"
@@ -141,7 +150,7 @@ struct MessageCostText {
         // If all messages are useful, the line says `0 redundant`.
         guard rest > 0 else { return [words(.redundant)] }
 
-        let shortest = "\(text(of: rest)) other"
+        let shortest = "\(text(of: rest)) not useful"
         let others = counts.occurring.filter { $0 != .useful }
         // The counts are an estimate, and can fall short of `total`. Naming them all would then
         // contradict the line above.

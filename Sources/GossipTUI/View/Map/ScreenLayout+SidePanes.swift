@@ -178,7 +178,8 @@ extension ScreenLayout {
 
         var budget = RowBudget(height: height)
         // A table has a heading and a row for each interval. Other answers have sentences too.
-        let summaryRows = content.intervalCount > 0 ? max(5, content.intervalCount + 1) : 6
+        var summaryRows = content.intervalCount > 0 ? max(5, content.intervalCount + 1) : 6
+        if content.hasMissingCurve { summaryRows = 7 }
         var answerRows = budget.openPane(rows: 3...(content.hasChangeSummary ? summaryRows : 3))
         var valueRows = budget.openPane(rows: 2...2)
         var latencyRows = budget.openPane(rows: 2...2)
@@ -190,18 +191,24 @@ extension ScreenLayout {
             let isJudged = content.outcomeRows > 0
             budget.grow(&latencyRows, to: Self.minLegibleChartRows - (isJudged ? 0 : 1))
         }
+        if content.hasMissingCurve {
+            // One more row gives the curve its time axis.
+            budget.grow(&valueRows, to: min(rasterRows, 4))
+            budget.grow(&answerRows, to: 8)
+        }
         budget.grow(&valueRows, to: denseRasterRows)
 
         budget.grow(&answerRows, to: 5)
         budget.grow(&valueRows, to: min(rasterRows, denseRasterRows + 1))
         budget.grow(&latencyRows, to: Self.minLegibleChartRows)
-        budget.grow(&answerRows, to: 10)
+        budget.grow(&answerRows, to: content.hasMissingCurve ? 11 : 10)
 
         // The raster grows only to heights at which it can take a coarser form.
         for rows in [rasterRows - 1, rasterRows, content.nodeCount + 2]
         where valueRows + budget.spare >= rows {
             budget.grow(&valueRows, to: rows)
         }
+        if content.hasMissingCurve { budget.grow(&answerRows, to: 14) }
         budget.grow(&latencyRows, to: 18)
         budget.grow(&answerRows, to: 14)
         budget.grow(&valueRows, to: valueRows + budget.spare)

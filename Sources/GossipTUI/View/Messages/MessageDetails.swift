@@ -97,8 +97,8 @@ struct MessageDetails {
         case .cut: "in flight to a cut"
         // A forecast, unlike a record, calls a message `.lost` only if its receiver is down.
         case .lost: "in flight, but \(receiverName) is down"
-        // The message has reached its receiver, which is paused.
-        case .waits where forecast.arrivesAt <= snapshot.now: "blocked"
+        case .waits where forecast.arrivesAt <= snapshot.now:
+            "arrived, but \(receiverName) is paused"
         case .waits, .arrives:
             "due in \(Self.inMilliseconds(max(.zero, forecast.arrivesAt - snapshot.now)))"
         }

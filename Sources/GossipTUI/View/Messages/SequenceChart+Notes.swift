@@ -72,10 +72,10 @@ extension SequenceChart {
     /// Returns what will become of a message in flight, such as `in 31 ms` or `will be lost`.
     private func outlook(of record: MessageRecord, _ forecast: InFlightMessage?) -> String {
         let waitsAtPausedReceiver = record.waitingSince != nil
-        if waitsAtPausedReceiver { return "blocked" }
+        if waitsAtPausedReceiver { return "receiver paused" }
         guard let forecast else { return "in flight" }
         return switch forecast.fate {
-        case .waits: "blocked"
+        case .waits: "receiver paused"
         case .cut, .lost: "will be lost"
         case .arrives: "in \(max(.zero, forecast.arrivesAt - snapshot.now).wholeMilliseconds) ms"
         }

@@ -35,6 +35,15 @@ extension ClusterSnapshot {
         return counts
     }
 
+    /// Returns `count`, the part of a cost that is spent on gossip, as text. Nil if that part is too
+    /// small to show, or unless gossip is an addition to the protocol in a run with faults.
+    func gossipText(_ count: Double) -> String? {
+        let spreading = scenario.broadcastProtocol
+        let isGossipAdded =
+            spreading.hasGossip && !spreading.rule.sendsNothing && !scenario.detectsFailures
+        return disturbances.hasFaults && isGossipAdded && count >= 0.5 ? count.asMessageCount : nil
+    }
+
     /// The number of undelivered messages that are not lost.
     private var inFlightCount: Int {
         statistics.traffic.outcomes[.undelivered] - endedCount(of: .undelivered)

@@ -49,6 +49,11 @@ struct OperationCost {
         return completeCount + min(missingInWholeRun, incompleteSinceChange)
     }
 
+    /// Returns the part of the cost that belongs to anti-entropy.
+    func gossipCount(in run: ClusterSnapshot) -> Double {
+        messagesPerOperation * run.statistics.traffic.antiEntropyShare
+    }
+
     /// The cost as text: `27.8`, `1,944`.
     var text: String { Self.text(of: messagesPerOperation) }
 

@@ -5,13 +5,8 @@ extension HelpOverlay {
     /// its meaning.
     static let glossary: [Entry] = [
         ("delivery", "the arrival of one value at one node"),
-        ("pending", "a delivery that has yet to happen"),
-        ("blocked", "a fault keeps it from happening"),
-        ("overdue", "the fault is over, but it has not happened"),
-        ("late", "it has happened, delayed by a fault"),
-        ("missing", "it will never happen"),
-        ("unfinished", "it may never happen"),
-        ("held up", "blocked, overdue, late or missing"),
+        ("missing", "a fault has kept the value from the node"),
+        ("late", "it has arrived, but later than without the fault"),
         ("useful", "a message that brought a new value"),
         ("redundant", "a message with only known values"),
         ("undelivered", "a message that is lost or in flight"),

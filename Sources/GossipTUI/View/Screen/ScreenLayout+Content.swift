@@ -55,6 +55,8 @@ extension ScreenLayout {
         var hasChangeSummary = false
         /// The number of batch intervals in that summary; 0 if it is about something else.
         var intervalCount = 0
+        /// True if that summary is the curve of the values that faults keep from nodes.
+        var hasMissingCurve = false
         /// True if several values spread at once, so that the value sets are a raster.
         var hasRaster = false
         /// False under load, where no value stands out until the user follows one or the run ends.
@@ -127,6 +129,7 @@ extension ScreenLayout {
             let comparesBatches = comparison.change.kind == .batching
             content.intervalCount = comparesBatches ? 2 + comparison.earlierIntervals.count : 0
         }
+        content.hasMissingCurve = cluster.showsMissingCurve
         content.hasRaster = cluster.snapshot.hasOverlappingValues
         content.hasNotableValue =
             state.run.selection.followedValue != nil || !cluster.snapshot.isUnderLoad

@@ -15,17 +15,17 @@ struct TrafficCounter {
 
     /// The cost in messages per value or operation; nil if the workload spreads no values, or
     /// if the cost is not known yet.
-    private var cost: (number: String, unit: String)? {
+    private var cost: (number: String, unit: String, gossipCount: Double)? {
         guard snapshot.hasSpreadingWorkload else { return nil }
 
         // Fly.io's challenges 3d and 3e limit the messages per operation, so such runs count those.
         let isChallenge = ChallengeLimits.areMeant(for: snapshot.scenario)
         if isChallenge {
             guard let perOperation = OperationCost(snapshot) else { return nil }
-            return (perOperation.text, "operation")
+            return (perOperation.text, "operation", perOperation.gossipCount(in: snapshot))
         }
         guard let perValue = snapshot.valueOnceSpread(.messagesPerValue) else { return nil }
-        return (perValue.asMessageCount, "value")
+        return (perValue.asMessageCount, "value", snapshot.statistics.valueCost?.gossipCount ?? 0)
     }
 
     /// Draws the first of the `texts` that fits between the corners of `edge`.
@@ -54,6 +54,16 @@ struct TrafficCounter {
         let short =
             .label("messages: ") + count + .label(" now, ") + number + .label(" per \(cost.unit)")
         let costAlone = number + .label(" \(costNoun) per \(cost.unit)")
-        return [long, short, costAlone] + withoutCost
+        let usual = [long, short, costAlone] + withoutCost
+
+        // Without its share of gossip, the cost would seem to be that of the fault.
+        guard let gossip = snapshot.gossipText(cost.gossipCount) else { return usual }
+        let share = StyledText.label(", ") + .metric(gossip)
+        let briefUnit = cost.unit == "value" ? "msgs/value" : "msgs/op"
+        return [
+            long + share + .label(" of them gossip"), costAlone + share + .label(" of them gossip"),
+            number + .label(" \(briefUnit)") + share + .label(" of them gossip"),
+            number + .label(" \(briefUnit)") + share + .label(" are gossip"),
+        ] + usual
     }
 }

@@ -18,6 +18,8 @@ struct ChallengePane: Pane {
     /// both, unless the user has chosen a challenge without limits. Any other run gets the user's
     /// choice, if there is one.
     let challenges: [BroadcastChallenge]
+    /// What would deliver the values that have stopped; nil for nothing.
+    var repairAdvice: String?
 
     let title = "challenge"
 
@@ -68,7 +70,7 @@ struct ChallengePane: Pane {
     private var textOnMissingValues: String? {
         let missing = snapshot.missingValues
         if missing.isEmpty { return nil }
-        let advice = snapshot.repairAdvice.map { " \($0)" } ?? ""
+        let advice = repairAdvice.map { " \($0)" } ?? ""
         return missing.map { "\($0.text)." }.joined(separator: " ") + advice
     }
 
@@ -155,25 +157,4 @@ struct ChallengePane: Pane {
     }
 
     private var hasLimits: Bool { challenges.contains { $0.limits != nil } }
-}
-
-extension ClusterSnapshot {
-    /// A sentence that says what would deliver the values that have stopped; nil if there are none,
-    /// or if nothing would.
-    var repairAdvice: String? {
-        if needsRejoin { return "Only a rejoin repairs that: try :rejoin-interval 30s." }
-        return needsGossip ? "Nothing repairs that: try :gossip-mode push." : nil
-    }
-
-    /// True if a split brain stops values: groups of nodes have declared each other dead, and make
-    /// no contact.
-    var needsRejoin: Bool { valueStates.incomplete.contains { $0.state == .splitBrain } }
-
-    /// True if values have stopped, and switching on gossip may deliver them.
-    var needsGossip: Bool {
-        if needsRejoin || scenario.broadcastProtocol.hasFullLossRepair { return false }
-
-        // A value that has stopped can be sent again only if some node still holds it.
-        return valueStates.incomplete.contains { $0.state.hasStopped && !$0.holders.isEmpty }
-    }
 }

@@ -51,14 +51,14 @@ extension LatencyPane {
     // MARK: The histogram's own figures
 
     /// Returns the histogram's quantiles or, while it is too early for them, a count of the
-    /// deliveries that are blocked or pending.
+    /// deliveries that are missing or under way.
     private func ownLine(width: Int, warnsOfMissingValues: Bool) -> StyledText? {
         guard measure == .delivery else { return quantilesAndLateCount(width: width) }
-        if let blockedDeliveriesLine {
+        if let missingDeliveriesLine {
             // This line also reports values that do not arrive, and one such line is enough.
-            return warnsOfMissingValues ? nil : blockedDeliveriesLine
+            return warnsOfMissingValues ? nil : missingDeliveriesLine
         }
-        return pendingDeliveriesLine ?? quantilesAndLateCount(width: width)
+        return underWayLine ?? quantilesAndLateCount(width: width)
     }
 
     /// Returns the quantiles of the histogram, and the number of deliveries that a fault delayed.
@@ -94,24 +94,24 @@ extension LatencyPane {
     // would be too low. Once one has reached every node, `progressOfFirstValues` is nil.
 
     /// The line that stands in for the quantiles of the deliveries; nil if there is none.
-    var outstandingDeliveriesLine: StyledText? { blockedDeliveriesLine ?? pendingDeliveriesLine }
+    var outstandingDeliveriesLine: StyledText? { missingDeliveriesLine ?? underWayLine }
 
-    /// A line such as `5 deliveries blocked`; nil if no delivery of the first values is blocked.
-    private var blockedDeliveriesLine: StyledText? {
+    /// A line such as `5 deliveries missing`; nil unless a first value will reach some nodes late.
+    private var missingDeliveriesLine: StyledText? {
         guard let progress = figureOptions.progressOfFirstValues else { return nil }
-        let blocked = progress.backlog.blocked
-        guard blocked.deliveryCount > 0 else { return nil }
-        return StyledText("\(deliveries(in: blocked)) \(progress.blockedDeliveriesWord)", .lagging)
+        let missing = progress.backlog.missing
+        guard missing.deliveryCount > 0, !progress.backlog.hasStoppedValue else { return nil }
+        return StyledText("\(deliveries(in: missing)) missing", .lagging)
     }
 
-    /// A line such as `12 deliveries pending`; nil if no delivery of the first values is pending,
+    /// A line such as `12 deliveries under way`; nil if the first values have no such delivery,
     /// or if enough of them have finished spreading. A value can finish without reaching every
     /// node, by dying out.
-    private var pendingDeliveriesLine: StyledText? {
+    private var underWayLine: StyledText? {
         guard let progress = figureOptions.progressOfFirstValues else { return nil }
-        let pending = progress.backlog.pending
-        guard pending.deliveryCount > 0, !progress.hasEnoughFinishedValues else { return nil }
-        return .label("\(deliveries(in: pending)) pending")
+        let underWay = progress.backlog.underWay
+        guard underWay.deliveryCount > 0, !progress.hasEnoughFinishedValues else { return nil }
+        return .label("\(deliveries(in: underWay)) under way")
     }
 
     private func deliveries(in count: Backlog.Count) -> String {
@@ -149,26 +149,29 @@ extension LatencyPane {
 
     // MARK: Missing values
 
-    /// Returns a warning about values that are missing or held up, and so have no true latency; nil
+    /// Returns a warning about values that are missing, and so have no true latency; nil
     /// if there are none.
     private func missingValuesWarning(within width: Int) -> StyledText? {
-        let groups = snapshot.missingValues
-        guard let largest = groups.first else { return nil }
+        let missing = snapshot.missingEntries
+        guard !missing.isEmpty else { return nil }
 
         // A finished test of real programs has a verdict, which counts the lost values already.
         // Explain instead why the lines `stable` and `true` can be far apart: at the end of a run,
         // the stable latencies include values that never reached every node.
         if figureOptions.hasVerdict { return StyledText("lost values are only in stable", .fail) }
 
-        let count = groups.reduce(0) { $0 + $1.count }
-        let detailed = groups.map(\.text).joined(separator: ", ")
-        let isFinal = snapshot.phase == .finished || groups.allSatisfy(\.state.hasStopped)
-        let brief =
-            "\(count.groupedWithNoun("value is", plural: "values are")) \(isFinal ? "missing" : "held up")"
-
-        // A value that has died out, with no message lost and no link cut, gets the milder style.
-        let hasDiedOutByItself = largest.state == .diedOut(isCutOff: false)
+        // Values that have died out, with no message lost and no link cut, get the milder style.
+        let hasDiedOutByItself = missing.allSatisfy { $0.state == .diedOut(isCutOff: false) }
         let style: Style = hasDiedOutByItself ? .warning : .fail
-        return StyledText(detailed.displayWidth <= width ? detailed : brief, style)
+
+        // The reason is given if all the values have the same, and no fault is in their way now.
+        let groups = snapshot.missingValues
+        if groups.count == 1, groups[0].count == missing.count, !snapshot.hasBlockingFault,
+            groups[0].text.displayWidth <= width
+        {
+            return StyledText(groups[0].text, style)
+        }
+        let values = missing.count.groupedWithNoun("value is", plural: "values are")
+        return StyledText("\(values) missing", style)
     }
 }

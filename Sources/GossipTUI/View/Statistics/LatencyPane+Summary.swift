@@ -24,7 +24,7 @@ extension LatencyPane {
 
     /// True if the first part gives the times of the *deliveries* instead: those until each single
     /// node had a value. It follows the full pane, which shows their mean once it has no count
-    /// such as `12 deliveries pending` to show in its place.
+    /// such as `12 deliveries under way` to show in its place.
     private var showsDeliveryFigures: Bool {
         showsMean && latencies.count > 0 && outstandingDeliveriesLine == nil
     }

@@ -62,7 +62,9 @@ enum StatisticsView: DashboardView {
     /// nodes, which are programs under test, get advice on their mistakes instead.
     private static func challengeOrAdvicePane(in state: DashboardState) -> any Pane {
         guard let nodes = state.run.cluster.realNodes else {
-            return ChallengePane(snapshot: state.run.cluster.snapshot, challenges: state.challenges)
+            return ChallengePane(
+                snapshot: state.run.cluster.snapshot, challenges: state.challenges,
+                repairAdvice: state.context.repairAdvice)
         }
         return VerdictPane(nodes: nodes, keys: state.keys)
     }

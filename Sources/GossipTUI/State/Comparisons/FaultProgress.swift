@@ -1,0 +1,69 @@
+import Engine
+
+/// The latest faults, whoever began them, and how far their repair has got.
+struct FaultProgress: Hashable {
+    /// The progress of the repair since a fault has ended. The *old* values are those from before
+    /// that end.
+    struct Healing: Hashable {
+        /// The old values that some node still lacks.
+        let incompleteOldValues: [ValueStates.Entry]
+        /// The latest time at which an old value has reached its last node; nil if none has done so
+        /// since the end.
+        let latestCompletion: Instant?
+        /// The value that the map may follow to show the repair; nil if no value was incomplete.
+        let exampleValue: ValueID?
+        /// The arrival with which `exampleValue` got across a healed cut; nil if there is none.
+        let arrivalAcrossCut: ValueArrivals.Arrival?
+    }
+
+    @Indirect private(set) var episode: FaultEpisode
+    let curve: MissingCurve
+    /// Nil if the latest event was the beginning of a fault.
+    let healing: Healing?
+    /// The start of the oldest missing value; nil if none is missing.
+    let waitingSince: Instant?
+    /// True if the latest event is a command that has cut or healed links. Only then does playback
+    /// pause to show its effect.
+    let isByLinkCommand: Bool
+
+    var spans: [FaultSpan] { episode.spans.all }
+    var activeSpans: [FaultSpan] { episode.spans.active }
+
+    func isActive(_ kind: FaultSpan.Kind) -> Bool {
+        spans.contains { $0.isActive && $0.kind == kind }
+    }
+
+    /// The kinds of the faults, without repetitions.
+    var kinds: [FaultSpan.Kind] {
+        FaultSpan.Kind.allCases.filter { kind in spans.contains { $0.kind == kind } }
+    }
+
+    /// The word for the faults in `before the cut` or `since the crash`.
+    var noun: String {
+        let nouns = Set(kinds.map(\.briefNoun))
+        return nouns.count == 1 ? nouns.first ?? "" : "faults"
+    }
+}
+
+extension FaultSpan.Kind {
+    var noun: String {
+        switch self {
+        case .partition: "partition"
+        case .cut: "cut"
+        case .crash: "crash"
+        case .pause: "pause"
+        case .loss: "loss"
+        case .delay: "delay"
+        case .duplication: "duplication"
+        }
+    }
+
+    /// The noun where there is little room.
+    var briefNoun: String {
+        switch self {
+        case .partition: "cut"
+        case .duplication: "fault"
+        case .cut, .crash, .pause, .loss, .delay: noun
+        }
+    }
+}

@@ -1,0 +1,153 @@
+import Drawing
+import Engine
+import Formats
+import Text
+
+/// The answer to a fault: who is missing what, since when, and what has repaired it.
+///
+/// The title names the faults and their time, and `FaultStory` has the two sentences. The picture
+/// between them depends on the load:
+///
+///     several values at once       the curve of the missing values
+///     one value, in a partition    the nodes on each side that have the value
+///     one value, otherwise         the slowest value before and since the faults
+extension ChangeSummary {
+    /// Explains the `faults`. `shown` has the cluster and the value on its map, and `map` is the
+    /// map's frame on the screen.
+    mutating func explain(
+        _ faults: FaultProgress, of shown: ShownValue, map: Rect?, in context: ActionContext
+    ) {
+        let snapshot = shown.cluster.snapshot
+        let story = FaultStory(faults, in: context)
+        titles = FaultTitle(faults, in: snapshot).wordings
+        reasonWordings = story.effect
+        consequenceWordings = story.repair
+
+        if shown.cluster.showsMissingCurve {
+            curve = MissingValuesChart(faults, missingCount: story.missingValueCount, in: snapshot)
+        } else if faults.isActive(.partition) {
+            explainPartition(faults, of: shown, map: map, story: story)
+        } else {
+            addLatencyBars(of: faults, in: shown.cluster)
+            if story.missingValueCount == 0 { explainHealedCut(faults, in: snapshot) }
+        }
+    }
+
+    // MARK: Bars
+
+    /// Adds the bars: the time that the slowest value took to reach its last node, before the
+    /// faults and since they began.
+    private mutating func addLatencyBars(of faults: FaultProgress, in cluster: ClusterState) {
+        let snapshot = cluster.snapshot
+        let before = faults.episode.periods.baseline
+        let originName: String? = nil
+        headings = LatencyMeasure.lastNode.maximumHeadings(from: originName)
+
+        // The first bar is left out if the present settings differ from those before the faults.
+        // The bars would then show the effect of the settings too.
+        let hasSameSettings = cluster.comparison?.change.difference.isEmpty ?? false
+        if hasSameSettings, let longest = before.timely.propagation.maximum {
+            let time = snapshot.roundedToWholeHops(longest, under: before.scenario)
+            bars = [Self.bar("before \(faults.noun)", time, style: .faint)]
+        }
+        bars.append(Self.barSinceFaults(faults, at: snapshot))
+    }
+
+    private static func barSinceFaults(_ faults: FaultProgress, at snapshot: ClusterSnapshot) -> Bar
+    {
+        let label = "since \(faults.noun)"
+        let longest = longestTime(since: faults, at: snapshot)
+        guard let waitingSince = faults.waitingSince else {
+            guard let longest else { return Bar(label: label, length: 0, number: "–") }
+            return bar(label, longest, style: faults.episode.late.values.isEmpty ? .bar : .lagging)
+        }
+
+        // A missing value will take longer than it has waited so far, so the bar keeps growing.
+        let lowerBound = max(longest ?? .zero, snapshot.now - waitingSince)
+        let isLost = snapshot.missingEntries.contains(where: \.state.hasStopped)
+        let number = isLost ? "never" : "> \(lowerBound.wholeMilliseconds) ms"
+        return Bar(label: label, length: lowerBound.inSeconds, number: number, style: .lagging)
+    }
+
+    /// Returns the time of the slowest complete value since the faults began; nil if there is none.
+    private static func longestTime(since faults: FaultProgress, at snapshot: ClusterSnapshot)
+        -> TimeSpan?
+    {
+        let since = faults.episode.periods.changed
+        return since.propagation.maximum.map {
+            snapshot.roundedToWholeHops($0, under: since.scenario)
+        }
+    }
+
+    private static func bar(_ label: String, _ time: TimeSpan, style: Style) -> Bar {
+        Bar(
+            label: label, length: time.inSeconds, number: time.wholeMilliseconds, unit: "ms",
+            style: style)
+    }
+
+    // MARK: Across a healed cut
+
+    /// Tells how a value has got across a healed cut, which the map shows as a heavy line.
+    private mutating func explainHealedCut(_ faults: FaultProgress, in snapshot: ClusterSnapshot) {
+        guard let healing = faults.healing, let value = healing.exampleValue,
+            let arrival = healing.arrivalAcrossCut, let source = arrival.source
+        else { return }
+
+        let ends = "\(snapshot.names[source]) to \(snapshot.names[arrival.node])"
+        guard arrival.kind != .dissemination else {
+            consequenceWordings = [
+                "Value \(value) then got across, from \(ends).", "It got across.",
+            ]
+            return
+        }
+
+        let means = snapshot.scenario.broadcastProtocol.repairName.withCapitalInitial
+        let crossing = "\(means) got value \(value) across, from \(ends)"
+        consequenceWordings = ["\(crossing).", "\(means) got it across: \(ends)."]
+
+        // A line between nodes without a link would puzzle the user.
+        let areLinked = snapshot.neighbors[source.index].contains(arrival.node)
+        if snapshot.followsTopology, !areLinked, snapshot.scenario.broadcastProtocol.hasGossip {
+            consequenceWordings.insert("\(crossing): it picks random peers, linked or not.", at: 0)
+        }
+
+        // The parts of the wait add up to the bar, so that the screen has only one time.
+        guard faults.episode.late.values.count == 1, let repairEnd = healing.latestCompletion,
+            let slowest = faults.episode.slowest,
+            slowest.latency == faults.episode.periods.changed.propagation.maximum,
+            let total = Self.longestTime(since: faults, at: snapshot)
+        else { return }
+
+        let wait = slowest.latency - (repairEnd - faults.episode.changedAt)
+        let waitInMilliseconds = TimeSpan.milliseconds(Int64((wait.inSeconds * 1_000).rounded()))
+        guard total > waitInMilliseconds else { return }
+        let parts =
+            "\(waitInMilliseconds.textWithUnit) until the healing, and "
+            + "\((total - waitInMilliseconds).textWithUnit) more"
+        let lateness = Shortfall(faults.episode.late, in: snapshot).clause
+        reasonWordings.insert("\(lateness): \(parts).", at: 0)
+    }
+}
+
+extension ClusterState {
+    /// True if the answer to a fault is a curve. Real nodes always get it, because their values
+    /// cannot be followed one at a time.
+    var showsMissingCurve: Bool {
+        comparison?.change.faults != nil && (snapshot.hasOverlappingValues || realNodes != nil)
+    }
+}
+
+extension MissingValuesChart {
+    fileprivate init(_ faults: FaultProgress, missingCount: Int, in snapshot: ClusterSnapshot) {
+        let lanes = faults.kinds.map { kind in
+            Lane(
+                names: [kind.noun, kind.briefNoun],
+                times: faults.spans.filter { $0.kind == kind }.map {
+                    $0.start...($0.end ?? snapshot.now)
+                })
+        }
+        self.init(
+            faults.curve, missingCount: missingCount, at: snapshot.now, lanes: lanes,
+            repairName: snapshot.scenario.broadcastProtocol.repairName)
+    }
+}

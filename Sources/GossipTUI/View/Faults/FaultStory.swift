@@ -1,0 +1,141 @@
+import Drawing
+import Engine
+import Text
+
+/// The two sentences of the answer to a fault: its `effect`, and the `repair`. Each is a list of
+/// wordings, longest first.
+///
+///     while values are missing   who misses them     what will bring them, or that nothing will
+///     once none is missing       who got them late   what has brought them
+struct FaultStory {
+    private let faults: FaultProgress
+    private let context: ActionContext
+    private let missing: [ValueStates.Entry]
+
+    init(_ faults: FaultProgress, in context: ActionContext) {
+        self.faults = faults
+        self.context = context
+        missing = context.cluster.snapshot.missingEntries
+    }
+
+    var missingValueCount: Int { missing.count }
+
+    private var snapshot: ClusterSnapshot { context.cluster.snapshot }
+    private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
+    private var late: LateDeliveries { faults.episode.late }
+    private var isBuiltInFlood: Bool { spreading.rule.floods && !context.cluster.runsOwnCode }
+
+    /// True if no fault is active, and no value that met one is still under way.
+    private var isOver: Bool {
+        faults.activeSpans.isEmpty && faults.healing?.incompleteOldValues.isEmpty == true
+    }
+
+    // MARK: The effect
+
+    var effect: [String] {
+        if !missing.isEmpty { return Shortfall(missingIn: snapshot).wordings }
+        if !late.values.isEmpty { return Shortfall(late, in: snapshot).wordings }
+
+        let running = faults.isActive(.crash) ? "running " : ""
+        let hasMetValue = faults.episode.periods.changed.propagation.count > 0
+        guard isOver || hasMetValue else {
+            return ["No \(running)node is missing a value.", "No value is missing."]
+        }
+
+        // Only a flood has due times that would show any delay. A crash costs a node its values.
+        let short = "Nothing is missing or late."
+        guard isBuiltInFlood, !faults.isActive(.crash) else {
+            return ["No \(running)node is missing a value, and none was late.", short]
+        }
+
+        let verdict = isOver ? "The \(faults.noun) did no harm" : "No harm so far"
+        return ["\(verdict): no value is missing, and none was late.", short]
+    }
+
+    // MARK: The repair
+
+    /// The second sentence. Its longest wording begins with what the fault does.
+    var repair: [String] {
+        let clauses = repairClauses
+        guard let cause else { return clauses.map(\.asSentence) }
+        guard let longest = clauses.first else { return ["\(cause)."] }
+
+        // Where nothing repairs the loss, the reason for that matters more than the cause.
+        let prefix = prospect.isHopeless ? [] : ["\(cause); \(longest)."]
+        return prefix + clauses.map(\.asSentence)
+    }
+
+    /// The second sentence without the cause.
+    var repairAlone: [String] { repairClauses.map(\.asSentence) }
+
+    private var prospect: RepairProspect { RepairProspect(of: missing, after: faults, in: context) }
+
+    private var repairClauses: [String] {
+        if !missing.isEmpty { return prospect.clauses }
+        return late.values.isEmpty ? [] : finishedRepair
+    }
+
+    /// The start of a sentence on what the latest fault does; nil if that explains nothing now.
+    private var cause: String? {
+        let forgetsValues = !context.cluster.runsOwnCode && !snapshot.scenario.hasDurableNodes
+        guard let span = faults.activeSpans.last else {
+            let isOnlyCrash = faults.kinds == [.crash]
+            return isOnlyCrash && forgetsValues ? "A node restarts without its values" : nil
+        }
+
+        return switch span.kind {
+        case .partition: "The cut drops messages between the sides"
+        case .cut: "The cut drops messages on its links"
+        case .crash where forgetsValues: "A crashed node loses its values and forwards nothing"
+        case .crash: "A crashed node forwards nothing"
+        case .pause: "Messages wait at a paused node"
+        case .loss: "The network drops messages at random"
+        case .delay: "Messages take longer on the slow links"
+        case .duplication: "Some messages arrive twice"
+        }
+    }
+
+    /// The clause on what has brought the late values, and how long after the faults.
+    private var finishedRepair: [String] {
+        // A means that has brought only a few values is not worth naming.
+        var means: [String] = []
+        if late.repairShare >= 0.2 { means.append(spreading.repairName) }
+        if late.repairShare <= 0.8 { means.append(forwardingName) }
+
+        let subject = means.joined(separator: " and ")
+        let fact = "\(subject) brought \(late.values.count.valuePronoun)"
+        let brief =
+            "\(means[0]) brought \(means.count > 1 ? "some" : late.values.count.valuePronoun)"
+        guard isOver, let latest = late.latestAt, latest > faults.episode.changedAt else {
+            return [fact, brief]
+        }
+
+        let time = (latest - faults.episode.changedAt).briefText
+        let end = faults.spans.count == 1 ? faults.kinds[0].endNoun : "last fault"
+        return [
+            "\(fact) within \(time) of the \(end)", "\(subject) took \(time) more", fact, brief,
+        ]
+    }
+
+    /// The name for the ordinary messages that have brought values late.
+    private var forwardingName: String {
+        guard isBuiltInFlood else { return "later messages" }
+        let kinds = faults.kinds
+        return kinds.contains(.pause) || kinds.contains(.delay) ? "delayed messages" : "detours"
+    }
+}
+
+extension FaultSpan.Kind {
+    /// The word for the end of such a fault.
+    fileprivate var endNoun: String {
+        switch self {
+        case .partition, .cut: "healing"
+        case .crash: "restart"
+        case .pause, .loss, .delay, .duplication: "\(noun)'s end"
+        }
+    }
+}
+
+extension String {
+    fileprivate var asSentence: String { "\(withCapitalInitial)." }
+}

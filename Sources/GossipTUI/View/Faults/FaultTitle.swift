@@ -1,0 +1,102 @@
+import Drawing
+import Engine
+import Text
+
+/// The title of the answer to a fault: what has happened, and for how long.
+///
+///     n3 down for 2.0 s
+///     partition healed after 16.0 s
+///     n3 restarted; 30 % loss for 9.5 s
+struct FaultTitle {
+    private let faults: FaultProgress
+    @Indirect private var snapshot: ClusterSnapshot
+
+    init(_ faults: FaultProgress, in snapshot: ClusterSnapshot) {
+        self.faults = faults
+        self.snapshot = snapshot
+    }
+
+    /// The title in several lengths, longest first.
+    var wordings: [String] {
+        let active = faults.activeSpans
+        let ended = faults.spans.filter { !$0.isActive }
+        guard !active.isEmpty else { return wordings(ofEnded: ended) }
+
+        let present = wordings(ofActive: active)
+        guard faults.healing != nil,
+            let latest = ended.last(where: { $0.end == faults.episode.changedAt })
+        else { return present }
+        return present.prefix(2).map { "\(ending(of: latest)); \($0)" } + present
+    }
+
+    private func wordings(ofActive spans: [FaultSpan]) -> [String] {
+        let timed = spans.map { "\(state(of: $0)) for \(Self.text(of: snapshot.now - $0.start))" }
+        let time = Self.text(of: snapshot.now - spans[0].start)
+        guard spans.count > 1 else {
+            return timed + ["\(spans[0].kind.briefNoun) for \(time)"]
+        }
+        return [
+            timed.joined(separator: ", "), spans.map(state).joined(separator: ", "),
+            "\(spans.count) faults for \(time)",
+        ]
+    }
+
+    private func wordings(ofEnded spans: [FaultSpan]) -> [String] {
+        let time = Self.text(of: faults.episode.changedAt - faults.episode.start)
+        let brief = "ended after \(time)"
+        guard spans.count > 1 else {
+            let long = spans.map { "\(ending(of: $0)) after \(time)" }
+            return long + ["\(faults.noun) \(brief)", brief]
+        }
+
+        let kinds = faults.kinds.map(\.noun)
+        let count = "\(spans.count) faults"
+        let isOfOneKind = kinds.count == 1 && [.partition, .cut].contains(faults.kinds[0])
+        let subject = isOfOneKind ? "\(spans.count) \(kinds[0])s" : kinds.joined(separator: ", ")
+        return ["\(subject): over after \(time)", "\(count): over after \(time)", brief]
+    }
+
+    private static func text(of time: TimeSpan) -> String { "\(time.inSeconds.withOneDecimal) s" }
+
+    /// Returns the words for a fault that lasts: `n3 down`.
+    private func state(of span: FaultSpan) -> String {
+        switch span.kind {
+        case .partition: isCutOneWay ? "cut one way" : "partitioned"
+        case .cut: "\(links(of: span)) cut"
+        case .crash: "\(snapshot.phrase(for: span.nodes)) down"
+        case .pause: "\(snapshot.phrase(for: span.nodes)) paused"
+        case .loss: span.lostShare.map { "\($0.percentage) loss" } ?? "message loss"
+        case .delay: "slow links"
+        case .duplication: "duplication"
+        }
+    }
+
+    private var isCutOneWay: Bool {
+        !snapshot.isPartitioned
+            && !snapshot.faults.contains { $0.isCut && $0.links?.isMutual != false }
+    }
+
+    /// Returns the words for a fault that has ended: `n3 restarted`.
+    private func ending(of span: FaultSpan) -> String {
+        switch span.kind {
+        case .partition: "partition healed"
+        case .cut: "\(links(of: span)) healed"
+        case .crash: "\(snapshot.phrase(for: span.nodes)) restarted"
+        case .pause: "\(snapshot.phrase(for: span.nodes)) resumed"
+        case .loss, .delay, .duplication: "\(state(of: span)) ended"
+        }
+    }
+
+    private func links(of cut: FaultSpan) -> String {
+        guard cut.nodes.count == 2 else { return "links" }
+        return "link " + cut.nodes.map { snapshot.names[$0] }.joined(separator: "|")
+    }
+}
+
+extension ClusterSnapshot {
+    /// Returns the name of one node, the names of two, or else the number of the nodes.
+    func phrase(for nodes: NodeSet) -> String {
+        guard (1...2).contains(nodes.count) else { return nodes.count.groupedWithNoun("node") }
+        return nodes.map { names[$0] }.joined(separator: " and ")
+    }
+}

@@ -1,0 +1,135 @@
+import Drawing
+import Engine
+import Text
+
+/// The words for what will become of the values that are missing: what will bring them, or that
+/// nothing will, with advice if the user can act on it.
+struct RepairProspect {
+    private let missing: [ValueStates.Entry]
+    private let faults: FaultProgress
+    private let context: ActionContext
+
+    init(of missing: [ValueStates.Entry], after faults: FaultProgress, in context: ActionContext) {
+        self.missing = missing
+        self.faults = faults
+        self.context = context
+    }
+
+    private var snapshot: ClusterSnapshot { context.cluster.snapshot }
+    private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
+    private var them: String { missing.count.valuePronoun }
+
+    /// The number of values that no node has any more.
+    private var goneCount: Int { missing.count { $0.holders.isEmpty && $0.state.hasStopped } }
+
+    /// True if some of the values will never arrive, unless the user acts.
+    var isHopeless: Bool {
+        guard !missing.isEmpty else { return false }
+        let losesForGood = faults.isActive(.partition) && spreading.repair == nil
+        return context.cluster.isOver || missing.contains(where: \.state.hasStopped)
+            || (losesForGood && !context.cluster.runsOwnCode)
+    }
+
+    /// The clause in several lengths, longest first; empty if the prospect is not known.
+    var clauses: [String] {
+        guard isHopeless else { return context.cluster.runsOwnCode ? [] : repairToCome }
+        if goneCount > 0, !snapshot.needsGossip { return lossForGood }
+
+        if context.cluster.isOver {
+            guard snapshot.needsGossip else {
+                return ["the run ended before anything brought \(them)", "the run ended too soon"]
+            }
+            return ["nothing repaired that, because \(lackOfRepair)", "nothing repaired that"]
+        }
+        return noRepair
+    }
+
+    private var lossForGood: [String] {
+        let fact = "\(goneCount.groupedWithNoun("value is", plural: "values are")) lost for good"
+        return ["\(fact): only crashed nodes had \(goneCount.valuePronoun)", fact]
+    }
+
+    private var lackOfRepair: String {
+        if context.cluster.runsOwnCode { return "no node sends \(them) again" }
+        if let partial = spreading.partialRepair, !spreading.hasFullLossRepair {
+            return "\(partial.name) cannot"
+        }
+        if spreading.hasFullLossRepair { return "no node can reach the others" }
+        return spreading.rule.floods ? "a flood never resends a value" : "gossip is off"
+    }
+
+    private var noRepair: [String] {
+        let fact = "nothing will repair that"
+        let explained = "\(fact), because \(lackOfRepair)"
+        guard !spreading.hasFullLossRepair, let command = context.commandThatStartsGossip else {
+            return [explained, fact]
+        }
+
+        var remedy = "with \(command), gossip will"
+        if goneCount > 0 {
+            remedy += " bring those that a node still has"
+        } else if faults.isActive(.partition) {
+            remedy += " after the healing"
+        }
+        return [
+            "\(explained); \(remedy)", "\(explained): try \(command)",
+            "nothing repairs that: try \(command)",
+        ]
+    }
+
+    private var repairToCome: [String] {
+        func isBlocked(by obstacle: ValueState.Obstacle) -> Bool {
+            missing.contains { $0.state == .blocked(by: obstacle) }
+        }
+        if let repair = spreading.repair, faults.isActive(.partition) || isBlocked(by: .cut) {
+            return afterHealing(by: repair)
+        }
+
+        let isPausedNodeMissing = faults.activeSpans.contains {
+            $0.kind == .pause && !$0.nodes.intersection(snapshot.outdatedNodes).isEmpty
+        }
+        if isPausedNodeMissing || isBlocked(by: .pause) {
+            return ["the end of the pause will bring \(them)", "resuming will bring \(them)"]
+        }
+        if isBlocked(by: .crash) { return ["only a restart can bring \(them)"] }
+
+        let dependsOnRepair =
+            missing.contains(where: \.state.isStranded) || faults.episode.late.repairShare > 0.5
+        guard dependsOnRepair, spreading.repair != nil else {
+            let isOrAre = missing.count == 1 ? "it is" : "they are"
+            return ["\(isOrAre) under way, and will be late", "\(isOrAre) under way"]
+        }
+
+        let promise = "\(spreading.repairName) will bring \(them)"
+        return spreading.hasGossip
+            ? ["\(promise), once it picks the right peer", promise] : [promise]
+    }
+
+    private func afterHealing(by repair: Repair) -> [String] {
+        guard repair.scope != .recentValues else {
+            return [
+                "after healing, \(repair.name) will bring only the recent values",
+                "only recent values will come",
+            ]
+        }
+        guard spreading.hasGossip else {
+            return [
+                "after healing, \(repair.name) will repair the loss", "a repair follows healing",
+            ]
+        }
+        return [
+            "after healing, gossip with random peers (anti-entropy) will repair the loss",
+            "after healing, gossip will repair the loss", "after healing, gossip resends",
+        ]
+    }
+}
+
+extension ClusterState {
+    /// True if the nodes run the user's own code, of which we cannot tell what it repairs.
+    var runsOwnCode: Bool { realNodes != nil || snapshot.runsProtocolFile }
+}
+
+extension Int {
+    /// The pronoun for this many values.
+    var valuePronoun: String { self == 1 ? "it" : "them" }
+}
