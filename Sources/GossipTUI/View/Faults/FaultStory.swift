@@ -56,23 +56,30 @@ struct FaultStory {
 
     /// The second sentence. Its longest wording begins with what the fault does.
     var repair: [String] {
-        let clauses = repairClauses
-        guard let cause else { return clauses.map(\.asSentence) }
+        guard let cause else { return repairAlone }
+
+        // After the cause, a pronoun would seem to refer to something in it.
+        let clauses = repairClauses { "the \($0) value\($1 == 1 ? "" : "s")" }
         guard let longest = clauses.first else { return ["\(cause)."] }
 
         // Where nothing repairs the loss, the reason for that matters more than the cause.
-        let prefix = prospect.isHopeless ? [] : ["\(cause); \(longest)."]
-        return prefix + clauses.map(\.asSentence)
+        let isHopeless = RepairProspect(of: missing, called: "", after: faults, in: context)
+            .isHopeless
+        return (isHopeless ? [] : ["\(cause); \(longest)."]) + repairAlone
     }
 
     /// The second sentence without the cause.
-    var repairAlone: [String] { repairClauses.map(\.asSentence) }
+    var repairAlone: [String] {
+        repairClauses { _, count in count.valuePronoun }.map(\.asSentence)
+    }
 
-    private var prospect: RepairProspect { RepairProspect(of: missing, after: faults, in: context) }
-
-    private var repairClauses: [String] {
-        if !missing.isEmpty { return prospect.clauses }
-        return late.values.isEmpty ? [] : finishedRepair
+    /// Returns the clause on the repair. `name` gives the words for a number of values in a state.
+    private func repairClauses(name: (_ state: String, _ count: Int) -> String) -> [String] {
+        guard missing.isEmpty else {
+            let them = name("missing", missing.count)
+            return RepairProspect(of: missing, called: them, after: faults, in: context).clauses
+        }
+        return late.values.isEmpty ? [] : finishedRepair(of: name("late", late.values.count))
     }
 
     /// The start of a sentence on what the latest fault does; nil if that explains nothing now.
@@ -95,17 +102,17 @@ struct FaultStory {
         }
     }
 
-    /// The clause on what has brought the late values, and how long after the faults.
-    private var finishedRepair: [String] {
+    /// Returns the clause on what has brought `them`, the late values, and how long after the faults.
+    private func finishedRepair(of them: String) -> [String] {
         // A means that has brought only a few values is not worth naming.
         var means: [String] = []
         if late.repairShare >= 0.2 { means.append(spreading.repairName) }
         if late.repairShare <= 0.8 { means.append(forwardingName) }
 
         let subject = means.joined(separator: " and ")
-        let fact = "\(subject) brought \(late.values.count.valuePronoun)"
+        let fact = "\(subject) brought \(them)"
         let brief =
-            "\(means[0]) brought \(means.count > 1 ? "some" : late.values.count.valuePronoun)"
+            "\(means[0]) brought \(means.count > 1 ? "some" : them)"
         guard isOver, let latest = late.latestAt, latest > faults.episode.changedAt else {
             return [fact, brief]
         }

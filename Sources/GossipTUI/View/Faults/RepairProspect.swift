@@ -6,18 +6,23 @@ import Text
 /// nothing will, with advice if the user can act on it.
 struct RepairProspect {
     private let missing: [ValueStates.Entry]
+    /// The words for those values, such as `them`.
+    private let them: String
     private let faults: FaultProgress
     private let context: ActionContext
 
-    init(of missing: [ValueStates.Entry], after faults: FaultProgress, in context: ActionContext) {
+    init(
+        of missing: [ValueStates.Entry], called them: String, after faults: FaultProgress,
+        in context: ActionContext
+    ) {
         self.missing = missing
+        self.them = them
         self.faults = faults
         self.context = context
     }
 
     private var snapshot: ClusterSnapshot { context.cluster.snapshot }
     private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
-    private var them: String { missing.count.valuePronoun }
 
     /// The number of values that no node has any more.
     private var goneCount: Int { missing.count { $0.holders.isEmpty && $0.state.hasStopped } }
@@ -96,8 +101,12 @@ struct RepairProspect {
         let dependsOnRepair =
             missing.contains(where: \.state.isStranded) || faults.episode.late.repairShare > 0.5
         guard dependsOnRepair, spreading.repair != nil else {
-            let isOrAre = missing.count == 1 ? "it is" : "they are"
-            return ["\(isOrAre) under way, and will be late", "\(isOrAre) under way"]
+            let isOrAre = missing.count == 1 ? "is" : "are"
+            let subject = missing.count == 1 ? "the value" : "the values"
+            return [
+                "\(subject) \(isOrAre) under way, and will be late",
+                "\(subject) \(isOrAre) under way",
+            ]
         }
 
         let promise = "\(spreading.repairName) will bring \(them)"
