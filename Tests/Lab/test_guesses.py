@@ -201,6 +201,9 @@ def test_a_heal_that_ends_nothing_is_named(commands, idle):
     ("partition n3,n4@1s restart n3,n4@2s", [("restart", "heal")]),
     ("kill n3@1s pause n4@1s restart@2s resume@2s", []),
     ("partition@1s kill n3@1.5s heal@2s", []),
+    ("kill n1@1s restart@1.5s heal@2s", []),
+    ("cut n0|n1@0.5s heal@1s kill n2@1.5s heal@2s", [("heal", "restart")]),
+    ("kill n1,n2@1s restart n1@1.5s heal@2s", [("heal", "restart")]),
 ])
 def test_an_end_for_another_kind_of_fault_names_the_right_verb(commands, notes):
     ended = run("run", "--do", f"{commands} end@3s")

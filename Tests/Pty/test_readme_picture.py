@@ -10,7 +10,7 @@ SCENES = {
     "grid": ["8 hops from n0", "All 25 nodes", "next: t"],
     "heap": ["heap beats grid", "All 25 nodes", "next: p cuts"],
     "cut": ["2 parts", "15 of 15", "p heal", "┗━"],
-    "agreement": ["all 25 agreed", "Repaired", "next: i"],
+    "agreement": ["partition healed after", "Repaired", "next: i"],
     "batches": ["fewer messages, but slower", "50 values/s", "close-up", "a message carries"],
 }
 

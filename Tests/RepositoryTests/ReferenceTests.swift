@@ -101,8 +101,9 @@ import Testing
     }
 
     private static let digitsIntroduction = """
-        For a few seconds after `p`, the line above the keys offers other partitions. Until that line goes, a digit chooses one, as it
-        does in the menu that `C` opens. At any other time, `1` to `5` open a view.
+        For a few seconds after `p`, the line above the keys offers other partitions. Until that
+        line goes, a digit chooses one, as it does in the menu that `C` opens. At any other time,
+        `1` to `5` open a view.
         """
 
     private static let commandIntroduction =

@@ -2,10 +2,17 @@ import Text
 
 /// Wrapping and abridging of prose, for panes that have too little room for all of it.
 extension String {
+    private static let noBreakSpace = "\u{A0}"
+
+    /// The text as one word of a paragraph, so that a command or a time stays on one line.
+    package var unbroken: String { replacingBytes(of: " ", with: Self.noBreakSpace) }
+
     /// Returns the text as a paragraph, in lines of at most `width` cells. All lines but the last
     /// are marked `isContinued`.
     package func wrapped(to width: Int, style: Style) -> [StyledText] {
-        var lines = wrapped(to: width).map { StyledText($0, style) }
+        var lines = wrapped(to: width).map {
+            StyledText($0.replacingBytes(of: Self.noBreakSpace, with: " "), style)
+        }
         for index in lines.indices.dropLast() { lines[index].isContinued = true }
         return lines
     }

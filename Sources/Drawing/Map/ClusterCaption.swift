@@ -227,7 +227,7 @@ package struct ClusterCaption {
         let sentence =
             focus == nil
             ? "\(count.groupedWithNoun("node is", plural: "nodes are")) missing values."
-            : "\(count.groupedWithNoun("node lacks", plural: "nodes lack")) other values."
+            : "\(count.groupedWithNoun("node misses", plural: "nodes miss")) other values."
         return StyledText(sentence, .fail)
     }
 

@@ -77,7 +77,9 @@ package struct MissingValuesChart {
         let axis = TimeAxis(from: curve.start, to: end, columns: plot.columns)
 
         let repairMark = Cell(glyph: ClusterGlyphs(glyphs).repair, style: .repair)
-        let legend = hasRepairs && !hasRepairLane ? repairMark : nil
+        // On one of several lanes, the marks would seem to belong to its fault.
+        let sharesLane = hasRepairs && !hasRepairLane && shownLanes.count == 1
+        let legend = sharesLane ? repairMark : nil
         canvas.writeLine(heading(within: area.columns, explaining: legend), in: area)
         drawCurve(on: &canvas, in: plot, axis: axis, top: top)
 
@@ -99,7 +101,9 @@ package struct MissingValuesChart {
             }
         }
         if hasRepairLane { beginLane(StyledText(laneName, .repair)) }
-        drawRepairs(repairMark, on: &canvas, in: plot.line(row - 1 - plot.row), axis: axis)
+        if hasRepairLane || sharesLane {
+            drawRepairs(repairMark, on: &canvas, in: plot.line(row - 1 - plot.row), axis: axis)
+        }
 
         guard hasAxis else { return }
         let line = plot.line(row - plot.row)
@@ -161,11 +165,11 @@ package struct MissingValuesChart {
         }
     }
 
-    /// Marks the columns in which repairs have arrived, except where that would hide a fault.
+    /// Marks the columns in which repairs have arrived, sparsely where that hides a fault.
     private func drawRepairs(_ mark: Cell, on canvas: inout Canvas, in line: Rect, axis: TimeAxis) {
         for (index, sample) in curve.samples.enumerated() where sample.hasRepair {
             let column = line.column + axis.column(of: curve.time(ofSample: index))
-            let isBesideMark = canvas[column - 1, line.row] == mark
+            let isBesideMark = (1...3).contains { canvas[column - $0, line.row] == mark }
             let isOnFault = canvas[column, line.row].style == .cut
             if !(isOnFault && isBesideMark) { canvas[column, line.row] = mark }
         }

@@ -138,6 +138,9 @@ package struct ValueRaster {
             return RasterLabels.Laggard(node: NodeID(worst), count: missing[worst], isMissing: true)
         }
 
+        // After a fault, a node that only waits for the newest values would seem to be its victim.
+        guard !snapshot.disturbances.hasFaults else { return nil }
+
         var heldCounts = [Int](repeating: 0, count: states.count)
         for entry in incomplete {
             for node in entry.holders where node.index < states.count {

@@ -26,7 +26,10 @@ extension Measurements {
         let previous = periods.latestEpisode
         var spans = previous?.spans ?? FaultSpans()
         let wasActive = spans.all.contains(where: \.isActive)
-        guard let change = update(&spans) else { return }
+        guard let change = update(&spans) else {
+            // The spans also remember losses that only add to one that is active.
+            return periods.updateLatestEpisode { $0?.spans = spans }
+        }
 
         // A fault that replaces another at the same instant continues its episode, too.
         let continuesEpisode =
@@ -76,7 +79,8 @@ extension Measurements {
         return curve
     }
 
-    /// Returns true if no fault is active, and all values that met one have reached every live node.
+    /// Returns true if no fault is active, and all values that met one have reached every live
+    /// node.
     private func areFaultsOver(at instant: Instant) -> Bool {
         guard let episode = periods.latestEpisode, let oldValueCount = episode.valueCountAtEnd,
             episode.spans.active.isEmpty, lateDeliveryLog?.isClogged(at: instant) == false

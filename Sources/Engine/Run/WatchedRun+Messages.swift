@@ -83,6 +83,14 @@ extension WatchedRun {
     /// The latest faults, and what they have cost; nil if there were none.
     package var latestEpisode: FaultEpisode? { cluster.measurements.periods.latestEpisode }
 
+    /// Returns true if a fault has been in the way of `value`, or a node has restarted without it.
+    package func hasMetFault(_ value: ValueID) -> Bool {
+        let measurements = cluster.measurements
+        return measurements.hasMetFault(value)
+            || measurements.faults.hasCrashOrRestart(
+                after: measurements.ledger.spread(of: value).acceptedAt)
+    }
+
     /// The missing values over the time of the `latestEpisode`.
     package var missingCurve: MissingCurve { cluster.measurements.missingCurve(before: now) }
 

@@ -300,7 +300,11 @@ struct LoadPictureTests {
         }
 
         // A low pane has no legend.
-        if raster.hasLegend, !player.state.run.cluster.snapshot.valueStates.incomplete.isEmpty {
+        let snapshot = player.state.run.cluster.snapshot
+        let hasLaggard =
+            snapshot.disturbances.hasFaults
+            ? !snapshot.outdatedNodes.isEmpty : !snapshot.valueStates.incomplete.isEmpty
+        if raster.hasLegend, hasLaggard {
             let name = try #require(
                 raster.text.firstMatch(of: /n(\d+) (?:is missing|is|lacks|misses) (\d+) value/),
                 note)

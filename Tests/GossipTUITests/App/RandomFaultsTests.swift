@@ -158,40 +158,40 @@ private struct ScreenCheck {
             #expect(Int(match.1) ?? 0 == entries.count, note)
         }
         checkSentence(in: answer, word: "missing", countsByNode: snapshot.missingCountsByNode)
-        if let match = answer.firstMatch(of: /(\d+) values (?:are )?missing/) {
-            #expect(Int(match.1) == entries.count, note)
-        }
 
         // The bars of a partition say who has the value instead.
-        let saysWho = answer.contains(/[Mm]issing(:|,| at)\s/) || answer.contains("nodes that have")
+        let saysWho =
+            answer.contains(/[Mm]issing(, each| at| per)\s/) || answer.contains("nodes that have")
         #expect(saysWho || entries.isEmpty, note)
     }
 
     /// Checks the nodes and their counts in the sentence on the values that are missing or late.
     private func checkSentence(in answer: String, word: String, countsByNode: [Int]) {
         let counts = countsByNode.filter { $0 > 0 }
-        let text = answer.lowercased()
-        if let match = text.firstMatch(of: /(missing|late) at (\d+) nodes/), match.1 == word {
+        let text = answer.lowercased().replacing(/\b(is|are|was|were)\s/, with: "")
+        if let match = text.firstMatch(of: /(missing|late) at (?:each of )?(\d+) nodes\./),
+            match.1 == word
+        {
             #expect(Int(match.2) == counts.count, note)
         }
-        if let match = text.firstMatch(of: /(missing|late) at n(\d+)\./), match.1 == word {
-            #expect(counts.count == 1 && countsByNode[Int(match.2) ?? 0] > 0, note)
-        }
-        if let match = text.firstMatch(of: /(missing): (\d+) at n(\d+)/), match.1 == word {
-            #expect(Int(match.2) == counts.max(), note)
+        if let match = text.firstMatch(of: /(\d+) (?:values )?(missing|late) at n(\d+)\b/),
+            match.2 == word,
+            !text.contains("value \(match.1) \(word)")
+        {
+            #expect(Int(match.1) == counts.max(), note)
             #expect(countsByNode[Int(match.3) ?? 0] == counts.max(), note)
         }
-        if let match = text.firstMatch(of: /(missing): (\d+) to (\d+) at each/), match.1 == word {
-            #expect(Int(match.2) == counts.min() && Int(match.3) == counts.max(), note)
+        if let match = text.firstMatch(of: /(\d+) to (\d+) (?:values )?(missing|late)/),
+            match.3 == word
+        {
+            #expect(Int(match.1) == counts.min() && Int(match.2) == counts.max(), note)
         }
     }
 
     private func checkLate(_ faults: FaultProgress, in answer: String) {
         let late = faults.episode.late
-        if let match = answer.firstMatch(of: /(\d+) values (?:were )?late/) {
-            #expect(Int(match.1) == late.values.count, note)
-        }
-        checkSentence(in: answer, word: "late", countsByNode: late.countsByNode)
+        let valueCounts = late.countsByNode.map { min($0, late.values.count) }
+        checkSentence(in: answer, word: "late", countsByNode: valueCounts)
         guard snapshot.scenario.broadcastProtocol.rule.floods else { return }
 
         // A delivery cannot be late before the flood's shortest time, and is after its longest.

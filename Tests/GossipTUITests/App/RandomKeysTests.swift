@@ -361,7 +361,7 @@ private struct Audit {
             #expect(answer.hasPrefix("partition healed after \(length) s"), note)
         }
         let isMissing = !player.state.run.cluster.snapshot.outdatedNodes.isEmpty
-        #expect(answer.contains(/[Mm]issing[ :,]+(at|\d)/) == isMissing, note)
+        #expect(answer.contains(/[Mm]issing(, each| at| per)\s/) == isMissing, note)
         guard !player.state.run.cluster.showsMissingCurve else { return }
 
         // Once the repair is over, the bar is the slowest value that the cut has met.

@@ -57,10 +57,10 @@ struct ClusterCaptionTests {
         var snapshot = cluster.knowing([0, 1, 2, 3])
         snapshot.outdatedNodes = NodeSet([NodeID(2)])
         #expect(
-            text(snapshot, about: 0) == "All 4 nodes have value 0.   1 node lacks other values.")
+            text(snapshot, about: 0) == "All 4 nodes have value 0.   1 node misses other values.")
         #expect(text(snapshot, about: 0, within: 40) == "All 4 nodes have value 0.")
         snapshot.outdatedNodes = NodeSet([NodeID(2), NodeID(3)])
-        #expect(text(snapshot, about: 0).hasSuffix("   2 nodes lack other values."))
+        #expect(text(snapshot, about: 0).hasSuffix("   2 nodes miss other values."))
         #expect(text(snapshot, about: nil).hasSuffix("   2 nodes are missing values."))
         #expect(text(snapshot, about: nil, within: 40) == "2 nodes are missing values.")
         // The warning matters more than the time.
@@ -69,7 +69,7 @@ struct ClusterCaptionTests {
         spreading.outdatedNodes = NodeSet([NodeID(2)])
         #expect(
             text(spreading, about: 0, within: 66)
-                == "Value 0: 2 of 4 nodes have it.   1 node lacks other values.")
+                == "Value 0: 2 of 4 nodes have it.   1 node misses other values.")
     }
 
     // MARK: Focus

@@ -115,7 +115,8 @@ struct TileValues {
         if texts.allSatisfy(\.isEmpty) { return [] }
         if isComplete { return versions("all", long: " has every value", short: " values") }
         if countsOnlyMissing {
-            return versions("-N", long: " in a node: N values are missing there", short: " missing values")
+            return versions(
+                "-N", long: " in a node: N values are missing there", short: " missing values")
         }
         return versions("-8", long: " lacks 8 values", short: " lacks 8")
     }

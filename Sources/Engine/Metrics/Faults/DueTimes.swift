@@ -5,22 +5,15 @@
 /// protocols, and random latencies, also get the time that their slowest undisturbed value took.
 struct DueTimes: Sendable {
     /// Entry i is the number of hops from the origin to node i; empty if they are not known.
-    private let hops: [Int32]
+    private var hops: [Int32]
     private let hopTime: TimeSpan
     /// The time from which the hops count, which includes the tolerance.
     private let start: Instant
     /// The bounds of the due times of all nodes.
-    private let earliest: Instant
+    private var earliest: Instant
     private let latest: Instant
 
-    /// Creates the due times of a value that has reached all nodes, and so is due everywhere.
-    init() {
-        hops = []
-        hopTime = .zero
-        start = .zero
-        earliest = .zero
-        latest = .zero
-    }
+    private static let maxKeptHopCount = 500
 
     init(of spread: ValueSpread, over map: RouteMap, _ routes: Routes, usualLatency: TimeSpan?) {
         hops = map.hops
@@ -31,6 +24,14 @@ struct DueTimes: Sendable {
         let usualEnd = spread.acceptedAt + (usualLatency ?? .zero)
         earliest = max(start + hopTime, isPredictable ? start : usualEnd)
         latest = max(earliest, start + hopTime * Int64(map.mostHops))
+    }
+
+    /// In a large cluster, frees the memory of the hops, and gives every node the due time of the
+    /// last. In a small one, the values of each origin share them anyway.
+    mutating func forgetHops() {
+        guard hops.count > Self.maxKeptHopCount else { return }
+        hops = []
+        earliest = latest
     }
 
     /// Returns true if the value would have reached `node` before `instant`.

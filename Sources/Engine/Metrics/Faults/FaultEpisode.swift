@@ -13,7 +13,7 @@
 package struct FaultEpisode: Hashable, Sendable {
     /// The two periods that the dashboard compares. `changed` runs on after the faults.
     package private(set) var periods: Pair<RunPeriod>
-    package private(set) var spans = FaultSpans()
+    package internal(set) var spans = FaultSpans()
     /// The latest time at which a fault began or ended.
     package private(set) var changedAt: Instant
     package private(set) var late = LateDeliveries()

@@ -88,16 +88,19 @@ package struct FaultSpans: Hashable, Sendable {
         guard !nodes.isEmpty else { return nil }
 
         // Any change ends a node's present outage. That of the span's other nodes goes on.
-        for index in all.indices.reversed() {
-            let span = all[index]
+        let outages = all
+        all = []
+        for span in outages {
             let released = span.nodes.intersection(nodes)
-            guard span.isActive, span.kind != .cut, !released.isEmpty else { continue }
+            guard span.isActive, span.kind != .cut, !released.isEmpty else {
+                append(span)
+                continue
+            }
 
-            all[index].nodes = released
-            all[index].end = instant
+            append(FaultSpan(kind: span.kind, start: span.start, end: instant, nodes: released))
             var rest = span
             rest.nodes = span.nodes.subtracting(nodes)
-            if !rest.nodes.isEmpty { all.insert(rest, at: index + 1) }
+            if !rest.nodes.isEmpty { append(rest) }
         }
 
         guard change == .killed || change == .paused else { return .end }
@@ -143,7 +146,17 @@ package struct FaultSpans: Hashable, Sendable {
         return .beginning
     }
 
+    /// Adds a span. Outages with the same times become one, since a command may name many nodes,
+    /// and has an event for each.
     private mutating func append(_ span: FaultSpan) {
+        let isOutage = span.kind == .crash || span.kind == .pause
+        if isOutage, let last = all.last, last.kind == span.kind, last.start == span.start,
+            last.end == span.end
+        {
+            all[all.count - 1].nodes = last.nodes.union(span.nodes)
+            return
+        }
+
         all.append(span)
         if all.count > Self.capacity, let oldest = all.firstIndex(where: { !$0.isActive }) {
             all.remove(at: oldest)

@@ -19,6 +19,8 @@ package struct LateDeliveries: Hashable, Sendable {
 
     /// The values that some node got late.
     package private(set) var values = ValueSet()
+    /// The nodes that got some value late.
+    package private(set) var nodes = NodeSet()
     /// Entry i is the number of late deliveries to node i. The array reaches only as far as needed.
     package private(set) var countsByNode: [Int] = []
     /// The numbers of deliveries by `Means.repair` and by `Means.forwarding`. The others only
@@ -35,6 +37,7 @@ package struct LateDeliveries: Hashable, Sendable {
 
     mutating func add(_ delivery: Delivery) {
         _ = values.insert(delivery.value)
+        nodes.insert(delivery.node)
         while countsByNode.count <= delivery.node.index { countsByNode.append(0) }
         countsByNode[delivery.node.index] += 1
         latestAt = delivery.instant

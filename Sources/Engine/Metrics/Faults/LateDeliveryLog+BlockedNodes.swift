@@ -21,22 +21,25 @@ extension LateDeliveryLog {
         guard !obstacles.isEmpty else { return }
 
         // The candidates lack the value, and could still get it on time.
-        let entry = self[spread.value] ?? Entry()
+        let entry = self[spread.value]
         let nodesLackingValue = spread.holders.complement(nodeCount: nodeCount)
-        let alreadyLate = entry.expectedLate.union(nodesRestartedTooLate(for: spread))
+        let alreadyLate = nodesRestartedTooLate(for: spread).union(entry?.expectedLate ?? NodeSet())
         let candidates = nodesLackingValue.subtracting(alreadyLate)
         guard !candidates.isEmpty else { return }
 
         // Only a node that got the value on time can pass it on in time.
-        let onTimeHolders = spread.holders.subtracting(entry.arrivedLate)
+        let onTimeHolders = spread.holders.subtracting(entry?.arrivedLate ?? NodeSet())
         let separated = obstacles.reachableNodes(from: onTimeHolders, nodeCount: nodeCount)
             .complement(nodeCount: nodeCount)
         let blocked = routeMap(from: spread.origin)
             .nodesWithoutRoute(from: onTimeHolders, despite: obstacles)
             .union(separated).intersection(candidates)
 
-        // With inexact routes, `blocked` may miss some of the nodes that the faults delay.
-        if !routes.areExact { setDeadlinesForAllNodes(of: spread, at: instant) }
+        // With inexact routes, `blocked` may miss some of the nodes that the faults delay. With
+        // random peers, a slow value proves nothing, so only its dropped copies count.
+        if routes.hasKnownLinks, !routes.areExact {
+            setDeadlinesForAllNodes(of: spread, at: instant)
+        }
 
         guard !blocked.isEmpty else { return }
 

@@ -12,6 +12,9 @@
 ///   deadlines for all nodes. The *overall deadline* is the time when the value would usually have
 ///   reached them all. The *repair deadline* is the same time as n1's deadline, but applies only to
 ///   *repairs*: messages that make up for a loss, as in anti-entropy.
+///
+/// If nodes send to random peers, n2 never depended on n1. It is late only if n1 passes the value
+/// on to it.
 extension LateDeliveryLog {
     /// Records that `message` will never arrive, and sets deadlines for those of its values that
     /// the receiver lacks.
@@ -38,7 +41,7 @@ extension LateDeliveryLog {
         let expectedArrival = message.sentAt + latency + network.tolerance(onLinkOf: latency)
 
         let isRandomLoss = reason == .lost
-        let needsDeadlinesForAllNodes = isRandomLoss || !routes.areExact
+        let needsDeadlinesForAllNodes = routes.hasKnownLinks && (isRandomLoss || !routes.areExact)
 
         for value in values {
             let spread = ledger.spread(of: value)

@@ -13,7 +13,7 @@ extension LateDeliveryLog {
     /// is randomly lost. No node is blocked, so n1 gets a deadline of its own, and two deadlines
     /// for all nodes catch the delay of n2 and n3.
     struct Entry: Sendable {
-        var dueTimes = DueTimes()
+        var dueTimes: DueTimes
 
         // MARK: Sets of nodes
 

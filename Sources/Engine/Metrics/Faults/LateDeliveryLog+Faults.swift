@@ -21,9 +21,10 @@ extension LateDeliveryLog {
     }
 
     /// Returns true if a message that a clog has delayed may be in flight. A receiver takes its
-    /// messages in order, so such a message can also hold up those from other links.
+    /// messages in order, so such a message can also hold up those from other links. Only the
+    /// due times of a predictable flood can reveal that.
     func isClogged(at instant: Instant) -> Bool {
-        !obstacles.clogs.isEmpty || instant < lastCloggedArrival
+        routes.arePredictable && (!obstacles.clogs.isEmpty || instant < lastCloggedArrival)
     }
 
     /// Returns true during a recovery. The log assumes that a recovery lasts until the values that
@@ -71,7 +72,8 @@ extension LateDeliveryLog {
 
         var links: [BlockedLinks] = []
         clogDelay = .zero
-        for case .clog(let group, let delay) in faults {
+        // A delay within the tolerance could not be told from a message that is slow by chance.
+        for case .clog(let group, let delay) in faults where delay > routes.tolerance {
             links.append(BlockedLinks(group, nodeCount: nodeCount))
             clogDelay = clogDelay + delay
         }

@@ -85,11 +85,10 @@ struct LateDeliveryLog: Sendable {
         usualLatency = max(usualLatency ?? .zero, latency + smallestTolerance)
     }
 
-    /// Frees the due times of a value that has reached every live node, unless a node that is down
-    /// may yet get it on time.
+    /// Frees most of the due times of a value that has reached every live node.
     mutating func forgetDueTimes(of value: ValueID) {
-        guard downNodes.isEmpty, isAffectedByFault(value) else { return }
-        entries.update(value.index) { $0?.dueTimes = DueTimes() }
+        guard isAffectedByFault(value) else { return }
+        entries.update(value.index) { $0?.dueTimes.forgetHops() }
     }
 
     /// Forgets the usual latency, because the settings have changed.

@@ -9,11 +9,13 @@ extension ChangeDetector {
     var faultsUnlessSettingIsLater: LatestChange? {
         guard let episode = run.latestEpisode, !isSettingLater(than: episode) else { return nil }
 
+        let missing = snapshot.missingEntries
         let progress = FaultProgress(
             episode: episode, curve: run.missingCurve, healing: progressOfRepair(in: episode),
-            waitingSince: snapshot.missingEntries.first.flatMap {
+            waitingSince: missing.first.flatMap {
                 run.spread(of: $0.value)?.acceptedAt
             },
+            isProtocolToBlame: !missing.isEmpty && !missing.contains { run.hasMetFault($0.value) },
             isByLinkCommand: isLinkCommand(at: episode.changedAt))
 
         // The network's loss is one of the faults here, and no difference between the settings.

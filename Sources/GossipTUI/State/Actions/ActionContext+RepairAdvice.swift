@@ -12,7 +12,9 @@ extension ActionContext {
             return "Only a rejoin repairs that" + (command.map { ": try \($0)" } ?? ".")
         }
         guard cluster.snapshot.needsGossip else { return nil }
-        return "Nothing repairs that" + (commandThatStartsGossip.map { ": try \($0)" } ?? ".")
+        guard let command = commandThatStartsGossip else { return "Nothing repairs that." }
+        let when = cluster.snapshot.blockedLinks.isEmpty ? "" : " after the healing"
+        return "Nothing repairs that, but \(command) would\(when)."
     }
 
     /// The text that the user types to switch anti-entropy on; nil if that is not possible now.

@@ -22,12 +22,17 @@ struct FaultProgress: Hashable {
     let healing: Healing?
     /// The start of the oldest missing value; nil if none is missing.
     let waitingSince: Instant?
+    /// True if values are missing, but none of them has met a fault.
+    let isProtocolToBlame: Bool
     /// True if the latest event is a command that has cut or healed links. Only then does playback
     /// pause to show its effect.
     let isByLinkCommand: Bool
 
     var spans: [FaultSpan] { episode.spans.all }
     var activeSpans: [FaultSpan] { episode.spans.active }
+
+    /// False if the run had no value, or no time to spread one, before the first fault.
+    var hasBaseline: Bool { !episode.earlierValues.isEmpty && episode.start > .zero }
 
     func isActive(_ kind: FaultSpan.Kind) -> Bool {
         spans.contains { $0.isActive && $0.kind == kind }

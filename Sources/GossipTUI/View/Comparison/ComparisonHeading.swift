@@ -37,11 +37,18 @@ struct ComparisonHeading {
         let name =
             longestName(leaving: 2, among: fullNames) ?? longestName(
                 leaving: 1, among: names.suffix(2))
-            ?? shortestName.shortened(to: max(0, columnsBeforeFigures - 1))
+            ?? lastResortName.shortened(to: max(0, columnsBeforeFigures - 1))
 
         let style: Style = side == .changed ? .bar : .comparison
         return StyledText(name, style).padded(to: max(1, columnsBeforeFigures)) + figures
     }
+
+    /// The name to cut if none fits.
+    private var lastResortName: String {
+        comparison.change.faults == nil ? names.last ?? "" : sideWord
+    }
+
+    private var sideWord: String { side == .changed ? "since" : "before" }
 
     /// Returns the longest form of the figures that fits beside `name`, or else the shortest.
     private func longestFigures(beside name: String, within columns: Int) -> StyledText {
@@ -111,14 +118,14 @@ struct ComparisonHeading {
 
     /// Returns the names of the time before or since a fault, with any setting that has changed.
     private func beforeOrSince(_ fault: String) -> [String] {
-        let word = side == .changed ? "since" : "before"
+        let word = sideWord
         let difference = comparison.change.difference
         guard !difference.isEmpty else {
             return ["\(word) the \(fault)", "\(word) \(fault)", word]
         }
 
-        // The name says "now heap" and not just "heap", because the first values since the fault may
-        // still have had the old setting.
+        // The name says "now heap" and not just "heap", because the first values since the fault
+        // may still have had the old setting.
         let setting = (side == .changed ? "now " : "") + difference.sideLabels[side].short
         return ["\(word) the \(fault), \(setting)", "\(word), \(setting)"]
     }

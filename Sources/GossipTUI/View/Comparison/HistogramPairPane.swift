@@ -82,9 +82,12 @@ struct HistogramPairPane: Pane {
         return result.sides.both.contains(where: \.hasAntiEntropyShortcut)
     }
 
+    private var showsBaseline: Bool { comparison.change.faults?.hasBaseline ?? true }
+
     /// Returns the figures of both sides in a single line, of which each side gets about half.
     func summary(within columns: Int) -> StyledText {
-        let parts = [ComparisonSide.changed, .baseline].map { side -> StyledText in
+        let shownSides: [ComparisonSide] = showsBaseline ? [.changed, .baseline] : [.changed]
+        let parts = shownSides.map { side -> StyledText in
             let heading = heading(of: side)
 
             // A heading offers its names and its figures in several lengths, longest first.
@@ -109,7 +112,7 @@ struct HistogramPairPane: Pane {
         var chart = HistogramPair(histograms, scale: scale, expectations: initialAxis)
         chart.lateOrMissingLabel = extraColumnLabel
         chart.hasLimits = marksChallengeLimits
-        chart.showsBaseline = comparison.change.faults?.episode.earlierValues.isEmpty != true
+        chart.showsBaseline = showsBaseline
         chart.draw(on: &canvas, in: area)
     }
 

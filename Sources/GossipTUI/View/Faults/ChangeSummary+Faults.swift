@@ -8,7 +8,7 @@ import Text
 /// The title names the faults and their time, and `FaultStory` has the two sentences. The picture
 /// between them depends on the load:
 ///
-///     several values at once       the curve of the missing values
+///     many values or faults        the curve of the missing values
 ///     one value, in a partition    the nodes on each side that have the value
 ///     one value, otherwise         the slowest value before and since the faults
 extension ChangeSummary {
@@ -19,7 +19,7 @@ extension ChangeSummary {
     ) {
         let snapshot = shown.cluster.snapshot
         let story = FaultStory(faults, in: context)
-        titles = FaultTitle(faults, in: snapshot).wordings
+        titles = FaultTitle(faults, in: shown.cluster).wordings
         reasonWordings = story.effect
         consequenceWordings = story.repair
 
@@ -40,13 +40,12 @@ extension ChangeSummary {
     private mutating func addLatencyBars(of faults: FaultProgress, in cluster: ClusterState) {
         let snapshot = cluster.snapshot
         let before = faults.episode.periods.baseline
-        let originName: String? = nil
-        headings = LatencyMeasure.lastNode.maximumHeadings(from: originName)
+        headings = LatencyMeasure.lastNode.maximumHeadings(from: nil)
 
         // The first bar is left out if the present settings differ from those before the faults.
         // The bars would then show the effect of the settings too.
         let hasSameSettings = cluster.comparison?.change.difference.isEmpty ?? false
-        if hasSameSettings, let longest = before.timely.propagation.maximum {
+        if hasSameSettings, faults.hasBaseline, let longest = before.timely.propagation.maximum {
             let time = snapshot.roundedToWholeHops(longest, under: before.scenario)
             bars = [Self.bar("before \(faults.noun)", time, style: .faint)]
         }
@@ -122,18 +121,22 @@ extension ChangeSummary {
         let waitInMilliseconds = TimeSpan.milliseconds(Int64((wait.inSeconds * 1_000).rounded()))
         guard total > waitInMilliseconds else { return }
         let parts =
-            "\(waitInMilliseconds.textWithUnit) until the healing, and "
-            + "\((total - waitInMilliseconds).textWithUnit) more"
+            "\(waitInMilliseconds.textWithUnit.unbroken) until the healing, and "
+            + "\((total - waitInMilliseconds).textWithUnit.unbroken) more"
         let lateness = Shortfall(faults.episode.late, in: snapshot).clause
         reasonWordings.insert("\(lateness): \(parts).", at: 0)
     }
 }
 
 extension ClusterState {
-    /// True if the answer to a fault is a curve. Real nodes always get it, because their values
-    /// cannot be followed one at a time.
+    /// True if the answer to a fault is a curve. That is so wherever bars would tell too little:
+    /// for many values, for several kinds of fault, and after a restart, when a node lacks values
+    /// whose time to the last node is final. The values of real nodes cannot be followed singly.
     var showsMissingCurve: Bool {
-        comparison?.change.faults != nil && (snapshot.hasOverlappingValues || realNodes != nil)
+        guard let faults = comparison?.change.faults else { return false }
+        let hasRestart = faults.spans.contains { $0.kind == .crash && !$0.isActive }
+        return snapshot.hasOverlappingValues || faults.kinds.count > 1 || hasRestart
+            || realNodes != nil
     }
 }
 
@@ -148,6 +151,6 @@ extension MissingValuesChart {
         }
         self.init(
             faults.curve, missingCount: missingCount, at: snapshot.now, lanes: lanes,
-            repairName: snapshot.scenario.broadcastProtocol.repairName)
+            repairName: snapshot.scenario.broadcastProtocol.nameOfPastRepairs)
     }
 }

@@ -65,7 +65,8 @@ struct FaultStory {
         // Where nothing repairs the loss, the reason for that matters more than the cause.
         let isHopeless = RepairProspect(of: missing, called: "", after: faults, in: context)
             .isHopeless
-        return (isHopeless ? [] : ["\(cause); \(longest)."]) + repairAlone
+        return (isHopeless || faults.isProtocolToBlame ? [] : ["\(cause); \(longest)."])
+            + repairAlone
     }
 
     /// The second sentence without the cause.
@@ -84,7 +85,7 @@ struct FaultStory {
 
     /// The start of a sentence on what the latest fault does; nil if that explains nothing now.
     private var cause: String? {
-        let forgetsValues = !context.cluster.runsOwnCode && !snapshot.scenario.hasDurableNodes
+        let forgetsValues = context.cluster.forgetsValuesInCrash
         guard let span = faults.activeSpans.last else {
             let isOnlyCrash = faults.kinds == [.crash]
             return isOnlyCrash && forgetsValues ? "A node restarts without its values" : nil
@@ -102,26 +103,27 @@ struct FaultStory {
         }
     }
 
-    /// Returns the clause on what has brought `them`, the late values, and how long after the faults.
+    /// Returns the clause on what has brought `them`, the late values, and how long after the
+    /// faults.
     private func finishedRepair(of them: String) -> [String] {
         // A means that has brought only a few values is not worth naming.
         var means: [String] = []
-        if late.repairShare >= 0.2 { means.append(spreading.repairName) }
+        if late.repairShare >= 0.2 { means.append(spreading.nameOfPastRepairs) }
         if late.repairShare <= 0.8 { means.append(forwardingName) }
 
         let subject = means.joined(separator: " and ")
         let fact = "\(subject) brought \(them)"
-        let brief =
-            "\(means[0]) brought \(means.count > 1 ? "some" : them)"
+        let mainMeans = late.repairShare >= 0.5 ? spreading.nameOfPastRepairs : forwardingName
+        let brief = means.count > 1 ? "mostly \(mainMeans) brought \(them)" : fact
         guard isOver, let latest = late.latestAt, latest > faults.episode.changedAt else {
             return [fact, brief]
         }
 
-        let time = (latest - faults.episode.changedAt).briefText
+        let time = (latest - faults.episode.changedAt).briefText.unbroken
         let end = faults.spans.count == 1 ? faults.kinds[0].endNoun : "last fault"
-        return [
-            "\(fact) within \(time) of the \(end)", "\(subject) took \(time) more", fact, brief,
-        ]
+        let finish =
+            late.repairShare >= 0.2 ? "\(spreading.nameOfPastRepairs) finished" : "the last came"
+        return ["\(fact) within \(time) of the \(end)", "\(finish) \(time) later", brief]
     }
 
     /// The name for the ordinary messages that have brought values late.
@@ -145,4 +147,9 @@ extension FaultSpan.Kind {
 
 extension String {
     fileprivate var asSentence: String { "\(withCapitalInitial)." }
+}
+
+extension BroadcastProtocol {
+    /// The word for what has made the repairs so far. With two kinds, it may have been either.
+    var nameOfPastRepairs: String { hasGossip && partialRepair != nil ? "repairs" : repairName }
 }

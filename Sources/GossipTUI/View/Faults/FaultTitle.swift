@@ -10,10 +10,12 @@ import Text
 struct FaultTitle {
     private let faults: FaultProgress
     @Indirect private var snapshot: ClusterSnapshot
+    private let restartsEmpty: Bool
 
-    init(_ faults: FaultProgress, in snapshot: ClusterSnapshot) {
+    init(_ faults: FaultProgress, in cluster: ClusterState) {
         self.faults = faults
-        self.snapshot = snapshot
+        snapshot = cluster.snapshot
+        restartsEmpty = cluster.forgetsValuesInCrash
     }
 
     /// The title in several lengths, longest first.
@@ -41,19 +43,17 @@ struct FaultTitle {
         ]
     }
 
+    /// Returns the wordings for the fault that has ended last. The curve shows the others.
     private func wordings(ofEnded spans: [FaultSpan]) -> [String] {
-        let time = Self.text(of: faults.episode.changedAt - faults.episode.start)
-        let brief = "ended after \(time)"
-        guard spans.count > 1 else {
-            let long = spans.map { "\(ending(of: $0)) after \(time)" }
-            return long + ["\(faults.noun) \(brief)", brief]
+        guard let latest = spans.last(where: { $0.end == faults.episode.changedAt }) else {
+            return []
         }
 
-        let kinds = faults.kinds.map(\.noun)
-        let count = "\(spans.count) faults"
-        let isOfOneKind = kinds.count == 1 && [.partition, .cut].contains(faults.kinds[0])
-        let subject = isOfOneKind ? "\(spans.count) \(kinds[0])s" : kinds.joined(separator: ", ")
-        return ["\(subject): over after \(time)", "\(count): over after \(time)", brief]
+        let time = Self.text(of: faults.episode.changedAt - latest.start)
+        let long = "\(ending(of: latest)) after \(time)"
+        let others = (spans.count - 1).groupedWithNoun("other fault")
+        return (spans.count > 1 ? ["\(long); \(others)"] : [])
+            + [long, "\(latest.kind.briefNoun) ended after \(time)"]
     }
 
     private static func text(of time: TimeSpan) -> String { "\(time.inSeconds.withOneDecimal) s" }
@@ -81,7 +81,7 @@ struct FaultTitle {
         switch span.kind {
         case .partition: "partition healed"
         case .cut: "\(links(of: span)) healed"
-        case .crash: "\(snapshot.phrase(for: span.nodes)) restarted"
+        case .crash: "\(snapshot.phrase(for: span.nodes)) restarted\(restartsEmpty ? " empty" : "")"
         case .pause: "\(snapshot.phrase(for: span.nodes)) resumed"
         case .loss, .delay, .duplication: "\(state(of: span)) ended"
         }

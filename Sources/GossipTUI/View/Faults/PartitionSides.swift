@@ -35,7 +35,7 @@ struct PartitionSides {
     /// layout of the map, and compares each node of one side with each node of the other.
     private static let maxPlacedNodes = 400
     /// The width of the longest list of members that serves as a name.
-    private static let maxListColumns = 10
+    static let maxListColumns = 10
 
     /// Groups the nodes. `map` is the frame of the map; nil if the map is not on the screen.
     /// `origin` is the node at which the value in question was broadcast. With two sides, `both`

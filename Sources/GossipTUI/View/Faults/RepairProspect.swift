@@ -37,6 +37,12 @@ struct RepairProspect {
 
     /// The clause in several lengths, longest first; empty if the prospect is not known.
     var clauses: [String] {
+        if faults.isProtocolToBlame, !faults.isActive(.partition) {
+            return [
+                "no fault is to blame: the protocol has missed \(them) by itself",
+                "no fault is to blame",
+            ]
+        }
         guard isHopeless else { return context.cluster.runsOwnCode ? [] : repairToCome }
         if goneCount > 0, !snapshot.needsGossip { return lossForGood }
 
@@ -60,26 +66,36 @@ struct RepairProspect {
             return "\(partial.name) cannot"
         }
         if spreading.hasFullLossRepair { return "no node can reach the others" }
-        return spreading.rule.floods ? "a flood never resends a value" : "gossip is off"
+        return spreading.rule.floods ? "a flood never resends" : "gossip is off"
     }
 
     private var noRepair: [String] {
-        let fact = "nothing will repair that"
-        let explained = "\(fact), because \(lackOfRepair)"
-        guard !spreading.hasFullLossRepair, let command = context.commandThatStartsGossip else {
-            return [explained, fact]
+        // A value that a pause holds back still arrives. One behind a partition has yet to be lost.
+        let stoppedCount = missing.count(where: \.state.hasStopped)
+        let areAllLost = stoppedCount == missing.count || faults.isActive(.partition)
+        let object = areAllLost ? "that" : "\(stoppedCount.grouped) of them"
+        let fact = "nothing repairs \(object)"
+        let explained = "\(fact): \(lackOfRepair)"
+        guard !spreading.hasFullLossRepair, let command = context.commandThatStartsGossip?.unbroken
+        else { return [explained, fact] }
+
+        // The command never ends a sentence, or the full stop would seem to be a part of it.
+        if faults.isActive(.partition) || hasTotalLoss {
+            let condition = faults.isActive(.partition) ? "the healing" : "the loss to end"
+            let needs = "a repair needs \(condition), and \(command) too"
+            return ["\(explained); \(needs)", "\(lackOfRepair), so \(needs)", needs]
         }
 
-        var remedy = "with \(command), gossip will"
-        if goneCount > 0 {
-            remedy += " bring those that a node still has"
-        } else if faults.isActive(.partition) {
-            remedy += " after the healing"
-        }
-        return [
-            "\(explained); \(remedy)", "\(explained): try \(command)",
-            "nothing repairs that: try \(command)",
-        ]
+        let remedy = "\(command) would"
+        let limit = goneCount > 0 ? " bring those that a node still has" : ""
+        let long = "with \(command), gossip would\(limit)"
+        return ["\(explained); \(long)", "\(explained); \(remedy)", "\(fact), but \(remedy)"]
+    }
+
+    /// True if some links lose every message, and so may stop a repair as a cut does.
+    private var hasTotalLoss: Bool {
+        snapshot.scenario.network.loss >= 1
+            || snapshot.faults.contains { if case .loss(_, 1) = $0 { true } else { false } }
     }
 
     private var repairToCome: [String] {
@@ -90,13 +106,30 @@ struct RepairProspect {
             return afterHealing(by: repair)
         }
 
+        if hasTotalLoss, spreading.repair != nil {
+            return [
+                "once the loss ends, \(spreading.repairName) will bring \(them)",
+                "a repair must await its end",
+            ]
+        }
+
         let isPausedNodeMissing = faults.activeSpans.contains {
             $0.kind == .pause && !$0.nodes.intersection(snapshot.outdatedNodes).isEmpty
         }
         if isPausedNodeMissing || isBlocked(by: .pause) {
+            // Another fault may have caused some of the losses.
+            if faults.kinds.count > 1, spreading.repair != nil {
+                let name = spreading.repairName
+                return [
+                    "the end of the pause and \(name) will bring \(them)",
+                    "resuming and \(name) will help",
+                ]
+            }
             return ["the end of the pause will bring \(them)", "resuming will bring \(them)"]
         }
-        if isBlocked(by: .crash) { return ["only a restart can bring \(them)"] }
+        if isBlocked(by: .crash) {
+            return ["the crash holds \(them) back until a restart", "that needs a restart"]
+        }
 
         let dependsOnRepair =
             missing.contains(where: \.state.isStranded) || faults.episode.late.repairShare > 0.5
@@ -136,6 +169,9 @@ struct RepairProspect {
 extension ClusterState {
     /// True if the nodes run the user's own code, of which we cannot tell what it repairs.
     var runsOwnCode: Bool { realNodes != nil || snapshot.runsProtocolFile }
+
+    /// True if a node is known to restart without any values.
+    var forgetsValuesInCrash: Bool { !runsOwnCode && !snapshot.scenario.hasDurableNodes }
 }
 
 extension Int {

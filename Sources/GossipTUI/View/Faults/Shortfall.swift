@@ -5,7 +5,10 @@ import Text
 /// The words for who is missing which values, or who got them late.
 ///
 ///     Value 2 is missing at 10 nodes.
-///     89 values were late: 72 at n4, and up to 17 at each of 4 other nodes.
+///     72 values were late at n4, and 17 at each of n0-n3.
+///
+/// If the nodes differ, the sentence leaves out the number of all values. Readers would take it for
+/// the sum of the others, but one value can be missing at several nodes.
 struct Shortfall {
     private enum State: String {
         case missing, late
@@ -46,56 +49,85 @@ struct Shortfall {
         self.snapshot = snapshot
         valueCount = late.values.count
         firstValue = late.values.first { _ in true }
+        nodes = late.nodes
         countsByNode = late.countsByNode
-        nodes = NodeSet(
-            late.countsByNode.indices.filter { late.countsByNode[$0] > 0 }.map(NodeID.init))
     }
 
     /// The sentence in several lengths, longest first.
     var wordings: [String] {
-        let short = "\(subject) \(state.rawValue) \(place)."
         let shortest = "\(state.rawValue.withCapitalInitial) \(place)."
-        return details.map { "\(fact)\($0)." } + ["\(clause).", short, shortest]
+        guard valueCount > 1, nodes.count > 1 else {
+            return ["\(clause).", "\(subject) \(state.rawValue) \(place).", shortest]
+        }
+        guard !countsByNode.isEmpty else {
+            return [
+                "\(statement(subject, count: valueCount)), each at some of \(nodeCount).", shortest,
+            ]
+        }
+        return wordingsByNode + [shortest]
     }
 
-    /// The sentence without details, and without its full stop.
-    var clause: String { "\(fact) \(place)" }
+    /// The sentence for a single value or a single node, without its full stop.
+    var clause: String { "\(statement(subject, count: valueCount)) \(place)" }
 
     private var subject: String {
-        guard valueCount == 1, let firstValue else { return "\(valueCount.grouped) values" }
+        guard valueCount == 1, let firstValue else { return valueCount.groupedWithNoun("value") }
         return "Value \(firstValue)"
     }
 
-    private var fact: String { "\(subject) \(state.verb(count: valueCount)) \(state.rawValue)" }
-
     private var place: String { "at \(snapshot.phrase(for: nodes))" }
+    private var nodeCount: String { nodes.count.groupedWithNoun("node") }
 
-    /// The words on how the values divide among the nodes; empty if each concerns all of them.
-    private var details: [String] {
-        guard valueCount > 1, !countsByNode.isEmpty, nodes.count > 1 else { return [] }
+    private func statement(_ subject: String, count: Int) -> String {
+        "\(subject) \(state.verb(count: count)) \(state.rawValue)"
+    }
 
-        // A node that has crashed twice can get the same value late twice.
-        func count(at node: NodeID) -> Int { min(valueCount, countsByNode[node.index]) }
-        guard let worst = nodes.max(by: { count(at: $0) < count(at: $1) }) else { return [] }
-        let most = count(at: worst)
-        let others = nodes.filter { $0 != worst }.map(count)
-        let fewest = others.min() ?? most
-        let secondMost = others.max() ?? most
-        guard fewest < valueCount else { return [] }
+    /// Returns the number of values of `node`. One that has crashed twice can get a value late
+    /// twice.
+    private func count(at node: NodeID) -> Int { min(valueCount, countsByNode[node.index]) }
 
-        let standsOut = 2 * most > 3 * secondMost
-        guard standsOut || others.count == 1 else {
-            let range = fewest == most ? most.grouped : "\(fewest.grouped) to \(most.grouped)"
-            return [": \(range) at each of \(nodes.count.grouped) nodes", ", \(range) per node"]
+    /// The wordings that say how the values divide among the nodes.
+    private var wordingsByNode: [String] {
+        let counts = nodes.map(count)
+        let fewest = counts.min() ?? 0
+        let most = counts.max() ?? 0
+        let secondMost = counts.lazy.filter { $0 < most }.max() ?? most
+
+        let range = fewest == most ? most.grouped : "\(fewest.grouped) to \(most.grouped)"
+        let perNode = "\(range) \(state.rawValue) per node."
+        let worst = NodeSet(nodes.lazy.filter { count(at: $0) == most })
+        let rest = nodes.subtracting(worst)
+
+        // Two groups are named: the sides of a partition, or one node that stands out and the rest.
+        let standsOut = worst.count == 1 && 2 * most > 3 * secondMost
+        guard fewest < most, secondMost == fewest || standsOut else {
+            let amount = "\(range) \(most == 1 ? "value" : "values")"
+            return ["\(statement(amount, count: most)) at \(phrase(forEachOf: nodes)).", perNode]
         }
 
-        let first = "\(most.grouped) at \(snapshot.names[worst])"
-        let amount = (fewest == secondMost ? "" : "up to ") + secondMost.grouped
-        var otherNodes = nodes
-        otherNodes.remove(worst)
-        let rest =
-            others.count == 1
-            ? snapshot.phrase(for: otherNodes) : "each of \(others.count.grouped) other nodes"
-        return [": \(first), and \(amount) at \(rest)", ": \(first), and \(amount) at the others"]
+        let first = statement(most.groupedWithNoun("value"), count: most)
+        let second = (secondMost == fewest ? "" : "up to ") + secondMost.grouped
+        let others = rest.count.groupedWithNoun("other")
+        let worstPlace = phrase(forEachOf: worst)
+        return [
+            "\(first) at \(worstPlace), and \(second) at \(phrase(forEachOf: rest)).",
+            "\(most.grouped) \(state.rawValue) at \(worstPlace), \(second) at \(others).",
+            perNode,
+        ]
     }
+
+    /// Returns the name of a single node, or words such as `each of n0-n9` and `each of 12 nodes`.
+    private func phrase(forEachOf group: NodeSet) -> String {
+        guard group.count > 1 else { return snapshot.phrase(for: group) }
+        let number = group.count.groupedWithNoun("node")
+        guard group.count < snapshot.nodeStates.count, group.count <= Self.maxListedNodes else {
+            return "each of \(number)"
+        }
+
+        let list = snapshot.names.naming("\(NodeGroup.nodes(group))")
+        return "each of \(list.displayWidth <= PartitionSides.maxListColumns ? list : number)"
+    }
+
+    /// The largest group for which a list of names is tried.
+    private static let maxListedNodes = 1_000
 }

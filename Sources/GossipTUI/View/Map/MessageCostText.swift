@@ -141,7 +141,8 @@ struct MessageCostText {
     }
 
     /// Returns wordings for the messages among `total` that are not useful, longest first. They
-    /// name every outcome, then the first (`30 redundant, 2 other`), and then none (`32 not useful`).
+    /// name every outcome, then the first (`30 redundant, 2 other`), and then none (`32 not
+    /// useful`).
     private func otherOutcomes(of counts: OutcomeCounts, among total: Int) -> [String] {
         func words(_ outcome: MessageOutcome) -> String {
             "\(text(of: counts[outcome])) \(outcome.rawValue)"

@@ -35,8 +35,8 @@ extension ClusterSnapshot {
         return counts
     }
 
-    /// Returns `count`, the part of a cost that is spent on gossip, as text. Nil if that part is too
-    /// small to show, or unless gossip is an addition to the protocol in a run with faults.
+    /// Returns `count`, the part of a cost that is spent on gossip, as text. Nil if that part is
+    /// too small to show, or unless gossip is an addition to the protocol in a run with faults.
     func gossipText(_ count: Double) -> String? {
         let spreading = scenario.broadcastProtocol
         let isGossipAdded =

@@ -1,0 +1,160 @@
+import Drawing
+import Engine
+import Formats
+import TestSupport
+import Testing
+
+@testable import GossipTUI
+
+/// The answer to each kind of fault, in examples. `RandomFaultsTests` checks its figures.
+struct FaultAnswerTests {
+    private func player(_ options: String, _ line: String) throws -> Player {
+        try Player(options: options, doing: line)
+    }
+
+    private func expect(_ phrases: String..., in player: Player) throws {
+        let text = try player.text(of: .changeSummary)
+        for phrase in phrases { #expect(text.contains(phrase), "\(text)") }
+    }
+
+    @Test func `The partition of the nemesis has a curve, which stays after the repair`() throws {
+        var player = try Player(options: "--preset blog-fault-tolerant")
+        player.play(for: 16_500)
+        try expect(
+            "partition healed after 16.2 s", "missing values: 89 now",
+            "72 values are missing at n4, and 17 at each of n0-n3", "Gossip will bring them",
+            in: player)
+        #expect(!ScreenLayout(player.state).isVisible(.statistics))
+
+        player.play(for: 20_000)
+        try expect(
+            "partition healed after 16.2 s", "missing values: none now",
+            "72 values were late at n4",
+            "Gossip brought them within 631 ms of the healing", in: player)
+        let curve = try #require(player.comparison?.change.faults?.curve)
+        #expect(curve.hasEnded && curve.samples.map(\.count).max() == 89)
+    }
+
+    @Test func `Without the answer, no small latency heads the pane while values wait`() throws {
+        var player = try Player(options: "--preset blog-fault-tolerant")
+        player.play(for: 16_500)
+        player.press(.escape)
+        let text = try player.text(of: .statistics)
+        #expect(text.contains("missing values") && !text.contains(" ms"), "\(text)")
+    }
+
+    @Test func `A node that gossip reaches before the flood would is not late`() throws {
+        let player = try player(
+            "--topology line --gossip-mode push --gossip-interval 100ms --rate 0",
+            "cut n20|n21@0.5 broadcast n0@1 end@2")
+        try expect("link n20|n21 cut for 1.5 s", "No harm so far", in: player)
+        #expect(player.orangeNodes.isEmpty && !render(player.state).text.contains("Repaired"))
+    }
+
+    @Test(.needsOptimizedEngine, arguments: ["--protocol rumor", "--latency-dist uniform"])
+    func `A tiny delay makes no value late that is slow by chance`(options: String) throws {
+        let player = try player("\(options) --rate 20", "clog 1ms n0|n1@1 heal@1.1 end@12")
+        #expect(try #require(player.comparison?.change.faults).episode.late.values.isEmpty)
+    }
+
+    @Test func `A value that dies out by itself is not blamed on a fault`() throws {
+        let player = try player(
+            "--protocol infect-and-die --gossip-mode none --rate 20",
+            "duplicate 0.01 n0|n1@1 heal@1.1 end@10")
+        try expect("No fault is to blame", in: player)
+    }
+
+    @Test func `The timely deliveries of a value that a cut surprises are in the histogram`() throws
+    {
+        let player = try player("--rate 0", "broadcast n0@1 partition n20-n24@1.05 end@3")
+        let since = try #require(player.comparison?.measuredSides?.changed)
+        #expect(since.deliveries.count == 19 && since.backlog.missing.deliveryCount == 5)
+    }
+
+    @Test func `A crash has a before and after, and gossip's messages are named`() throws {
+        let player = try player(
+            "--topology heap --rest 250ms --gossip-mode none",
+            "gossip-mode push@2 kill n24@2 end@6")
+        try expect("n24 down for 4.0 s", "before crash 500 ms", "since crash 600 ms", in: player)
+
+        let cost = try #require(player.state.run.cluster.snapshot.statistics.valueCost)
+        let share = "\(cost.gossipCount.asMessageCount) of them gossip"
+        #expect(render(player.state).text.contains(share))
+        #expect((45...50).contains(cost.messageCount - cost.gossipCount))
+    }
+
+    @Test(arguments: [
+        ("pause n3@1 broadcast n0@1 end@3", "is missing at n3", "end of the pause will bring"),
+        ("pause n3@1 broadcast n0@1 resume@3 end@5", "n3 resumed after 2.0 s", "Delayed messages"),
+        ("kill n3@1 restart@2 end@4", "is missing at n3", "gossip-mode push"),
+        ("duplicate 0.5 *|*@1 broadcast n0@1 heal@3 end@4", "ended after 2.0 s", "did no harm"),
+        ("cut n0|*@1 broadcast n0@1 kill n0@2 end@3", "n0 down", "missing values: 1 now"),
+        ("kill n3,n4,n5@1 restart@3 end@4", "3 nodes restarted empty after 2.0 s", "1 now"),
+        ("loss 10%@1 loss 50% n1|n3@2 loss 40%@3 heal@4 end@5", "40 % loss for", "missing"),
+        ("gossip-mode push@1 loss 100%@1 broadcast n0@1 end@3", "100 % loss", "nce the loss ends"),
+        ("partition n3@1 broadcast n0@1 heal@3 pause n9@50 resume@51 end@52", "after 1.0 s", "n3"),
+        ("loss 1 n0>*@1 broadcast n0@1 kill n0@2 end@3", "at 24 nodes", "lost for good"),
+    ])
+    func `The answer says what will become of a value`(line: String, fact: String, fate: String)
+        throws
+    {
+        try expect(fact, fate, in: player("--rate 0 --gossip-mode none", line))
+    }
+
+    @Test func `The parts of the wait add up to the bar`() throws {
+        var player = try Player(options: "")
+        for (wait, key): (Int, Key) in [(950, "t"), (650, "p"), (600, "p")] {
+            player.play(for: wait)
+            player.press(key)
+        }
+        player.play(for: 4_000)
+
+        let text = try player.text(of: .changeSummary).replacing(/(\d),(\d)/) { "\($0.1)\($0.2)" }
+        let bar = try #require(text.firstMatch(of: /since cut (\d+) ms/), "\(text)")
+        let parts = try #require(
+            text.firstMatch(of: /(\d+) ms until the healing, and (\d+) ms more/), "\(text)")
+        #expect([parts.1, parts.2].compactMap { Int($0) }.reduce(0, +) == Int(bar.1))
+    }
+
+    @Test(.needsOptimizedEngine)
+    func `A repair has both of its words on the map, or neither`() throws {
+        for seed in 0..<6 {
+            var player = try Player(options: "--node-count 100 --seed \(seed)")
+            for key: Key in ["t", "p", "p"] {
+                player.play(for: 900)
+                player.press(key)
+            }
+            for _ in 0..<8 {
+                player.play(for: 150)
+                let canvas = render(player.state)
+                let marks = (0..<canvas.rows).flatMap(canvas.row).filter { $0.style == .crossing }
+                let words = String(String.UnicodeScalarView(marks.map(\.glyph)))
+                #expect(words.contains("from") == words.contains("to"), "\(canvas.text)")
+            }
+        }
+    }
+
+    @Test(.needsOptimizedEngine)
+    func `A run that is over suggests no command`() throws {
+        var player = try player("--preset maelstrom-grid", "partition n0-n9@2 heal@4 end@5")
+        #expect(render(player.state).text.contains(":gossip-mode push"))
+
+        player.play(for: 60_000)
+        #expect(!render(player.state).text.contains(":gossip-mode"))
+        try expect("Nothing repaired that", in: player)
+    }
+
+    @Test func `A fault of the user's that is over does not keep a judged run from restarting`()
+        throws
+    {
+        var scenario = Preset.maelstromGrid.scenario
+        scenario.faults = [ScheduledFault(.partition(.one), from: .milliseconds(500))]
+        var player = Player(scenario)
+        player.type("kill n1")
+        player.type("restart")
+        player.play(for: 700)
+        try #require(player.state.run.cluster.snapshot.isPartitioned)
+        player.press("t")
+        #expect(player.state.run.cluster.hasPreviousRun)
+    }
+}
