@@ -53,7 +53,10 @@ struct FaultTitle {
         let long = "\(ending(of: latest)) after \(time)"
         let others = (spans.count - 1).groupedWithNoun("other fault")
         return (spans.count > 1 ? ["\(long); \(others)"] : [])
-            + [long, "\(latest.kind.briefNoun) ended after \(time)"]
+            + [
+                long, "\(ending(of: latest)) (\(time))",
+                "\(latest.kind.briefNoun) ended after \(time)",
+            ]
     }
 
     private static func text(of time: TimeSpan) -> String { "\(time.inSeconds.withOneDecimal) s" }

@@ -81,9 +81,9 @@ struct RepairProspect {
 
         // The command never ends a sentence, or the full stop would seem to be a part of it.
         if faults.isActive(.partition) || hasTotalLoss {
-            let condition = faults.isActive(.partition) ? "the healing" : "the loss to end"
-            let needs = "a repair needs \(condition), and \(command) too"
-            return ["\(explained); \(needs)", "\(lackOfRepair), so \(needs)", needs]
+            let when = faults.isActive(.partition) ? "after the healing" : "once the loss ends"
+            let only = "only \(command) brings \(them), \(when)"
+            return ["\(lackOfRepair), so \(only)", only]
         }
 
         let remedy = "\(command) would"
