@@ -32,9 +32,10 @@ extension Measurements {
         }
 
         // A fault that replaces another at the same instant continues its episode, too.
+        var overdueValues = missingCurve.overdueValues
         let continuesEpisode =
             wasActive || previous?.changedAt == instant
-            || (!missingCurve.hasEnded && missingValueCount(at: instant) > 0)
+            || (!missingCurve.hasEnded && missingValueCount(at: instant, &overdueValues) > 0)
         if !continuesEpisode {
             spans.removeEnded()
             periods.beginEpisode(at: instant, firstValue: ledger.valueCount)
@@ -67,13 +68,16 @@ extension Measurements {
         }
 
         // Without events the count only grows, so it need not be taken again once it is final.
-        var count = missingValueCount(at: curve.nextTime)
+        var count = missingValueCount(at: curve.nextTime, &curve.overdueValues)
         curve.append(count: count)
         guard curve.nextTime < instant else { return curve }
 
-        let finalCount = missingValueCount(at: instant)
+        var overdueAtEnd = curve.overdueValues
+        let finalCount = missingValueCount(at: instant, &overdueAtEnd)
         while curve.nextTime < instant {
-            if count != finalCount { count = missingValueCount(at: curve.nextTime) }
+            if count != finalCount {
+                count = missingValueCount(at: curve.nextTime, &curve.overdueValues)
+            }
             curve.append(count: count)
         }
         return curve
@@ -85,16 +89,21 @@ extension Measurements {
         guard let episode = periods.latestEpisode, let oldValueCount = episode.valueCountAtEnd,
             episode.spans.active.isEmpty, lateDeliveryLog?.isClogged(at: instant) == false
         else { return false }
-        return !ledger.incompleteSpreads().contains {
-            $0.value.index < oldValueCount || hasMetFault($0.value)
-        }
+        return !ledger.incompleteValues.contains { $0.index < oldValueCount || hasMetFault($0) }
     }
 
-    /// Returns the number of values that are missing at some live node. O(incomplete values).
-    private func missingValueCount(at instant: Instant) -> Int {
-        guard let lateDeliveryLog else { return 0 }
-        return ledger.incompleteSpreads().count {
-            !lateDeliveryLog.missingNodes(of: $0, at: instant).isEmpty
+    /// Returns the number of values that are missing at some live node, and adds to `overdue` as
+    /// `MissingCurve.overdueValues` says. O(incomplete values).
+    private func missingValueCount(at instant: Instant, _ overdue: inout ValueSet) -> Int {
+        guard let log = lateDeliveryLog else { return 0 }
+        var count = 0
+        for value in ledger.incompleteValues {
+            if !overdue.contains(value) {
+                if log.missingNodes(of: ledger.spread(of: value), at: instant).isEmpty { continue }
+                if log.isOverdueEverywhere(value, at: instant) { _ = overdue.insert(value) }
+            }
+            count += 1
         }
+        return count
     }
 }

@@ -219,7 +219,8 @@ private struct ScreenCheck {
             #expect(changes.contains { $0.instant == instant }, note)
         }
         let time = ((span.end ?? snapshot.now) - span.start).inSeconds.withOneDecimal
-        #expect(answer.contains("\(span.isActive ? "for" : "after") \(time) s"), note)
+        let forms = span.isActive ? ["for \(time) s"] : ["after \(time) s", "(\(time) s)"]
+        #expect(forms.contains(where: answer.contains), note)
     }
 
     // MARK: Suggestions

@@ -11,7 +11,7 @@ struct DueTimes: Sendable {
     private let start: Instant
     /// The bounds of the due times of all nodes.
     private var earliest: Instant
-    private let latest: Instant
+    let latest: Instant
 
     private static let maxKeptHopCount = 500
 

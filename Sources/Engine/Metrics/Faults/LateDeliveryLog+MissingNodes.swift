@@ -40,12 +40,18 @@ extension LateDeliveryLog {
         return missing.intersection(lacking).union(overdue)
     }
 
+    /// Returns true if `value` would have reached every node before `instant`.
+    func isOverdueEverywhere(_ value: ValueID, at instant: Instant) -> Bool {
+        self[value].map { instant > $0.dueTimes.latest } ?? true
+    }
+
     /// Returns the nodes that may have lost or missed a value in a crash: those that are down, and
     /// those that have restarted since the value was accepted, except for those that are
     /// `unblockedInTime`.
     func nodesDownOrRestarted(during spread: ValueSpread) -> NodeSet {
         let restarted = restarts.reversed().prefix { $0.at > spread.acceptedAt }
             .reduce(NodeSet()) { $0.union($1.nodes) }
+        guard !restarted.isEmpty else { return downNodes }
         let backInTime = self[spread.value]?.unblockedInTime ?? NodeSet()
         return restarted.subtracting(backInTime).union(downNodes)
     }

@@ -60,6 +60,8 @@ struct LateDeliveryLog: Sendable {
     /// The number of times that `routes` has changed.
     private(set) var routeVersion = 0
     private var entries = ValueTable<Entry?>()
+    /// The values that have an entry. Asking `entries` would copy it, for each delivery.
+    private var affectedValues = ValueSet()
 
     /// The latest results of `routeMap(from:)`, while the routes stay the same.
     private var cachedMaps: [NodeID: RouteMap] = [:]
@@ -101,21 +103,24 @@ struct LateDeliveryLog: Sendable {
         value.index < entries.count ? entries[value.index] : nil
     }
 
-    func isAffectedByFault(_ value: ValueID) -> Bool { self[value] != nil }
+    func isAffectedByFault(_ value: ValueID) -> Bool { affectedValues.contains(value) }
 
     /// Changes the entry of a value, and creates the entry first if there is none.
     mutating func update(_ spread: ValueSpread, _ change: (inout Entry) -> Void) {
-        let index = spread.value.index
-        while entries.count <= index { entries.append(nil) }
-
-        var entry = entries.update(index) { $0.take() } ?? newEntry(for: spread)
-        change(&entry)
-        entries.update(index) { $0 = entry }
+        if !isAffectedByFault(spread.value) { addEntry(for: spread) }
+        entries.update(spread.value.index) { stored in
+            guard var entry = stored.take() else { return }
+            change(&entry)
+            stored = entry
+        }
     }
 
-    private mutating func newEntry(for spread: ValueSpread) -> Entry {
+    private mutating func addEntry(for spread: ValueSpread) {
         let map = routeMap(from: spread.origin)
-        return Entry(dueTimes: DueTimes(of: spread, over: map, routes, usualLatency: usualLatency))
+        let dueTimes = DueTimes(of: spread, over: map, routes, usualLatency: usualLatency)
+        while entries.count <= spread.value.index { entries.append(nil) }
+        entries.update(spread.value.index) { $0 = Entry(dueTimes: dueTimes) }
+        _ = affectedValues.insert(spread.value)
     }
 
     /// Returns the routes of the values that begin at `origin`. O(links), unless they are cached.

@@ -10,15 +10,18 @@ package struct MissingCurve: Hashable, Sendable {
         package fileprivate(set) var hasRepair: Bool
     }
 
-    private static let capacity = 256
+    private static let capacity = 128
 
     /// The time of the first sample.
     package let start: Instant
-    package private(set) var step = TimeSpan.milliseconds(25)
+    package private(set) var step = TimeSpan.milliseconds(50)
     package private(set) var samples: [Sample] = []
     /// The time of the next sample; `distantFuture` once the curve has ended.
     private(set) var nextTime: Instant
     private var hasRepairSinceSample = false
+    /// The values that were missing after their last due time. They count for as long as a live
+    /// node lacks them, which saves judging thousands of old values again for each sample.
+    var overdueValues = ValueSet()
 
     /// Creates a curve without samples. One that starts in the `distantFuture` takes none.
     init(from start: Instant) {

@@ -76,7 +76,12 @@ extension SpreadLedger {
             .map { (ValueID($0), entries[$0].acceptedAt) }
     }
 
-    /// Returns the accepted values that some live node lacks, ascending. Without `keepsHolders`,
+    /// The accepted values that some live node lacks, ascending.
+    var incompleteValues: some Sequence<ValueID> {
+        (firstPossiblyIncomplete..<entries.count).lazy.filter(isIncomplete).map(ValueID.init)
+    }
+
+    /// Returns the spreads of the accepted values that some live node lacks. Without `keepsHolders`,
     /// pass `holdings`, the simulation's table of the holders.
     func incompleteSpreads(_ holdings: Holdings? = nil) -> [ValueSpread] {
         let candidates = firstPossiblyIncomplete..<entries.count
