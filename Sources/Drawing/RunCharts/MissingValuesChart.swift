@@ -74,7 +74,10 @@ package struct MissingValuesChart {
         let plotRows = max(0, area.rows - 1 - laneCount - (hasAxis ? 1 : 0))
         let plot = area.droppingRows(1).topRows(plotRows).droppingColumns(margin)
         guard plot.columns > 0 else { return }
-        let axis = TimeAxis(from: curve.start, to: end, columns: plot.columns)
+
+        // A curve that has ended needs some room behind it, to show that it has fallen to zero.
+        let room = TimeSpan.microseconds(curve.hasEnded ? (end - curve.start).microseconds / 10 : 0)
+        let axis = TimeAxis(from: curve.start, to: end + room, columns: plot.columns)
 
         let repairMark = Cell(glyph: ClusterGlyphs(glyphs).repair, style: .repair)
         // On one of several lanes, the marks would seem to belong to its fault.

@@ -27,7 +27,10 @@ struct FaultTitle {
         let present = wordings(ofActive: active)
         guard faults.healing != nil,
             let latest = ended.last(where: { $0.end == faults.episode.changedAt })
-        else { return present }
+        else {
+            let stateOfAll = active.map(state).joined(separator: ", ")
+            return mentioning(ended.count, in: [present[0], stateOfAll]) + present
+        }
         return present.prefix(2).map { "\(ending(of: latest)); \($0)" } + present
     }
 
@@ -51,12 +54,18 @@ struct FaultTitle {
 
         let time = Self.text(of: faults.episode.changedAt - latest.start)
         let long = "\(ending(of: latest)) after \(time)"
-        let others = (spans.count - 1).groupedWithNoun("other fault")
-        return (spans.count > 1 ? ["\(long); \(others)"] : [])
+        return mentioning(spans.count - 1, in: [long, ending(of: latest)])
             + [
                 long, "\(ending(of: latest)) (\(time))",
                 "\(latest.kind.briefNoun) ended after \(time)",
             ]
+    }
+
+    /// Returns the `titles` with the number of other faults, to which missing values may be due;
+    /// empty if there are none.
+    private func mentioning(_ otherCount: Int, in titles: [String]) -> [String] {
+        guard otherCount > 0 else { return [] }
+        return titles.map { "\($0); \(otherCount.groupedWithNoun("other fault"))" }
     }
 
     private static func text(of time: TimeSpan) -> String { "\(time.inSeconds.withOneDecimal) s" }

@@ -39,7 +39,7 @@ struct RepairProspect {
     var clauses: [String] {
         if faults.isProtocolToBlame, !faults.isActive(.partition) {
             return [
-                "no fault is to blame: the protocol has missed \(them) by itself",
+                "no fault is to blame: this protocol can leave nodes out",
                 "no fault is to blame",
             ]
         }
@@ -82,8 +82,8 @@ struct RepairProspect {
         // The command never ends a sentence, or the full stop would seem to be a part of it.
         if faults.isActive(.partition) || hasTotalLoss {
             let when = faults.isActive(.partition) ? "after the healing" : "once the loss ends"
-            let only = "only \(command) brings \(them), \(when)"
-            return ["\(lackOfRepair), so \(only)", only]
+            let remedy = "with \(command), gossip brings \(them) \(when)"
+            return ["\(explained); \(remedy)", remedy]
         }
 
         let remedy = "\(command) would"
@@ -102,6 +102,14 @@ struct RepairProspect {
         func isBlocked(by obstacle: ValueState.Obstacle) -> Bool {
             missing.contains { $0.state == .blocked(by: obstacle) }
         }
+        let hasSeveralFaults = Set(faults.activeSpans.map(\.kind)).count > 1
+        if hasSeveralFaults, spreading.hasFullLossRepair {
+            let name = spreading.repairName
+            return [
+                "\(name) will bring \(them), at the latest when the faults end",
+                "after the faults, \(name) helps",
+            ]
+        }
         if let repair = spreading.repair, faults.isActive(.partition) || isBlocked(by: .cut) {
             return afterHealing(by: repair)
         }
@@ -109,7 +117,7 @@ struct RepairProspect {
         if hasTotalLoss, spreading.repair != nil {
             return [
                 "once the loss ends, \(spreading.repairName) will bring \(them)",
-                "a repair must await its end",
+                "no repair gets through now",
             ]
         }
 

@@ -94,7 +94,7 @@ struct Shortfall {
         let secondMost = counts.lazy.filter { $0 < most }.max() ?? most
 
         let range = fewest == most ? most.grouped : "\(fewest.grouped) to \(most.grouped)"
-        let perNode = "\(range) \(state.rawValue) per node."
+        let brief = "\(range) \(state.rawValue) \(place)."
         let worst = NodeSet(nodes.lazy.filter { count(at: $0) == most })
         let rest = nodes.subtracting(worst)
 
@@ -102,7 +102,7 @@ struct Shortfall {
         let standsOut = worst.count == 1 && 2 * most > 3 * secondMost
         guard fewest < most, secondMost == fewest || standsOut else {
             let amount = "\(range) \(most == 1 ? "value" : "values")"
-            return ["\(statement(amount, count: most)) at \(phrase(forEachOf: nodes)).", perNode]
+            return ["\(statement(amount, count: most)) at \(phrase(forEachOf: nodes)).", brief]
         }
 
         let first = statement(most.groupedWithNoun("value"), count: most)
@@ -112,7 +112,7 @@ struct Shortfall {
         return [
             "\(first) at \(worstPlace), and \(second) at \(phrase(forEachOf: rest)).",
             "\(most.grouped) \(state.rawValue) at \(worstPlace), \(second) at \(others).",
-            perNode,
+            brief,
         ]
     }
 
