@@ -29,7 +29,8 @@ struct FaultTitle {
             let latest = ended.last(where: { $0.end == faults.episode.changedAt })
         else {
             let stateOfAll = active.map(state).joined(separator: ", ")
-            return mentioning(ended.count, in: [present[0], stateOfAll]) + present
+            let otherCount = ended.count { span in !active.contains { $0.kind == span.kind } }
+            return mentioning(otherCount, in: [present[0], stateOfAll]) + present
         }
         return present.prefix(2).map { "\(ending(of: latest)); \($0)" } + present
     }

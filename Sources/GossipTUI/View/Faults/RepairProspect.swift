@@ -106,7 +106,7 @@ struct RepairProspect {
         if hasSeveralFaults, spreading.hasFullLossRepair {
             let name = spreading.repairName
             return [
-                "\(name) will bring \(them), at the latest when the faults end",
+                "\(name) will bring \(them), at the latest after the faults",
                 "after the faults, \(name) helps",
             ]
         }
