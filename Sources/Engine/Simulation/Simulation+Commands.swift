@@ -9,8 +9,8 @@ extension Simulation {
             broadcastManually(at: node, &nodes)
         case .change(let change):
             changeScenario(change, &nodes)
-            // A new loss may delay the values that are already under way.
-            if network.model.loss > 0 { updateRoutes(of: nodes) }
+            // A new loss, or a drop that is yet to strike, may delay values on the new routes.
+            updateRoutes(of: nodes)
         case .partition(let kind):
             // The new partition replaces the cuts that `heal` would end. They are removed without
             // updating the network, so that `begin` changes the links in a single step.
@@ -19,6 +19,7 @@ extension Simulation {
         case .strike(let fault):
             begin(fault, cause: .command, &nodes)
         case .message(let command):
+            updateRoutes(of: nodes)
             alterMessage(command)
         case .heal:
             endFaults(&nodes, where: \.isManuallyHealable)

@@ -187,8 +187,10 @@ private struct Audit {
         // A value that a fault has stopped gives no maximum.
         let isAwaited = shown.selection == .paired && part.missingCount > 0
         let hasMaximum = hasWholeValue && !(includesLate && isBlocked) && !isAwaited
+        // Where both do not fit, the late deliveries matter more than the maximum.
+        let isCrowdedOut = maximum == nil && !late.isEmpty && heading.contains(" late")
         #expect(
-            hasMaximum
+            hasMaximum && !isCrowdedOut
                 ? isClose(maximum, to: longest) : maximum == nil || includesLate && !isBlocked, note
         )
 

@@ -15,7 +15,8 @@ extension ComparisonHeading {
         guard !notes.isEmpty else { return times.isEmpty ? [underWayNote] : times }
 
         let separator = timesIncludeLateSamples ? ", " : " + "
-        let joined = times.flatMap { time in
+        // The last form of the times has no unit, which beside a count would be a riddle.
+        let joined = times.dropLast().flatMap { time in
             notes.map { StyledText.joining([time, $0], by: separator) }
         }
         return joined + notes

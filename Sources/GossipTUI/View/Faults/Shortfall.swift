@@ -94,15 +94,15 @@ struct Shortfall {
         let secondMost = counts.lazy.filter { $0 < most }.max() ?? most
 
         let range = fewest == most ? most.grouped : "\(fewest.grouped) to \(most.grouped)"
-        let brief = "\(range) \(state.rawValue) \(place)."
+        let amount = "\(range) \(most == 1 ? "value" : "values")"
+        let brief = [amount, range].map { "\($0) \(state.rawValue) \(place)." }
         let worst = NodeSet(nodes.lazy.filter { count(at: $0) == most })
         let rest = nodes.subtracting(worst)
 
         // Two groups are named: the sides of a partition, or one node that stands out and the rest.
         let standsOut = worst.count == 1 && 2 * most > 3 * secondMost
         guard fewest < most, secondMost == fewest || standsOut else {
-            let amount = "\(range) \(most == 1 ? "value" : "values")"
-            return ["\(statement(amount, count: most)) at \(phrase(forEachOf: nodes)).", brief]
+            return ["\(statement(amount, count: most)) at \(phrase(forEachOf: nodes))."] + brief
         }
 
         let first = statement(most.groupedWithNoun("value"), count: most)
@@ -112,8 +112,7 @@ struct Shortfall {
         return [
             "\(first) at \(worstPlace), and \(second) at \(phrase(forEachOf: rest)).",
             "\(most.grouped) \(state.rawValue) at \(worstPlace), \(second) at \(others).",
-            brief,
-        ]
+        ] + brief
     }
 
     /// Returns the name of a single node, or words such as `each of n0-n9` and `each of 12 nodes`.
