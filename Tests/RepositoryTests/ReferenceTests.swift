@@ -96,7 +96,7 @@ import Testing
         let afterPartition = [
             "## Digits after `p`", Self.digitsIntroduction, Self.table(["key", "meaning"], digits),
         ]
-        let commands = ["## Commands", Self.commandIntroduction, commandTable()]
+        let commands = ["## Commands", Self.commandIntroduction, try commandTable()]
         try Self.check("keys", parts + afterPartition + commands)
     }
 
