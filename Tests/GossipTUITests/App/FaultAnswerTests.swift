@@ -113,7 +113,10 @@ struct FaultAnswerTests {
         let bar = try #require(text.firstMatch(of: /since cut (\d+) ms/), "\(text)")
         let parts = try #require(
             text.firstMatch(of: /(\d+) ms until the healing, and (\d+) ms more/), "\(text)")
-        #expect([parts.1, parts.2].compactMap { Int($0) }.reduce(0, +) == Int(bar.1))
+        let wait = try #require(Int(parts.1))
+        let rest = try #require(Int(parts.2))
+        let total = try #require(Int(bar.1))
+        #expect(wait + rest == total)
     }
 
     @Test(.needsOptimizedEngine)
