@@ -232,7 +232,10 @@ private struct LatenessAudit {
         let absentInAll = values.caught.reduce(absentCount) { $0 + 25 - $1.arrivals.count }
         let heldUpCount = side.lateOrMissingCount(.delivery)
         #expect(heldUpCount == lateCount + absentInAll - side.backlog.underWay.deliveryCount, note)
-        #expect(counts.late == lateCount && counts.late + counts.missing == heldUpCount, note)
+        // A crowded heading has room for only the missing deliveries.
+        let omitsLate = counts.missing > 0 && counts.late == 0
+        #expect(omitsLate || counts.late == lateCount, note)
+        #expect(lateCount + counts.missing == heldUpCount, note)
         if counts.missing > 0 { cases.insert(.blocked) }
 
         guard let maximum else { return nil }

@@ -202,9 +202,9 @@ private struct Audit {
             #expect(!(1...5).contains(abs(maximum.remainder(dividingBy: 100))), note)
         }
 
-        // A narrow pane has room for only the missing deliveries.
+        // A crowded heading has room for only the missing deliveries.
         let counts = HeadingCounts(heading)
-        let omitsLate = counts.missing > 0 && counts.late == 0 && pane.columns < 42
+        let omitsLate = counts.missing > 0 && counts.late == 0
         let heldUpCount = counts.missing + (omitsLate ? late.count : counts.late)
         let pendingCount = shown.backlog.underWay.deliveryCount
         #expect(

@@ -2,7 +2,7 @@ import Formats
 
 @testable import Engine
 
-/// What the trace of a session says about its values. It reads only the events, and so shares no
+/// The values of a session, counted from its trace. It reads only the events, and so shares no
 /// bookkeeping with the dashboard.
 struct TraceCount {
     /// One arrival of a value at a node.
@@ -12,7 +12,7 @@ struct TraceCount {
         let instant: Instant
     }
 
-    /// Who holds what at one instant.
+    /// The holders of each value at one instant.
     struct State {
         var holders: [ValueID: Set<NodeID>] = [:]
         var liveNodes: Set<NodeID>

@@ -81,7 +81,7 @@ extension SpreadLedger {
         (firstPossiblyIncomplete..<entries.count).lazy.filter(isIncomplete).map(ValueID.init)
     }
 
-    /// Returns the spreads of the accepted values that some live node lacks. Without `keepsHolders`,
+    /// Returns the spreads of the `incompleteValues`. Without `keepsHolders`,
     /// pass `holdings`, the simulation's table of the holders.
     func incompleteSpreads(_ holdings: Holdings? = nil) -> [ValueSpread] {
         let candidates = firstPossiblyIncomplete..<entries.count

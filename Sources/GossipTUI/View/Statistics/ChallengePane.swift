@@ -18,7 +18,7 @@ struct ChallengePane: Pane {
     /// both, unless the user has chosen a challenge without limits. Any other run gets the user's
     /// choice, if there is one.
     let challenges: [BroadcastChallenge]
-    /// What would deliver the values that have stopped; nil for nothing.
+    /// The advice for values that have stopped; nil for none.
     var repairAdvice: String?
 
     let title = "challenge"
