@@ -192,6 +192,7 @@ struct HistogramPairPane: Pane {
     private var extraColumnLabel: String {
         let hasLate = sides.both.contains { $0.lateCount(measure) > 0 }
         let hasMissing = sides.both.contains(where: \.backlog.hasMissing)
-        return hasLate && hasMissing ? "late+missing" : hasLate ? "late" : "missing"
+        guard hasLate else { return "missing" }
+        return hasMissing ? "late+missing" : "late"
     }
 }
