@@ -29,6 +29,12 @@ public struct NetworkModel: Hashable, Sendable {
             case .ideal: .zero
             }
         }
+
+        /// Returns a practical bound on the sum of those delays along a path. It allows for one
+        /// long delay, and for 2 ms at each hop, which is more than their mean under load.
+        func maxJitter(overHops hopCount: Int64) -> TimeSpan {
+            self == .ideal ? .zero : longestUsualDelay + .milliseconds(2 * hopCount)
+        }
     }
 
     /// The rules for delivering messages.

@@ -3,8 +3,6 @@
 extension Scenario {
     /// The shortest latency at which a hop is clearly longer than the jitter.
     private static let leastNominalLatency = TimeSpan.milliseconds(20)
-    /// The jitter that a hop may add under load, apart from a rare long delay.
-    private static let jitterPerHop = TimeSpan.milliseconds(2)
 
     /// Returns the time that a value took to reach a node as the dashboard shows it: without the
     /// jitter of delivery, if that is all that separates it from a whole number of hops.
@@ -31,8 +29,7 @@ extension Scenario {
 
         let nominal = latency * hopCount
         let deviation = max(measured - nominal, nominal - measured)
-        let maxJitter = network.delivery.longestUsualDelay + Self.jitterPerHop * hopCount
-        return deviation <= maxJitter ? nominal : measured
+        return deviation <= network.delivery.maxJitter(overHops: hopCount) ? nominal : measured
     }
 
     /// The time that every hop takes apart from jitter; nil if times are not to be rounded.

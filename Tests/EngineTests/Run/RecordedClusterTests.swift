@@ -69,11 +69,12 @@ struct RecordedClusterTests {
             if !simulated.missingValues.isEmpty || !simulated.blockedLinks.isEmpty {
                 expected.valueCost = played.statistics.valueCost
             }
-            // Nor does it show the routes of nodes that send beyond their topology.
-            #expect(
-                (played.statistics.lateDeliveryCount > 0) == (expected.lateDeliveryCount > 0),
-                "at \(instant)")
-            expected.lateDeliveryCount = played.statistics.lateDeliveryCount
+            // Nor does it show the routes of nodes that send beyond their topology, so it cannot
+            // tell a detour from a usual path. It does know what waited for the paused node.
+            let lateCount = played.statistics.lateDeliveryCount
+            #expect(lateCount <= expected.lateDeliveryCount, "at \(instant)")
+            #expect(lateCount > 0 || instant <= .zero + .seconds(4), "at \(instant)")
+            expected.lateDeliveryCount = lateCount
             #expect(played.statistics == expected, "at \(instant)")
             #expect(played.nodeStates == simulated.nodeStates, "at \(instant)")
             #expect(played.blockedLinks == simulated.blockedLinks, "at \(instant)")

@@ -169,7 +169,8 @@ private struct LatenessAudit {
         {
             let before = path.arrivals.filter { $0.at < cut.period.end }
             let hasStalled = before.allSatisfy { $0.at + .milliseconds(700) < cut.period.end }
-            guard hasStalled else { continue }
+            // A value that is still at its origin may wait for a timer, and never meet the cut.
+            guard hasStalled, before.count > 1 else { continue }
             for arrival in path.arrivals
             where cut.links.contains(from: path.origin, to: arrival.node) {
                 #expect(path.lateNodes.contains(arrival.node), "value \(path.value): \(note)")
@@ -212,7 +213,11 @@ private struct LatenessAudit {
         let lateCount = (paths + values.caught).reduce(0) { $0 + $1.lateNodes.count }
         let absentCount = paths.reduce(0) { $0 + 25 - $1.arrivals.count }
         let maximum = heading.firstMatch(of: /max (\d+)/).flatMap { Double($0.1) }
-        if maximum == nil, heading.contains("under way") { cases.insert(.unfinishedPeriod) }
+        if side.backlog.underWay.deliveryCount > 0 {
+            let hasFigure = maximum != nil || counts.late + counts.missing > 0
+            #expect(hasFigure || heading.contains("under way"), note)
+            cases.insert(.unfinishedPeriod)
+        }
 
         guard side.selection == .all else {
             #expect(counts.late == 0, note)

@@ -6,39 +6,44 @@
 struct DueTimes: Sendable {
     /// Entry i is the number of hops from the origin to node i; empty if they are not known.
     private var hops: [Int32]
-    private let hopTime: TimeSpan
-    /// The time from which the hops count, which includes the tolerance.
-    private let start: Instant
-    /// The bounds of the due times of all nodes.
-    private var earliest: Instant
-    let latest: Instant
+    private let mostHops: Int64
+    private let pace: Routes.Pace
+    private let acceptedAt: Instant
+    /// The time that every node gets, however few its hops are.
+    private var usualTime: TimeSpan
 
     private static let maxKeptHopCount = 500
 
     init(of spread: ValueSpread, over map: RouteMap, _ routes: Routes, usualLatency: TimeSpan?) {
         hops = map.hops
-        hopTime = routes.hopTime - routes.tolerance
-        start = spread.acceptedAt + routes.tolerance
+        mostHops = Int64(max(1, map.mostHops))
+        pace = routes.pace
+        acceptedAt = spread.acceptedAt
 
         let isPredictable = routes.arePredictable && map.connectsAllNodes
-        let usualEnd = spread.acceptedAt + (usualLatency ?? .zero)
-        earliest = max(start + hopTime, isPredictable ? start : usualEnd)
-        latest = max(earliest, start + hopTime * Int64(map.mostHops))
+        usualTime = isPredictable ? .zero : usualLatency ?? .zero
     }
+
+    /// The bounds of the due times of all nodes.
+    var latest: Instant { dueTime(afterHops: mostHops) }
+    private var earliest: Instant { hops.isEmpty ? latest : dueTime(afterHops: 1) }
+
+    private func dueTime(afterHops hopCount: Int64) -> Instant {
+        acceptedAt + max(usualTime, pace.longestTime(overHops: hopCount))
+    }
+
+    /// Lets only the hops count, for a value that is known not to be slow by chance.
+    mutating func forgetUsualTime() { usualTime = .zero }
 
     /// In a large cluster, frees the memory of the hops, and gives every node the due time of the
     /// last. In a small one, the values of each origin share them anyway.
     mutating func forgetHops() {
-        guard hops.count > Self.maxKeptHopCount else { return }
-        hops = []
-        earliest = latest
+        if hops.count > Self.maxKeptHopCount { hops = [] }
     }
 
     /// Returns true if the value would have reached `node` before `instant`.
     func isOverdue(at node: NodeID, _ instant: Instant) -> Bool {
-        if instant > latest { return true }
-        guard instant > earliest else { return false }
-        return instant > start + hopTime * Int64(hops[node.index])
+        instant > dueTime(afterHops: hops.isEmpty ? mostHops : Int64(max(1, hops[node.index])))
     }
 
     /// Returns those of `nodes` that the value would have reached before `instant`.

@@ -87,7 +87,16 @@ extension LateDeliveryLog {
         if routes.arePredictable {
             inTime = inTime.subtracting(entry.dueTimes.overdueNodes(among: inTime, at: instant))
         }
-        update(spread) { $0.releaseBlocked(inTime: inTime) }
+
+        // A value that has come to a halt, with a dropped copy not made up for, has waited at the
+        // fault. Slow values without faults no longer excuse it.
+        let hasWaited =
+            !entry.droppedCopyDeadlines.isEmpty
+            && entry.hasStoppedSpreading(at: instant, hopTime: routes.hopTime)
+        update(spread) {
+            $0.releaseBlocked(inTime: inTime)
+            if hasWaited { $0.dueTimes.forgetUsualTime() }
+        }
     }
 
     /// Returns the blocked nodes that have a route on which the value has not had to wait for the

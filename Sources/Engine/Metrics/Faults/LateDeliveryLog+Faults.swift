@@ -73,7 +73,7 @@ extension LateDeliveryLog {
         var links: [BlockedLinks] = []
         clogDelay = .zero
         // A delay within the tolerance could not be told from a message that is slow by chance.
-        for case .clog(let group, let delay) in faults where delay > routes.tolerance {
+        for case .clog(let group, let delay) in faults where delay > routes.pace.tolerance {
             links.append(BlockedLinks(group, nodeCount: nodeCount))
             clogDelay = clogDelay + delay
         }

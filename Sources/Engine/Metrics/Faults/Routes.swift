@@ -4,16 +4,27 @@
 /// `LateDeliveryLog` compares them with the active faults, its `Obstacles`, to find the nodes that
 /// a fault keeps waiting. It does so through a `RouteMap` for the origin of each value.
 struct Routes: Equatable, Sendable {
+    /// The time that a value takes over the routes.
+    struct Pace: Equatable, Sendable {
+        /// The latency of the slowest link, plus the longest wait at the sender.
+        var nominalHopTime = TimeSpan.zero
+        /// The time by which a message may be slow by chance, apart from the jitter of `delivery`.
+        var tolerance = TimeSpan.zero
+        var delivery = NetworkModel.Delivery.ideal
+
+        /// Returns the longest time that a path usually takes.
+        func longestTime(overHops hopCount: Int64) -> TimeSpan {
+            nominalHopTime * hopCount + max(tolerance, delivery.maxJitter(overHops: hopCount))
+        }
+    }
+
     /// Entry i holds the nodes that node i sends to. The whole list is nil if the links are not
     /// known, so that any node may send to any other.
     var links: [[NodeID]]?
     /// True if nodes forward a value over all their links, and all links are equally fast. The
     /// value then arrives by a path with the fewest hops.
     var areShortest = false
-    /// The longest time that one hop usually takes, including the wait at the sender.
-    var hopTime = TimeSpan.zero
-    /// The part of `hopTime` that only allows for a slow message.
-    var tolerance = TimeSpan.zero
+    var pace = Pace()
     /// True if the hops tell the time that a value takes: in a flood over equal, constant links.
     var arePredictable = false
     /// True if a value that arrives by anti-entropy or another exchange counts as repaired. It is
@@ -24,6 +35,9 @@ struct Routes: Equatable, Sendable {
     var nodesDetectFailures = false
 
     var hasKnownLinks: Bool { links != nil }
+
+    /// The longest time that one hop usually takes, including the wait at the sender.
+    var hopTime: TimeSpan { pace.longestTime(overHops: 1) }
 
     /// True if the routes are taken to be the very paths of values, and so to tell which nodes a
     /// cut keeps waiting. Random delays can still make a value take another path.
@@ -41,7 +55,9 @@ extension Routes {
 
         let slowestLink = network.meanLatencies.upperBound
         let waitAtSender = (broadcast.batching.interval ?? .zero) + broadcast.validationTime
-        let hopTime = slowestLink + waitAtSender + network.tolerance(onLinkOf: slowestLink)
+        let pace = Pace(
+            nominalHopTime: slowestLink + waitAtSender,
+            tolerance: network.tolerance(onLinkOf: slowestLink), delivery: network.delivery)
 
         let floodsAtConstantPace =
             broadcast.rule.floods && network.constantLatency != nil && !network.hasBandwidthLimit
@@ -51,9 +67,7 @@ extension Routes {
         let areExchangesNormal = broadcast.rule.sendsNothing || broadcast.traits.goal != nil
         self.init(
             links: links, areShortest: usesAllLinks && network.hasSingleMeanLatency,
-            hopTime: hopTime,
-            tolerance: network.tolerance(onLinkOf: slowestLink)
-                - network.delivery.longestUsualDelay,
+            pace: pace,
             arePredictable: links != nil && floodsAtConstantPace,
             countsAntiEntropyAsRepair: !areExchangesNormal,
             nodesDetectFailures: scenario.detectsFailures)
