@@ -52,6 +52,10 @@ package struct ValueRaster {
     /// legend.
     package static func preferredRows(nodeCount: Int) -> Int { min(nodeCount, 13) + 2 }
 
+    /// Returns the fewest rows that show several values if the nodes get columns. A cell holds two
+    /// values only with the fine dots of `.braille`.
+    package static func compactRows(with glyphs: GlyphSet) -> Int { glyphs == .braille ? 4 : 5 }
+
     // MARK: Facts for the title
 
     /// True if each dot has a cell, which can also show that it is empty or only presumed.

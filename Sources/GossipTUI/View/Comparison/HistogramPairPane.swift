@@ -110,7 +110,7 @@ struct HistogramPairPane: Pane {
 
         let histograms = Pair { histogram(of: $0, columns: area.columns) }
         var chart = HistogramPair(histograms, scale: scale, expectations: initialAxis)
-        chart.lateOrMissingLabel = extraColumnLabel
+        chart.lateOrMissingLabel = extraColumnLabel(within: area.columns)
         chart.hasLimits = marksChallengeLimits
         chart.showsBaseline = showsBaseline
         chart.draw(on: &canvas, in: area)
@@ -188,11 +188,13 @@ struct HistogramPairPane: Pane {
         return areClientsActive ? "" : "The clients have stopped."
     }
 
-    /// The label of the extra column: `late`, `missing`, or both.
-    private var extraColumnLabel: String {
+    /// Returns the label of the extra column: `late`, `missing`, or both.
+    private func extraColumnLabel(within columns: Int) -> String {
         let hasLate = sides.both.contains { $0.lateCount(measure) > 0 }
-        let hasMissing = sides.both.contains(where: \.backlog.hasMissing)
-        guard hasLate else { return "missing" }
-        return hasMissing ? "late+missing" : "late"
+        guard sides.both.contains(where: \.backlog.hasMissing) else { return "late" }
+
+        // On a short axis, both words would crowd out the ticks.
+        let both = "late+missing"
+        return hasLate && both.displayWidth <= columns / 3 ? both : "missing"
     }
 }

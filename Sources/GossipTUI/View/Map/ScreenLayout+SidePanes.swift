@@ -192,8 +192,9 @@ extension ScreenLayout {
             budget.grow(&latencyRows, to: Self.minLegibleChartRows - (isJudged ? 0 : 1))
         }
         if content.hasMissingCurve {
+            let compactRasterRows = ValueRaster.compactRows(with: content.glyphs)
+            budget.grow(&valueRows, to: min(rasterRows, compactRasterRows))
             // One more row gives the curve its time axis.
-            budget.grow(&valueRows, to: min(rasterRows, 4))
             budget.grow(&answerRows, to: 8)
         }
         budget.grow(&valueRows, to: denseRasterRows)

@@ -59,6 +59,8 @@ extension ScreenLayout {
         var hasMissingCurve = false
         /// True if several values spread at once, so that the value sets are a raster.
         var hasRaster = false
+        /// The glyphs of the raster, which decide how many values fit into a row.
+        var glyphs = GlyphSet.braille
         /// False under load, where no value stands out until the user follows one or the run ends.
         var hasNotableValue = true
         /// True if charts of the protocol take the place of the value sets or the histogram.
@@ -97,6 +99,7 @@ extension ScreenLayout {
         content.mainPane = state.run.views.mainPane
         let hasSearchResult = state.paretoSearch.selectedCombination != nil
         content.hasTradeOff = state.paretoSearch.isSearching || hasSearchResult
+        content.glyphs = state.preferences.glyphs
         content.isZoomed = state.run.views.isZoomed
         content.showsBroadcastTree = state.run.views.spread.isShown
 
