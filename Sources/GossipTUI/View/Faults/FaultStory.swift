@@ -63,8 +63,7 @@ struct FaultStory {
         guard let longest = clauses.first else { return ["\(cause)."] }
 
         // Where nothing repairs the loss, the reason for that matters more than the cause.
-        let isHopeless = RepairProspect(of: missing, called: "", after: faults, in: context)
-            .isHopeless
+        let isHopeless = RepairProspect.isHopeless(for: missing, after: faults, in: context.cluster)
         return (isHopeless || faults.isProtocolToBlame ? [] : ["\(cause); \(longest)."])
             + repairAlone
     }

@@ -27,12 +27,14 @@ struct RepairProspect {
     /// The number of values that no node has any more.
     private var goneCount: Int { missing.count { $0.holders.isEmpty && $0.state.hasStopped } }
 
-    /// True if some of the values will never arrive, unless the user acts.
-    var isHopeless: Bool {
+    /// Returns true if some of the `missing` values will never arrive, unless the user acts.
+    static func isHopeless(
+        for missing: [ValueStates.Entry], after faults: FaultProgress, in cluster: ClusterState
+    ) -> Bool {
         guard !missing.isEmpty else { return false }
-        let losesForGood = faults.isActive(.partition) && spreading.repair == nil
-        return context.cluster.isOver || missing.contains(where: \.state.hasStopped)
-            || (losesForGood && !context.cluster.runsOwnCode)
+        let hasRepair = cluster.snapshot.scenario.broadcastProtocol.repair != nil
+        let losesForGood = faults.isActive(.partition) && !hasRepair && !cluster.runsOwnCode
+        return cluster.isOver || missing.contains(where: \.state.hasStopped) || losesForGood
     }
 
     /// The clause in several lengths, longest first; empty if the prospect is not known.
@@ -43,7 +45,9 @@ struct RepairProspect {
                 "no fault is to blame",
             ]
         }
-        guard isHopeless else { return context.cluster.runsOwnCode ? [] : repairToCome }
+        guard Self.isHopeless(for: missing, after: faults, in: context.cluster) else {
+            return context.cluster.runsOwnCode ? [] : repairToCome
+        }
         if goneCount > 0, !snapshot.needsGossip { return lossForGood }
 
         if context.cluster.isOver {
@@ -54,6 +58,8 @@ struct RepairProspect {
         }
         return noRepair
     }
+
+    // MARK: Values that will not come
 
     private var lossForGood: [String] {
         let fact = "\(goneCount.groupedWithNoun("value is", plural: "values are")) lost for good"
@@ -98,61 +104,74 @@ struct RepairProspect {
             || snapshot.faults.contains { if case .loss(_, 1) = $0 { true } else { false } }
     }
 
+    // MARK: Values that will come
+
+    /// Names the fault that has to end first; if there is none, the means that brings the values.
     private var repairToCome: [String] {
-        func isBlocked(by obstacle: ValueState.Obstacle) -> Bool {
-            missing.contains { $0.state == .blocked(by: obstacle) }
-        }
         let hasSeveralFaults = Set(faults.activeSpans.map(\.kind)).count > 1
-        if hasSeveralFaults, spreading.hasFullLossRepair {
-            let name = spreading.repairName
-            return [
-                "\(name) will bring \(them), at the latest after the faults",
-                "after the faults, \(name) helps",
-            ]
-        }
+        if hasSeveralFaults, spreading.hasFullLossRepair { return afterAllFaults }
         if let repair = spreading.repair, faults.isActive(.partition) || isBlocked(by: .cut) {
             return afterHealing(by: repair)
         }
-
-        if hasTotalLoss, spreading.repair != nil {
-            return [
-                "once the loss ends, \(spreading.repairName) will bring \(them)",
-                "no repair gets through now",
-            ]
-        }
-
-        let isPausedNodeMissing = faults.activeSpans.contains {
-            $0.kind == .pause && !$0.nodes.intersection(snapshot.outdatedNodes).isEmpty
-        }
-        if isPausedNodeMissing || isBlocked(by: .pause) {
-            // Another fault may have caused some of the losses.
-            if faults.kinds.count > 1, spreading.repair != nil {
-                let name = spreading.repairName
-                return [
-                    "the end of the pause and \(name) will bring \(them)",
-                    "resuming and \(name) will help",
-                ]
-            }
-            return ["the end of the pause will bring \(them)", "resuming will bring \(them)"]
-        }
+        if hasTotalLoss, spreading.repair != nil { return afterTotalLoss }
+        if isPausedNodeMissingValues || isBlocked(by: .pause) { return afterPause }
         if isBlocked(by: .crash) {
             return ["the crash holds \(them) back until a restart", "that needs a restart"]
         }
+        return dependsOnRepair ? byRepair : byForwarding
+    }
 
-        let dependsOnRepair =
-            missing.contains(where: \.state.isStranded) || faults.episode.late.repairShare > 0.5
-        guard dependsOnRepair, spreading.repair != nil else {
-            let isOrAre = missing.count == 1 ? "is" : "are"
-            let subject = missing.count == 1 ? "the value" : "the values"
-            return [
-                "\(subject) \(isOrAre) under way, and will be late",
-                "\(subject) \(isOrAre) under way",
-            ]
+    private func isBlocked(by obstacle: ValueState.Obstacle) -> Bool {
+        missing.contains { $0.state == .blocked(by: obstacle) }
+    }
+
+    private var isPausedNodeMissingValues: Bool {
+        faults.activeSpans.contains {
+            $0.kind == .pause && !$0.nodes.intersection(snapshot.outdatedNodes).isEmpty
         }
+    }
 
+    /// True if a value has stopped spreading, or if repairs have brought most late values so far.
+    private var dependsOnRepair: Bool {
+        guard spreading.repair != nil else { return false }
+        return missing.contains(where: \.state.isStranded) || faults.episode.late.repairShare > 0.5
+    }
+
+    private var byRepair: [String] {
         let promise = "\(spreading.repairName) will bring \(them)"
         return spreading.hasGossip
             ? ["\(promise), once it picks the right peer", promise] : [promise]
+    }
+
+    private var byForwarding: [String] {
+        let fact = missing.count == 1 ? "the value is under way" : "the values are under way"
+        return ["\(fact), and will be late", fact]
+    }
+
+    private var afterAllFaults: [String] {
+        let name = spreading.repairName
+        return [
+            "\(name) will bring \(them), at the latest after the faults",
+            "after the faults, \(name) helps",
+        ]
+    }
+
+    private var afterTotalLoss: [String] {
+        [
+            "once the loss ends, \(spreading.repairName) will bring \(them)",
+            "no repair gets through now",
+        ]
+    }
+
+    private var afterPause: [String] {
+        // Another fault may have caused some of the losses.
+        guard faults.kinds.count > 1, spreading.repair != nil else {
+            return ["the end of the pause will bring \(them)", "resuming will bring \(them)"]
+        }
+        let name = spreading.repairName
+        return [
+            "the end of the pause and \(name) will bring \(them)", "resuming and \(name) will help",
+        ]
     }
 
     private func afterHealing(by repair: Repair) -> [String] {
