@@ -47,7 +47,7 @@ def test_a_run_under_load_ends_on_its_figures(last_screen, command):
 
 def test_the_run_with_a_partition_ends_with_all_values_at_all_nodes(last_screen):
     screen = last_screen("blog-fault-tolerant")
-    count = re.search(r"the slowest of (\d+) values", screen)[1]
+    count = int(re.search(r"All 5 nodes have value (\d+)", screen)[1]) + 1
     seconds = int(re.search(r"max ([\d,]+) ms", screen)[1].replace(",", "")) / 1000
     figures = f"all {count} values arrive, the slowest in {seconds:.1f} s"
     assert CLAIMS["blog-fault-tolerant"] == figures

@@ -45,10 +45,15 @@ struct ComparisonHeading {
 
     /// The name to cut if none fits.
     private var lastResortName: String {
-        comparison.change.faults == nil ? names.last ?? "" : sideWord
+        comparison.change.faults == nil ? names.last ?? "" : shortestFaultName
     }
 
     private var sideWord: String { side == .changed ? "since" : "before" }
+
+    /// A bare `since` is clear only below `before the cut`. Without that side, it has all values.
+    private var shortestFaultName: String {
+        comparison.change.faults?.hasBaseline == false && side == .changed ? "overall" : sideWord
+    }
 
     /// Returns the longest form of the figures that fits beside `name`, or else the shortest.
     private func longestFigures(beside name: String, within columns: Int) -> StyledText {
@@ -121,7 +126,7 @@ struct ComparisonHeading {
         let word = sideWord
         let difference = comparison.change.difference
         guard !difference.isEmpty else {
-            return ["\(word) the \(fault)", "\(word) \(fault)", word]
+            return ["\(word) the \(fault)", "\(word) \(fault)", shortestFaultName]
         }
 
         // The name says "now heap" and not just "heap", because the first values since the fault
