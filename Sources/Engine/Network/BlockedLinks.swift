@@ -37,6 +37,23 @@ public struct BlockedLinks: Hashable, Sendable {
         return hasBlockedSources && sourceSets[Int(index)].contains(source) && source != destination
     }
 
+    /// Returns true if all links of `other` are blocked here too.
+    func includes(_ other: BlockedLinks) -> Bool {
+        other.sourceSetIndex.indices.allSatisfy { index in
+            let destination = NodeID(index)
+            var open = other.sources(towards: destination).subtracting(
+                sources(towards: destination))
+            open.remove(destination)
+            return open.isEmpty
+        }
+    }
+
+    private func sources(towards destination: NodeID) -> NodeSet {
+        guard destination.index < sourceSetIndex.count else { return NodeSet() }
+        let index = sourceSetIndex[destination.index]
+        return index == Self.noSourceSet ? NodeSet() : sourceSets[Int(index)]
+    }
+
     /// The blocked links as pairs of sets. Nothing passes from any of a pair's sources to any of
     /// its destinations, except what a node sends to itself. No destination is in two pairs.
     public var pairs: [(sources: NodeSet, destinations: NodeSet)] {

@@ -79,7 +79,13 @@ struct LateDeliveryLogTests {
     @Test mutating func `A cut that heals before the value gets there delays nothing`() {
         run = Self.start(.line)
         play((.strike(.cut(Self.links(0...4, 5...8))), 0), (broadcast, 250))
-        #expect(backlog.missing.deliveryCount == 4)
+        #expect(backlog.missing.deliveryCount == 0)
+
+        // If the cut lasts, all four nodes miss the value once the first of them is due.
+        var unhealed = run
+        unhealed.run(until: run.now + .milliseconds(350))
+        #expect(unhealed.snapshot(newest: 0).backlog(of: 0..<1).missing.deliveryCount == 4)
+
         play((.heal, 0))
         #expect(backlog.missing.deliveryCount == 0)
         run.run(until: run.now + .seconds(1))

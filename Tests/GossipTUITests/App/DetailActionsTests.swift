@@ -62,7 +62,7 @@ import Testing
         #expect(state.type("resume") == .commands([.resume(NodeID(7))]))
         state.run.cluster.snapshot.faults.append(.partition(.one))
         #expect(state.type("heal") == nil)
-        #expect(state.notice.text?.contains("end by themselves") == true)
+        #expect(state.notice.text?.contains("only the scenario can end") == true)
         state.run.cluster.snapshot.isHealable = true
         #expect(state.type("heal") == .commands([.heal]))
         #expect(state.perform(.cluster(.heal)) == .commands([.heal]))

@@ -30,7 +30,7 @@ struct FaultAnswerTests {
         try expect(
             "partition healed after 16.2 s", "missing values: none now",
             "72 values were late at n4",
-            "Gossip brought them within 631 ms of the healing", in: player)
+            "Gossip brought them, finishing 631 ms after the healing", in: player)
         let curve = try #require(player.comparison?.change.faults?.curve)
         #expect(curve.hasEnded && curve.samples.map(\.count).max() == 89)
     }
@@ -99,6 +99,37 @@ struct FaultAnswerTests {
         throws
     {
         try expect(fact, fate, in: player("--rate 0 --gossip-mode none", line))
+    }
+
+    @Test func `A cut that outlasts a partition keeps its start`() throws {
+        var scenario = try Player(options: "--rate 4").clusters.first.scenario
+        let faults = ["--fault", "cut n0|n1 at 1s", "--fault", "partition n0-n9 at 2s for 1s"]
+        scenario = try ScenarioOptions.parse(reading: faults).given.interactiveScenario(
+            base: scenario)
+        var player = Player(scenario, columns: 160, rows: 50)
+        player.play(to: .zero + .milliseconds(2_500))
+        try expect("partitioned for 0.5 s", in: player)
+        player.play(to: .zero + .seconds(4))
+        try expect("link n0|n1 cut for 3.0 s", in: player)
+    }
+
+    @Test func `A harmless fault is not named as the cause of what another has done`() throws {
+        let player = try player("--rate 0", "pause n20@1 clog 1ms n1|n2@1 broadcast n0@1 end@3")
+        try expect("is missing at n20", in: player)
+        #expect(try !player.text(of: .changeSummary).contains("take longer"))
+    }
+
+    @Test(arguments: ["pause n24", "partition n24"])
+    func `A node does not miss a value that the flood has yet to bring near`(fault: String) throws {
+        let player = try player(
+            "--topology line --rate 0 --gossip-mode none", "\(fault)@3 broadcast n0@3 end@4")
+        #expect(player.state.run.cluster.snapshot.missingEntries.isEmpty)
+    }
+
+    @Test func `A narrow title does not blame the last of several faults`() throws {
+        let line = "kill n4@1 loss 20%@1.5 restart@2 loss 0@3 end@4"
+        let player = try Player(options: "--rate 0", doing: line, columns: 80, rows: 24)
+        try expect("2 faults ended after 2.0 s", in: player)
     }
 
     @Test func `The parts of the wait add up to the bar`() throws {

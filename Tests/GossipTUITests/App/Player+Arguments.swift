@@ -24,9 +24,10 @@ extension Player {
     }
 
     /// Opens the dashboard at the end of a `--do` line.
-    init(options: String, doing line: String) throws {
+    init(options: String, doing line: String, columns: Int = 120, rows: Int = 40) throws {
         let scenario = try Player(options: options).clusters.first.scenario
-        self.init(ClusterRun(try Session(commandText: "engine=4 \(line)", in: scenario)))
+        let session = try Session(commandText: "engine=4 \(line)", in: scenario)
+        self.init(ClusterRun(session), columns: columns, rows: rows)
     }
 
     /// Lets `milliseconds` of the cluster's time pass.

@@ -106,6 +106,8 @@ private struct LatenessAudit {
 
     private(set) var cases = Set<Case>()
     private var figures: [Figure] = []
+    /// The longest time that a flood may take without faults, under any of the settings so far.
+    private var slowestFlood = 0.0
 
     mutating func check(_ player: Player) throws {
         let run = player.clusters.first.history.run
@@ -114,6 +116,8 @@ private struct LatenessAudit {
         let paths = (0..<player.state.run.cluster.snapshot.valueCount).compactMap {
             run.arrivals(of: ValueID($0))
         }
+        let present = ReplayedRun.Part(scenario: run.currentScenario, paths: [])
+        slowestFlood = max(slowestFlood, present.bound + 60)
         for path in paths { checkCuts(of: run, against: path, note) }
         checkMap(of: player, note)
 
@@ -173,6 +177,8 @@ private struct LatenessAudit {
             guard hasStalled, before.count > 1 else { continue }
             for arrival in path.arrivals
             where cut.links.contains(from: path.origin, to: arrival.node) {
+                // Gossip may bring the value sooner than a flood over many hops would have.
+                guard (arrival.at - path.acceptedAt).inMilliseconds > slowestFlood else { continue }
                 #expect(path.lateNodes.contains(arrival.node), "value \(path.value): \(note)")
                 cases.insert(.heldUpByCut)
             }

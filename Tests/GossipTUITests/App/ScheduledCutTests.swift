@@ -24,7 +24,7 @@ struct ScheduledCutTests {
 
         player.press("p")
 
-        #expect(player.state.notice.text?.contains("end by themselves") == true)
+        #expect(player.state.notice.text?.contains("only the scenario can end") == true)
         #expect(player.state.run.cluster.snapshot.faults == [.cut(Self.links)])
     }
 

@@ -96,13 +96,13 @@ struct OneFigureTests {
         #expect(heading.contains(/\d{4} deliveries missing/) && !heading.contains("max"))
     }
 
-    @Test func `Only the nodes beyond a cut miss a value at once, and not those on a detour`()
+    @Test func `A node on a detour does not miss a value before it is due`()
         throws
     {
         // The shortest paths from n1 to n3 and n4 lead through n2.
         let player = try Player(
             options: "--rate 0",
-            doing: "broadcast n0@0 cut n2|n0-n1,n3-n24@1 broadcast n1@1 end@1.15")
+            doing: "broadcast n0@0 cut n2|n0-n1,n3-n24@1 broadcast n1@1 end@1.2")
         #expect(try player.histogramHeadings()[1].hasSuffix(" missing at 1 node"))
     }
 

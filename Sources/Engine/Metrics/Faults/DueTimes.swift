@@ -28,6 +28,10 @@ struct DueTimes: Sendable {
     var latest: Instant { dueTime(afterHops: mostHops) }
     private var earliest: Instant { hops.isEmpty ? latest : dueTime(afterHops: 1) }
 
+    private func hopCount(of node: NodeID) -> Int64 {
+        hops.isEmpty ? mostHops : Int64(max(1, hops[node.index]))
+    }
+
     private func dueTime(afterHops hopCount: Int64) -> Instant {
         acceptedAt + max(usualTime, pace.longestTime(overHops: hopCount))
     }
@@ -41,9 +45,14 @@ struct DueTimes: Sendable {
         if hops.count > Self.maxKeptHopCount { hops = [] }
     }
 
+    /// Returns the first of the due times of `nodes`.
+    func earliest(among nodes: NodeSet) -> Instant {
+        dueTime(afterHops: nodes.lazy.map(hopCount).min() ?? mostHops)
+    }
+
     /// Returns true if the value would have reached `node` before `instant`.
     func isOverdue(at node: NodeID, _ instant: Instant) -> Bool {
-        instant > dueTime(afterHops: hops.isEmpty ? mostHops : Int64(max(1, hops[node.index])))
+        instant > dueTime(afterHops: hopCount(of: node))
     }
 
     /// Returns those of `nodes` that the value would have reached before `instant`.

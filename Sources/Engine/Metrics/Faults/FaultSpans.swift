@@ -35,8 +35,15 @@ package struct FaultSpans: Hashable, Sendable {
     private var networkLoss = 0.0
     /// The active losses, delays and duplications on some links.
     private var impairments: [Fault] = []
+    /// The links of the active span of the kind `cut`.
+    private var cutLinks = BlockedLinks.none
 
-    package var active: [FaultSpan] { all.filter(\.isActive) }
+    /// The faults in force. A partition stands for all blocked links, so a cut is left out then.
+    package var active: [FaultSpan] {
+        let spans = all.filter(\.isActive)
+        let isPartitioned = spans.contains { $0.kind == .partition }
+        return isPartitioned ? spans.filter { $0.kind != .cut } : spans
+    }
 
     /// The effect of an event on the faults.
     enum Change {
@@ -66,14 +73,16 @@ package struct FaultSpans: Hashable, Sendable {
     }
 
     private mutating func recordCut(of links: BlockedLinks, at instant: Instant) -> Change? {
-        var cut: FaultSpan?
-        var partition: FaultSpan?
-        if links.separatesNodes {
-            partition = FaultSpan(kind: .partition, start: instant)
-        } else if !links.isEmpty {
-            let ends = links.pairs.reduce(NodeSet()) { $0.union($1.sources).union($1.destinations) }
-            cut = FaultSpan(kind: .cut, start: instant, nodes: ends)
+        // A cut goes on during a partition, as long as its own links stay blocked.
+        if !links.separatesNodes {
+            cutLinks = links
+        } else if !links.includes(cutLinks) {
+            cutLinks = .none
         }
+
+        let ends = cutLinks.pairs.reduce(NodeSet()) { $0.union($1.sources).union($1.destinations) }
+        let cut = cutLinks.isEmpty ? nil : FaultSpan(kind: .cut, start: instant, nodes: ends)
+        let partition = links.separatesNodes ? FaultSpan(kind: .partition, start: instant) : nil
         let changes = [
             set(.cut, to: cut, at: instant), set(.partition, to: partition, at: instant),
         ]

@@ -44,10 +44,17 @@ extension LateDeliveryLog {
         guard !blocked.isEmpty else { return }
 
         // A clogged link is slow, but cuts no node off.
-        let cutOff = obstacles.clogs.isEmpty ? separated : NodeSet()
-        update(spread) { [routeVersion] in
-            $0.block(blocked, at: instant, routeVersion: routeVersion)
-            $0.cutOff = $0.cutOff.union(cutOff)
+        let cutOff = obstacles.clogs.isEmpty ? separated.intersection(candidates) : NodeSet()
+        update(spread) { [routeVersion, routes] entry in
+            entry.block(blocked, at: instant, routeVersion: routeVersion)
+            guard !cutOff.isEmpty else { return }
+
+            // For one hop, a message that is under way may still take the value past the fault.
+            var start = spread.acceptedAt < instant ? instant + routes.hopTime : instant
+            // A flood that has yet to reach the fault loses nothing if that ends first.
+            if routes.arePredictable { start = max(start, entry.dueTimes.earliest(among: cutOff)) }
+            entry.cutOff = entry.cutOff.union(cutOff)
+            entry.cutOffTakesEffectAt = min(entry.cutOffTakesEffectAt, start)
         }
     }
 

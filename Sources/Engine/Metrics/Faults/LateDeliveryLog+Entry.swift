@@ -22,6 +22,8 @@ extension LateDeliveryLog {
         /// The nodes to which a present or an earlier fault has left no way at all, not even by a
         /// detour or by gossip.
         var cutOff = NodeSet()
+        /// The time from which the value is missing at all those nodes, however far they are.
+        var cutOffTakesEffectAt = Instant.distantFuture
         /// The nodes that were blocked, and have lost time by it. Some may have the value by now.
         var expectedLate = NodeSet()
         /// The nodes that were blocked, but have lost no time by it.

@@ -1,7 +1,8 @@
 /// Finding the nodes at which a value is *missing*: a fault has kept it from them.
 ///
-/// A node that has restarted, or that a fault has cut off from every holder, misses the value at
-/// once. Any other node misses it from its due time on, for one of these causes:
+/// A node that has restarted misses the value at once. The nodes that a fault has cut off from every
+/// holder miss it together, once the value has reached the fault. Any other node misses it from its
+/// due time on, for one of these causes:
 ///
 /// 1. A fault blocks the routes to the node, or has made the value wait on its way there.
 /// 2. A copy for the node was dropped, and would have arrived by now.
@@ -16,12 +17,8 @@ extension LateDeliveryLog {
         var missing = restarts.isEmpty ? NodeSet() : nodesDownOrRestarted(during: spread)
         guard let entry = self[spread.value] else { return missing.intersection(lacking) }
 
-        // For one hop after the block began, a message that was under way may still take the value
-        // past the fault.
         var delayed = entry.delayedNodes
-        let wasSpreadingBeforeFault = entry.firstBlockedAt > spread.acceptedAt
-        let isFaultRecent = entry.firstBlockedAt > now - routes.hopTime
-        if !(wasSpreadingBeforeFault && isFaultRecent) {
+        if entry.cutOffTakesEffectAt <= now {
             missing = missing.union(delayed.intersection(entry.cutOff))
         }
 

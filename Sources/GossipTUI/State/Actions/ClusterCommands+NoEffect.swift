@@ -48,10 +48,12 @@ extension ClusterCommands {
 
     /// The refusal of `:heal`, which says how the present faults end instead.
     private var nothingToHealReason: String {
-        var clauses = ["there is nothing to heal"]
-        if snapshot.faults.contains(where: \.isOfLinks) {
-            clauses.append("faults of the scenario end by themselves")
-        }
+        let hasScheduledFault = snapshot.faults.contains(where: \.isOfLinks)
+        var clauses = [
+            hasScheduledFault
+                ? "only the scenario can end its own faults"
+                : "there is nothing to heal"
+        ]
         if snapshot.nodeStates.contains(.down) {
             clauses.append(":restart starts nodes that are down")
         }

@@ -49,9 +49,9 @@ struct ComparedValues: Hashable {
         case .paired:
             // The two sides of a pair must cover the same values, so none may still be spreading.
             return valueCount > 0 && backlog.spreadingValueCount == 0
-        case .all where hasDisturbedDeliveries:
+        case .all where hasDisturbedDeliveries || completeUndisturbedCount > 0:
             // A value may have stopped spreading only because it is blocked. So require one that
-            // has reached every live node undisturbed.
+            // has reached every live node undisturbed, which may have begun before the fault.
             return completeUndisturbedCount > 0
         case .all, .undisturbed:
             // A value that is no longer spreading has reached every node, or has died out.

@@ -22,8 +22,8 @@ struct FaultProgress: Hashable {
     let healing: Healing?
     /// The start of the oldest missing value; nil if none is missing.
     let waitingSince: Instant?
-    /// True if values are missing, but none of them has met a fault.
-    let isProtocolToBlame: Bool
+    /// The share of the missing values that have met no fault; 0 if none is missing.
+    let shareMissingWithoutFault: Double
     /// True if the latest event is a command that has cut or healed links. Only then does playback
     /// pause to show its effect.
     let isByLinkCommand: Bool
@@ -35,8 +35,13 @@ struct FaultProgress: Hashable {
     var hasBaseline: Bool { !episode.earlierValues.isEmpty && episode.start > .zero }
 
     func isActive(_ kind: FaultSpan.Kind) -> Bool {
-        spans.contains { $0.isActive && $0.kind == kind }
+        activeSpans.contains { $0.kind == kind }
     }
+
+    /// True if the protocol itself has left out most of the missing values.
+    var isProtocolToBlame: Bool { shareMissingWithoutFault > 0.5 }
+
+    var hasRestart: Bool { spans.contains { $0.kind == .crash && !$0.isActive } }
 
     /// The kinds of the faults, without repetitions.
     var kinds: [FaultSpan.Kind] {

@@ -23,9 +23,11 @@ extension ComparisonHeading {
     }
 
     /// True if the times cover the late samples as well as the timely ones. That is so for the
-    /// values since a fault began, if it has disturbed them: that is the effect to show.
+    /// values since a fault began, if it has disturbed them: that is the effect to show. A
+    /// value that a restarted node gets a second time has no latency, so it would be left out.
     private var timesIncludeLateSamples: Bool {
-        comparison.change.faults != nil && side == .changed && compared.hasDisturbedDeliveries
+        comparison.change.faults?.hasRestart == false && side == .changed
+            && compared.hasDisturbedDeliveries
     }
 
     /// The latencies from which the times are taken; nil if there are none, or if it is too early

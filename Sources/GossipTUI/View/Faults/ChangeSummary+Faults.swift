@@ -134,8 +134,7 @@ extension ClusterState {
     /// whose time to the last node is final. The values of real nodes cannot be followed singly.
     var showsMissingCurve: Bool {
         guard let faults = comparison?.change.faults else { return false }
-        let hasRestart = faults.spans.contains { $0.kind == .crash && !$0.isActive }
-        return snapshot.hasOverlappingValues || faults.kinds.count > 1 || hasRestart
+        return snapshot.hasOverlappingValues || faults.kinds.count > 1 || faults.hasRestart
             || realNodes != nil
     }
 }

@@ -82,12 +82,13 @@ struct FaultStory {
         return late.values.isEmpty ? [] : finishedRepair(of: name("late", late.values.count))
     }
 
-    /// The start of a sentence on what the latest fault does; nil if that explains nothing now.
+    /// The start of a sentence on what the fault does; nil if that explains nothing now. With
+    /// several kinds of fault, it is not known which of them has cost the values.
     private var cause: String? {
+        guard faults.kinds.count == 1 else { return nil }
         let forgetsValues = context.cluster.forgetsValuesInCrash
         guard let span = faults.activeSpans.last else {
-            let isOnlyCrash = faults.kinds == [.crash]
-            return isOnlyCrash && forgetsValues ? "A node restarts without its values" : nil
+            return faults.hasRestart && forgetsValues ? "A node restarts without its values" : nil
         }
 
         return switch span.kind {
@@ -119,10 +120,10 @@ struct FaultStory {
         }
 
         let time = (latest - faults.episode.changedAt).briefText.unbroken
-        let end = faults.spans.count == 1 ? faults.kinds[0].endNoun : "last fault"
-        let finish =
-            late.repairShare >= 0.2 ? "\(spreading.nameOfPastRepairs) finished" : "the last came"
-        return ["\(fact) within \(time) of the \(end)", "\(finish) \(time) later", brief]
+        let end = faults.spans.count == 1 ? faults.kinds[0].endNoun : "faults"
+        let long = "\(fact), finishing \(time) after the \(end)"
+        return late.repairShare >= 0.5
+            ? [long, "\(mainMeans) finished \(time) later", brief] : [long, brief]
     }
 
     /// The name for the ordinary messages that have brought values late.

@@ -29,8 +29,10 @@ struct FaultTitle {
             let latest = ended.last(where: { $0.end == faults.episode.changedAt })
         else {
             let stateOfAll = active.map(state).joined(separator: ", ")
-            let otherCount = ended.count { span in !active.contains { $0.kind == span.kind } }
-            return mentioning(otherCount, in: [present[0], stateOfAll]) + present
+            let endedCount = ended.count { span in !active.contains { $0.kind == span.kind } }
+            guard endedCount > 0 else { return present }
+            let others = "\(endedCount.groupedWithNoun("fault")) ended"
+            return [present[0], stateOfAll].map { "\($0); \(others)" } + present
         }
         return present.prefix(2).map { "\(ending(of: latest)); \($0)" } + present
     }
@@ -47,7 +49,7 @@ struct FaultTitle {
         ]
     }
 
-    /// Returns the wordings for the fault that has ended last. The curve shows the others.
+    /// Returns the wordings for the fault that has ended last, and the number of the others.
     private func wordings(ofEnded spans: [FaultSpan]) -> [String] {
         guard let latest = spans.last(where: { $0.end == faults.episode.changedAt }) else {
             return []
@@ -55,18 +57,19 @@ struct FaultTitle {
 
         let time = Self.text(of: faults.episode.changedAt - latest.start)
         let long = "\(ending(of: latest)) after \(time)"
-        return mentioning(spans.count - 1, in: [long, ending(of: latest)])
-            + [
-                long, "\(ending(of: latest)) (\(time))",
-                "\(latest.kind.briefNoun) ended after \(time)",
-            ]
-    }
+        let alone = [
+            long, "\(ending(of: latest)) (\(time))", "\(latest.kind.briefNoun) ended after \(time)",
+        ]
+        guard spans.count > 1 else { return alone }
 
-    /// Returns the `titles` with the number of other faults, to which missing values may be due;
-    /// empty if there are none.
-    private func mentioning(_ otherCount: Int, in titles: [String]) -> [String] {
-        guard otherCount > 0 else { return [] }
-        return titles.map { "\($0); \(otherCount.groupedWithNoun("other fault"))" }
+        let others = (spans.count - 1).groupedWithNoun("earlier fault")
+        let withOthers = [long, ending(of: latest)].map { "\($0); \(others)" }
+        guard faults.kinds.count > 1 else { return withOthers + alone }
+
+        // The name of one fault would blame it for what those of other kinds have done.
+        let total = Self.text(of: faults.episode.changedAt - faults.episode.start)
+        let all = "\(spans.count) faults ended"
+        return withOthers + ["\(all) after \(total)", all]
     }
 
     private static func text(of time: TimeSpan) -> String { "\(time.inSeconds.withOneDecimal) s" }

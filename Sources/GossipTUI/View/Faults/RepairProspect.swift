@@ -40,10 +40,9 @@ struct RepairProspect {
     /// The clause in several lengths, longest first; empty if the prospect is not known.
     var clauses: [String] {
         if faults.isProtocolToBlame, !faults.isActive(.partition) {
-            return [
-                "no fault is to blame: this protocol can leave nodes out",
-                "no fault is to blame",
-            ]
+            let isAll = faults.shareMissingWithoutFault == 1
+            let fact = isAll ? "no fault is to blame" : "most of them met no fault"
+            return ["\(fact): this protocol can leave nodes out", fact]
         }
         guard Self.isHopeless(for: missing, after: faults, in: context.cluster) else {
             return context.cluster.runsOwnCode ? [] : repairToCome
@@ -69,7 +68,7 @@ struct RepairProspect {
     private var lackOfRepair: String {
         if context.cluster.runsOwnCode { return "no node sends \(them) again" }
         if let partial = spreading.partialRepair, !spreading.hasFullLossRepair {
-            return "\(partial.name) cannot"
+            return "\(partial.name) are not enough"
         }
         if spreading.hasFullLossRepair { return "no node can reach the others" }
         return spreading.rule.floods ? "a flood never resends" : "gossip is off"
@@ -151,7 +150,7 @@ struct RepairProspect {
     private var afterAllFaults: [String] {
         let name = spreading.repairName
         return [
-            "\(name) will bring \(them), at the latest after the faults",
+            "\(name) will bring \(them), at the latest once the faults end",
             "after the faults, \(name) helps",
         ]
     }

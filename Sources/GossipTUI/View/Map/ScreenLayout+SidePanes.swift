@@ -178,8 +178,7 @@ extension ScreenLayout {
 
         var budget = RowBudget(height: height)
         // A table has a heading and a row for each interval. Other answers have sentences too.
-        var summaryRows = content.intervalCount > 0 ? max(5, content.intervalCount + 1) : 6
-        if content.hasMissingCurve { summaryRows = 7 }
+        let summaryRows = content.intervalCount > 0 ? max(5, content.intervalCount + 1) : 6
         var answerRows = budget.openPane(rows: 3...(content.hasChangeSummary ? summaryRows : 3))
         var valueRows = budget.openPane(rows: 2...2)
         var latencyRows = budget.openPane(rows: 2...2)
@@ -194,7 +193,7 @@ extension ScreenLayout {
         if content.hasMissingCurve {
             let compactRasterRows = ValueRaster.compactRows(with: content.glyphs)
             budget.grow(&valueRows, to: min(rasterRows, compactRasterRows))
-            // One more row gives the curve its time axis.
+            // Two more rows give the curve a longer sentence and its time axis.
             budget.grow(&answerRows, to: 8)
         }
         budget.grow(&valueRows, to: denseRasterRows)
