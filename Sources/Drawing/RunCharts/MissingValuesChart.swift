@@ -5,13 +5,13 @@ import Text
 /// repairs.
 ///
 /// ```
-/// missing values                    none now
-///      100┤                  ▂▄▆█
-///         │      ▁▂▃▄▅▆▇█████████
-///        0┤▁▃▅▇██████████████████
-/// partition━━━━━━━━━━━━━━━━━━━━━────
-///    gossip─────────────────────◆───
-///          0       5      10      15     s
+/// missing values: none now
+///       100│                  ▂▄▆█
+///          │      ▁▂▃▄▅▆▇█████████
+///         0│▁▃▅▇██████████████████
+/// partition ━━━━━━━━━━━━━━━━━━━━━────
+///    gossip ─────────────────────◆───
+///           0       5      10      15     s
 /// ```
 package struct MissingValuesChart {
     /// The times at which faults of one kind were active.
@@ -28,7 +28,9 @@ package struct MissingValuesChart {
 
     private let curve: MissingCurve
     /// The number of values that are missing at present.
-    package let missingCount: Int
+    private let missingCount: Int
+    /// Those of them that are due to faults. The curve has no others.
+    private let countByFaults: Int
     /// The time at which the curve ends: the present, unless nothing more can happen.
     private let end: Instant
     private let now: Instant
@@ -41,10 +43,12 @@ package struct MissingValuesChart {
     private static let minPlotRows = 2
 
     package init(
-        _ curve: MissingCurve, missingCount: Int, at now: Instant, lanes: [Lane], repairName: String
+        _ curve: MissingCurve, missingCount: Int, byFaults countByFaults: Int, at now: Instant,
+        lanes: [Lane], repairName: String
     ) {
         self.curve = curve
         self.missingCount = missingCount
+        self.countByFaults = countByFaults
         end = curve.hasEnded ? curve.time(ofSample: curve.samples.count - 1) : now
         self.now = now
         self.lanes = lanes
@@ -65,7 +69,7 @@ package struct MissingValuesChart {
         let hasRepairLane = hasRepairs && take(1)
 
         let names = shownLanes.map { $0.names[area.columns < Self.minColumnsForLongNames ? 1 : 0] }
-        let top = Self.top(above: max(missingCount, curve.samples.map(\.count).max() ?? 0))
+        let top = Self.top(above: max(countByFaults, curve.samples.map(\.count).max() ?? 0))
         let laneName = repairName.count <= "partition".count ? repairName : "repair"
         let labels = names + [top.grouped] + (hasRepairLane ? [laneName] : [])
         let margin = (labels.map(\.displayWidth).max() ?? 0) + 1
@@ -125,7 +129,10 @@ package struct MissingValuesChart {
         let legend = repairMark.map { StyledText("\($0.glyph) \(repairName)", $0.style) }
 
         let long = name + .label(": ") + count + .label(" now")
-        guard let legend else { return long }
+        guard let legend else {
+            let share = long + .label(", \(countByFaults.grouped) by faults")
+            return countByFaults < missingCount && share.columns <= columns ? share : long
+        }
         let forms = [long, name + .label(": ") + count]
         let fitting = forms.first { $0.columns + legend.columns < columns }
         return fitting.map { $0.padded(to: columns - legend.columns) + legend } ?? long
@@ -159,7 +166,7 @@ package struct MissingValuesChart {
             let column = min(sampled.count - 1, axis.column(of: curve.time(ofSample: index)))
             sampled[column] = max(sampled[column] ?? 0, sample.count)
         }
-        if !curve.hasEnded { sampled[sampled.count - 1] = missingCount }
+        if !curve.hasEnded { sampled[sampled.count - 1] = countByFaults }
 
         var previous = 0
         return sampled.map { count in

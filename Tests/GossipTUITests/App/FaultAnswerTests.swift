@@ -64,6 +64,15 @@ struct FaultAnswerTests {
         try expect("No fault is to blame", in: player)
     }
 
+    @Test(.needsOptimizedEngine)
+    func `The curve leaves out the values that a rumour misses by itself`() throws {
+        let player = try player(
+            "--protocol rumor --gossip-mode none --rate 10", "pause n24@3 resume@4 end@12")
+        let faults = try #require(player.comparison?.change.faults)
+        let count = try #require(faults.curve.samples.last).count
+        try expect(" now, \(count) by faults", "Most of them met no fault", in: player)
+    }
+
     @Test func `The timely deliveries of a value that a cut surprises are in the histogram`() throws
     {
         let player = try player("--rate 0", "broadcast n0@1 partition n20-n24@1.05 end@3")

@@ -10,13 +10,13 @@ extension ChangeDetector {
         guard let episode = run.latestEpisode, !isSettingLater(than: episode) else { return nil }
 
         let missing = snapshot.missingEntries
-        let countWithoutFault = missing.count { !run.hasMetFault($0.value) }
         let progress = FaultProgress(
             episode: episode, curve: run.missingCurve, healing: progressOfRepair(in: episode),
             waitingSince: missing.first.flatMap {
                 run.spread(of: $0.value)?.acceptedAt
             },
-            shareMissingWithoutFault: Double(countWithoutFault) / Double(max(1, missing.count)),
+            missingCount: missing.count,
+            missingCountWithoutFault: missing.count { !run.hasMetFault($0.value) },
             isByLinkCommand: isLinkCommand(at: episode.changedAt))
 
         // The network's loss is one of the faults here, and no difference between the settings.

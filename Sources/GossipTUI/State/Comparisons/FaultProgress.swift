@@ -22,8 +22,10 @@ struct FaultProgress: Hashable {
     let healing: Healing?
     /// The start of the oldest missing value; nil if none is missing.
     let waitingSince: Instant?
-    /// The share of the missing values that have met no fault; 0 if none is missing.
-    let shareMissingWithoutFault: Double
+    /// The number of values that are missing now.
+    let missingCount: Int
+    /// Those of them that have met no fault, and that the protocol itself has left out.
+    let missingCountWithoutFault: Int
     /// True if the latest event is a command that has cut or healed links. Only then does playback
     /// pause to show its effect.
     let isByLinkCommand: Bool
@@ -38,8 +40,14 @@ struct FaultProgress: Hashable {
         activeSpans.contains { $0.kind == kind }
     }
 
-    /// True if the protocol itself has left out most of the missing values.
-    var isProtocolToBlame: Bool { shareMissingWithoutFault > 0.5 }
+    /// True if most of the missing values have met no fault.
+    var isProtocolToBlame: Bool { 2 * missingCountWithoutFault > missingCount }
+
+    /// The present height of the `curve`, which has only the values that faults keep from nodes.
+    var missingCountByFaults: Int {
+        guard missingCountWithoutFault > 0 else { return missingCount }
+        return min(missingCount - missingCountWithoutFault, curve.samples.last?.count ?? 0)
+    }
 
     var hasRestart: Bool { spans.contains { $0.kind == .crash && !$0.isActive } }
 

@@ -24,12 +24,12 @@ extension ChangeSummary {
         consequenceWordings = story.repair
 
         if shown.cluster.showsMissingCurve {
-            curve = MissingValuesChart(faults, missingCount: story.missingValueCount, in: snapshot)
+            curve = MissingValuesChart(faults, in: snapshot)
         } else if faults.isActive(.partition) {
             explainPartition(faults, of: shown, map: map, story: story)
         } else {
             addLatencyBars(of: faults, in: shown.cluster)
-            if story.missingValueCount == 0 { explainHealedCut(faults, in: snapshot) }
+            if faults.missingCount == 0 { explainHealedCut(faults, in: snapshot) }
         }
     }
 
@@ -140,7 +140,7 @@ extension ClusterState {
 }
 
 extension MissingValuesChart {
-    fileprivate init(_ faults: FaultProgress, missingCount: Int, in snapshot: ClusterSnapshot) {
+    fileprivate init(_ faults: FaultProgress, in snapshot: ClusterSnapshot) {
         let lanes = faults.kinds.map { kind in
             Lane(
                 names: [kind.noun, kind.briefNoun],
@@ -149,7 +149,8 @@ extension MissingValuesChart {
                 })
         }
         self.init(
-            faults.curve, missingCount: missingCount, at: snapshot.now, lanes: lanes,
+            faults.curve, missingCount: faults.missingCount, byFaults: faults.missingCountByFaults,
+            at: snapshot.now, lanes: lanes,
             repairName: snapshot.scenario.broadcastProtocol.nameOfPastRepairs)
     }
 }

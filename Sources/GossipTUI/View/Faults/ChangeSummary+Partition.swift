@@ -24,7 +24,7 @@ extension ChangeSummary {
             ?? snapshot.recentValues.last
         let sides = PartitionSides(snapshot, map: map, origin: spread?.origin ?? NodeID(0))
         reasonWordings = Self.effectOfCut(between: sides, in: snapshot)
-        consequenceWordings = story.missingValueCount > 0 ? story.repairAlone : []
+        consequenceWordings = faults.missingCount > 0 ? story.repairAlone : []
 
         guard let spread else { return }
         let name =

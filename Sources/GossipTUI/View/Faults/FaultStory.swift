@@ -18,8 +18,6 @@ struct FaultStory {
         missing = context.cluster.snapshot.missingEntries
     }
 
-    var missingValueCount: Int { missing.count }
-
     private var snapshot: ClusterSnapshot { context.cluster.snapshot }
     private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
     private var late: LateDeliveries { faults.episode.late }

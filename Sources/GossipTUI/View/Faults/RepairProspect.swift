@@ -40,7 +40,7 @@ struct RepairProspect {
     /// The clause in several lengths, longest first; empty if the prospect is not known.
     var clauses: [String] {
         if faults.isProtocolToBlame, !faults.isActive(.partition) {
-            let isAll = faults.shareMissingWithoutFault == 1
+            let isAll = faults.missingCountWithoutFault == faults.missingCount
             let fact = isAll ? "no fault is to blame" : "most of them met no fault"
             return ["\(fact): this protocol can leave nodes out", fact]
         }
