@@ -130,7 +130,7 @@ package struct MissingValuesChart {
 
         let long = name + .label(": ") + count + .label(" now")
         guard let legend else {
-            let share = long + .label(", \(countByFaults.grouped) by faults")
+            let share = long + .label(", \(countByFaults.grouped) due to faults")
             return countByFaults < missingCount && share.columns <= columns ? share : long
         }
         let forms = [long, name + .label(": ") + count]

@@ -70,7 +70,7 @@ struct FaultAnswerTests {
             "--protocol rumor --gossip-mode none --rate 10", "pause n24@3 resume@4 end@12")
         let faults = try #require(player.comparison?.change.faults)
         let count = try #require(faults.curve.samples.last).count
-        try expect(" now, \(count) by faults", "Most of them met no fault", in: player)
+        try expect(" now, \(count) due to faults", "Most of them met no fault", in: player)
     }
 
     @Test func `The timely deliveries of a value that a cut surprises are in the histogram`() throws
@@ -95,6 +95,7 @@ struct FaultAnswerTests {
     @Test(arguments: [
         ("pause n3@1 broadcast n0@1 end@3", "is missing at n3", "end of the pause will bring"),
         ("pause n3@1 broadcast n0@1 resume@3 end@5", "n3 resumed after 2.0 s", "Delayed messages"),
+        ("cut n1>n0@1 broadcast n1@1 end@3", "link n1>n0 cut", "detours brought"),
         ("kill n3@1 restart@2 end@4", "is missing at n3", "gossip-mode push"),
         ("duplicate 0.5 *|*@1 broadcast n0@1 heal@3 end@4", "ended after 2.0 s", "did no harm"),
         ("cut n0|*@1 broadcast n0@1 kill n0@2 end@3", "n0 down", "missing values: 1 now"),
@@ -139,6 +140,13 @@ struct FaultAnswerTests {
         let line = "kill n4@1 loss 20%@1.5 restart@2 loss 0@3 end@4"
         let player = try Player(options: "--rate 0", doing: line, columns: 80, rows: 24)
         try expect("2 faults ended after 2.0 s", in: player)
+    }
+
+    @Test func `A low pane still says that nothing repairs a loss`() throws {
+        let player = try Player(
+            options: "--rate 0 --gossip-mode none", doing: "kill n0@2 restart@3 end@4", columns: 80,
+            rows: 24)
+        try expect("n0 back empty after 1.0 s", "missing at n0. Nothing repairs that.", in: player)
     }
 
     @Test func `The parts of the wait add up to the bar`() throws {

@@ -181,7 +181,7 @@ private struct ScreenCheck {
             #expect(Int(match.1) == counts.max(), note)
             #expect(countsByNode[Int(match.3) ?? 0] == counts.max(), note)
         }
-        if let match = text.firstMatch(of: /(\d+) to (\d+) (?:values )?(missing|late)/),
+        if let match = text.firstMatch(of: /(\d+)(?: to |-)(\d+) (?:values )?(missing|late)/),
             match.3 == word
         {
             #expect(Int(match.1) == counts.min() && Int(match.2) == counts.max(), note)
@@ -219,8 +219,7 @@ private struct ScreenCheck {
             #expect(changes.contains { $0.instant == instant }, note)
         }
         let time = ((span.end ?? snapshot.now) - span.start).inSeconds.withOneDecimal
-        let forms = span.isActive ? ["for \(time) s"] : ["after \(time) s", "(\(time) s)"]
-        #expect(forms.contains(where: answer.contains), note)
+        #expect(answer.contains("\(span.isActive ? "for" : "after") \(time) s"), note)
     }
 
     // MARK: Suggestions

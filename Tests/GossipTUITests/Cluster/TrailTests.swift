@@ -47,7 +47,7 @@ struct TrailTests {
             }
             if cells.contains(where: { $0.style == .repair }) { counts.gossip += 1 }
             let hasCross = cells.contains { $0.glyph == "╳" }
-            if hasCross, canvas.text.contains("stopped") { counts.stopped += 1 }
+            if hasCross, canvas.text.contains("dropped") { counts.stopped += 1 }
 
             let run = player.clusters.first.history.run
             repairs = run.messages(.max / 4, from: 0, .all).filter {

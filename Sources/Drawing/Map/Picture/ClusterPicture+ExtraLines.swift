@@ -38,7 +38,7 @@ extension ClusterPicture {
         pass.stops.append(drawn.lastStep.cell)
         if isAntiEntropy(trail.kind), !pass.hasCaption {
             pass.hasCaption = drawFirstFittingText(
-                ["gossip stopped", "stopped"], along: drawn, style: .repair)
+                ["gossip dropped", "dropped"], along: drawn, style: .repair)
         }
         return true
     }

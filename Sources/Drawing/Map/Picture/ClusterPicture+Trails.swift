@@ -21,7 +21,7 @@ extension ClusterPicture {
         var extraLineAttemptsLeft: Int
         /// The last cells of the stopped trails.
         var stops: [Point] = []
-        /// True if "gossip stopped" has been written beside a trail. Only one gets this caption.
+        /// True if "gossip dropped" has been written beside a trail. Only one gets this caption.
         var hasCaption = false
     }
 

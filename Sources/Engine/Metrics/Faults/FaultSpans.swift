@@ -18,6 +18,8 @@ package struct FaultSpan: Hashable, Sendable {
     package fileprivate(set) var end: Instant?
     /// The nodes of a crash or a pause, or those at the ends of the links of a cut.
     package fileprivate(set) var nodes = NodeSet()
+    /// Those nodes of a cut whose messages it drops.
+    package fileprivate(set) var senders = NodeSet()
     /// The share of the messages that a loss drops; nil if there are several different losses.
     package fileprivate(set) var lostShare: Double?
 
@@ -80,8 +82,10 @@ package struct FaultSpans: Hashable, Sendable {
             cutLinks = .none
         }
 
-        let ends = cutLinks.pairs.reduce(NodeSet()) { $0.union($1.sources).union($1.destinations) }
-        let cut = cutLinks.isEmpty ? nil : FaultSpan(kind: .cut, start: instant, nodes: ends)
+        let senders = cutLinks.pairs.reduce(NodeSet()) { $0.union($1.sources) }
+        let ends = cutLinks.pairs.reduce(senders) { $0.union($1.destinations) }
+        let span = FaultSpan(kind: .cut, start: instant, nodes: ends, senders: senders)
+        let cut = cutLinks.isEmpty ? nil : span
         let partition = links.separatesNodes ? FaultSpan(kind: .partition, start: instant) : nil
         let changes = [
             set(.cut, to: cut, at: instant), set(.partition, to: partition, at: instant),
@@ -146,6 +150,7 @@ package struct FaultSpans: Hashable, Sendable {
         let index = all.lastIndex { $0.kind == kind && $0.isActive }
         if let index, let span, span.lostShare == all[index].lostShare {
             all[index].nodes = span.nodes
+            all[index].senders = span.senders
             return nil
         }
 

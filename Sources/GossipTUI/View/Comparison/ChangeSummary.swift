@@ -48,6 +48,8 @@ struct ChangeSummary {
     var reasonWordings: [String] = []
     /// The second sentence: the price, what happens next, or what the user must do.
     var consequenceWordings: [String] = []
+    /// A wording that is used only if none of those fits. No row is kept free for it.
+    var lastResortConsequence: String?
 }
 
 extension ChangeSummary {

@@ -164,7 +164,8 @@ struct ChangeSummaryPane: Pane {
         let shortestConsequenceRows = consequences.last?.count ?? 0
         var reason = budget.take(firstOf: reasons, leaving: shortestConsequenceRows)
         if reason.isEmpty { reason = budget.take(firstOf: reasons) }
-        return reason + budget.take(firstOf: consequences)
+        let lastResort = content.lastResortConsequence?.wrapped(to: columns, style: .label) ?? []
+        return reason + budget.take(firstOf: consequences + [lastResort])
     }
 
     /// Returns the heading, and a line for each bar; empty if there are no bars.

@@ -23,10 +23,9 @@ extension ComparisonHeading {
     }
 
     /// True if the times cover the late samples as well as the timely ones. That is so for the
-    /// values since a fault began, if it has disturbed them: that is the effect to show. A
-    /// value that a restarted node gets a second time has no latency, so it would be left out.
+    /// values since a fault began, if it has disturbed them: that is the effect to show.
     private var timesIncludeLateSamples: Bool {
-        comparison.change.faults?.hasRestart == false && side == .changed
+        comparison.change.faults != nil && side == .changed
             && compared.hasDisturbedDeliveries
     }
 
@@ -35,7 +34,9 @@ extension ComparisonHeading {
     private var finishedLatencies: LatencyHistogram? {
         let latencies: LatencyHistogram
         if timesIncludeLateSamples {
-            if compared.backlog.hasMissing { return nil }
+            // A value that a restarted node gets a second time has no latency.
+            let hasRestart = comparison.change.faults?.hasRestart == true
+            if compared.backlog.hasMissing || hasRestart { return nil }
             latencies = compared.period.latencies(measure)  // Both timely and late.
         } else {
             guard compared.hasEnoughFinishedValues else { return nil }

@@ -29,7 +29,7 @@ struct ComparisonHeading {
         let figures = longestFigures(beside: shortestName, within: columns)
         let columnsBeforeFigures = columns - figures.columns
 
-        // Take the longest name that leaves two blanks. A bare `since` is worse than one blank.
+        // Take the longest name that leaves two blanks. A bare `after` is worse than one blank.
         func longestName(leaving gap: Int, among names: some Sequence<String>) -> String? {
             names.first { $0.displayWidth + gap <= columnsBeforeFigures }
         }
@@ -50,9 +50,11 @@ struct ComparisonHeading {
 
     private var sideWord: String { side == .changed ? "since" : "before" }
 
-    /// A bare `since` is clear only below `before the cut`. Without that side, it has all values.
+    /// A bare `since` would run into the figures, as in `since 5 deliveries late`. Without a side
+    /// before the faults, the other has all values.
     private var shortestFaultName: String {
-        comparison.change.faults?.hasBaseline == false && side == .changed ? "overall" : sideWord
+        guard side == .changed else { return sideWord }
+        return comparison.change.faults?.hasBaseline == false ? "overall" : "after"
     }
 
     /// Returns the longest form of the figures that fits beside `name`, or else the shortest.

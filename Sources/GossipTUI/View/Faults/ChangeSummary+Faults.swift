@@ -22,6 +22,7 @@ extension ChangeSummary {
         titles = FaultTitle(faults, in: shown.cluster).wordings
         reasonWordings = story.effect
         consequenceWordings = story.repair
+        lastResortConsequence = story.lastResortRepair
 
         if shown.cluster.showsMissingCurve {
             curve = MissingValuesChart(faults, in: snapshot)

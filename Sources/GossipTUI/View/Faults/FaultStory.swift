@@ -61,9 +61,15 @@ struct FaultStory {
         guard let longest = clauses.first else { return ["\(cause)."] }
 
         // Where nothing repairs the loss, the reason for that matters more than the cause.
-        let isHopeless = RepairProspect.isHopeless(for: missing, after: faults, in: context.cluster)
         return (isHopeless || faults.isProtocolToBlame ? [] : ["\(cause); \(longest)."])
             + repairAlone
+    }
+
+    /// The second sentence for a single row, in which advice has no room; nil if there is no need.
+    var lastResortRepair: String? { isHopeless ? "Nothing repairs that." : nil }
+
+    private var isHopeless: Bool {
+        RepairProspect.isHopeless(for: missing, after: faults, in: context.cluster)
     }
 
     /// The second sentence without the cause.

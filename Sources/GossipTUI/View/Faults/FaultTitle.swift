@@ -57,19 +57,16 @@ struct FaultTitle {
 
         let time = Self.text(of: faults.episode.changedAt - latest.start)
         let long = "\(ending(of: latest)) after \(time)"
-        let alone = [
-            long, "\(ending(of: latest)) (\(time))", "\(latest.kind.briefNoun) ended after \(time)",
-        ]
-        guard spans.count > 1 else { return alone }
+        guard spans.count > 1 else {
+            let shorter = [briefEnding(of: latest), "\(latest.kind.briefNoun) ended"]
+            return [long] + shorter.map { "\($0) after \(time)" }
+        }
 
-        let others = (spans.count - 1).groupedWithNoun("earlier fault")
-        let withOthers = [long, ending(of: latest)].map { "\($0); \(others)" }
-        guard faults.kinds.count > 1 else { return withOthers + alone }
-
-        // The name of one fault would blame it for what those of other kinds have done.
+        // The name of one fault alone would blame it for what the others have done.
+        let others = (spans.count - 1).groupedWithNoun("other")
         let total = Self.text(of: faults.episode.changedAt - faults.episode.start)
         let all = "\(spans.count) faults ended"
-        return withOthers + ["\(all) after \(total)", all]
+        return ["\(long); \(others) ended too", "\(all) after \(total)", all]
     }
 
     private static func text(of time: TimeSpan) -> String { "\(time.inSeconds.withOneDecimal) s" }
@@ -103,9 +100,23 @@ struct FaultTitle {
         }
     }
 
+    private func briefEnding(of span: FaultSpan) -> String {
+        switch span.kind {
+        case .cut: "\(nameOfLink(of: span) ?? "links") healed"
+        case .crash: "\(snapshot.phrase(for: span.nodes)) back\(restartsEmpty ? " empty" : "")"
+        default: ending(of: span)
+        }
+    }
+
     private func links(of cut: FaultSpan) -> String {
-        guard cut.nodes.count == 2 else { return "links" }
-        return "link " + cut.nodes.map { snapshot.names[$0] }.joined(separator: "|")
+        nameOfLink(of: cut).map { "link \($0)" } ?? "links"
+    }
+
+    /// Returns `n0|n1`, or `n0>n1` for one direction; nil if the cut has several links.
+    private func nameOfLink(of cut: FaultSpan) -> String? {
+        guard cut.nodes.count == 2 else { return nil }
+        let ends = Array(cut.senders) + cut.nodes.subtracting(cut.senders)
+        return ends.map { snapshot.names[$0] }.joined(separator: cut.senders.count == 1 ? ">" : "|")
     }
 }
 

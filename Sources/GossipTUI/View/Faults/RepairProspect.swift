@@ -86,9 +86,12 @@ struct RepairProspect {
 
         // The command never ends a sentence, or the full stop would seem to be a part of it.
         if faults.isActive(.partition) || hasTotalLoss {
-            let when = faults.isActive(.partition) ? "after the healing" : "once the loss ends"
-            let remedy = "with \(command), gossip brings \(them) \(when)"
-            return ["\(explained); \(remedy)", remedy]
+            let when = faults.isActive(.partition) ? "after healing" : "after the loss"
+            let remedy = "\(when), \(command) would"
+            return [
+                "\(explained); \(remedy) bring \(them)", "gossip is off; \(remedy) bring \(them)",
+                "gossip is off; \(remedy) help",
+            ]
         }
 
         let remedy = "\(command) would"
@@ -150,7 +153,7 @@ struct RepairProspect {
     private var afterAllFaults: [String] {
         let name = spreading.repairName
         return [
-            "\(name) will bring \(them), at the latest once the faults end",
+            "the end of the faults and \(name) will bring \(them)",
             "after the faults, \(name) helps",
         ]
     }

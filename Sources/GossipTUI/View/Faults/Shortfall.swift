@@ -95,7 +95,10 @@ struct Shortfall {
 
         let range = fewest == most ? most.grouped : "\(fewest.grouped) to \(most.grouped)"
         let amount = "\(range) \(most == 1 ? "value" : "values")"
-        let brief = [amount, range].map { "\($0) \(state.rawValue) \(place)." }
+        let briefRange = range.replacingBytes(of: " to ", with: "-")
+        let brief = [nodeCount, nodes.count.grouped].map {
+            "\(briefRange) \(state.rawValue) at each of \($0)."
+        }
         let worst = NodeSet(nodes.lazy.filter { count(at: $0) == most })
         let rest = nodes.subtracting(worst)
 
@@ -109,16 +112,17 @@ struct Shortfall {
         let second = (secondMost == fewest ? "" : "up to ") + secondMost.grouped
         let others = rest.count.groupedWithNoun("other")
         let worstPlace = phrase(forEachOf: worst)
+        let restPlace = phrase(forEachOf: rest, noun: "other")
         return [
-            "\(first) at \(worstPlace), and \(second) at \(phrase(forEachOf: rest)).",
+            "\(first) at \(worstPlace), and \(second) at \(restPlace).",
             "\(most.grouped) \(state.rawValue) at \(worstPlace), \(second) at \(others).",
         ] + brief
     }
 
     /// Returns the name of a single node, or words such as `each of n0-n9` and `each of 12 nodes`.
-    private func phrase(forEachOf group: NodeSet) -> String {
+    private func phrase(forEachOf group: NodeSet, noun: String = "node") -> String {
         guard group.count > 1 else { return snapshot.phrase(for: group) }
-        let number = group.count.groupedWithNoun("node")
+        let number = group.count.groupedWithNoun(noun)
         guard group.count < snapshot.nodeStates.count, group.count <= Self.maxListedNodes else {
             return "each of \(number)"
         }
