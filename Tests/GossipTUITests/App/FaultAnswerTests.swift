@@ -124,8 +124,9 @@ struct FaultAnswerTests {
     }
 
     @Test func `A harmless fault is not named as the cause of what another has done`() throws {
-        let player = try player("--rate 0", "pause n20@1 clog 1ms n1|n2@1 broadcast n0@1 end@3")
-        try expect("is missing at n20", in: player)
+        let player = try player(
+            "--rate 0 --gossip-mode push", "pause n20@1 clog 1ms n1|n2@1 broadcast n0@1 end@3")
+        try expect("is missing at n20", "The end of the pause will bring it", in: player)
         #expect(try !player.text(of: .changeSummary).contains("take longer"))
     }
 

@@ -110,7 +110,7 @@ struct RepairProspect {
 
     /// Names the fault that has to end first; if there is none, the means that brings the values.
     private var repairToCome: [String] {
-        let hasSeveralFaults = Set(faults.activeSpans.map(\.kind)).count > 1
+        let hasSeveralFaults = Set(faults.activeSpans.map(\.kind).filter(\.stopsValues)).count > 1
         if hasSeveralFaults, spreading.hasFullLossRepair { return afterAllFaults }
         if let repair = spreading.repair, faults.isActive(.partition) || isBlocked(by: .cut) {
             return afterHealing(by: repair)
@@ -167,7 +167,7 @@ struct RepairProspect {
 
     private var afterPause: [String] {
         // Another fault may have caused some of the losses.
-        guard faults.kinds.count > 1, spreading.repair != nil else {
+        guard faults.kinds.count(where: \.stopsValues) > 1, spreading.repair != nil else {
             return ["the end of the pause will bring \(them)", "resuming will bring \(them)"]
         }
         let name = spreading.repairName
@@ -193,6 +193,11 @@ struct RepairProspect {
             "after healing, gossip will repair the loss", "after healing, gossip resends",
         ]
     }
+}
+
+extension FaultSpan.Kind {
+    /// True if values may have to wait for the end of such a fault, or for a repair.
+    fileprivate var stopsValues: Bool { self != .delay && self != .duplication }
 }
 
 extension ClusterState {
