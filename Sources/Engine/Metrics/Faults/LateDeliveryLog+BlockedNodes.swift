@@ -97,9 +97,8 @@ extension LateDeliveryLog {
 
         // A value that has come to a halt, with a dropped copy not made up for, has waited at the
         // fault. Slow values without faults no longer excuse it.
-        let hasWaited =
-            !entry.droppedCopyDeadlines.isEmpty
-            && entry.hasStoppedSpreading(at: instant, hopTime: routes.hopTime)
+        let hasHalted = instant > entry.lastProgressAt + routes.hopTime
+        let hasWaited = hasHalted && !entry.droppedCopyDeadlines.isEmpty
         update(spread) {
             $0.releaseBlocked(inTime: inTime)
             if hasWaited { $0.dueTimes.forgetUsualTime() }

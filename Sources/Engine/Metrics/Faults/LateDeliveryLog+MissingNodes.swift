@@ -1,8 +1,8 @@
 /// Finding the nodes at which a value is *missing*: a fault has kept it from them.
 ///
-/// A node that has restarted misses the value at once. The nodes that a fault has cut off from every
-/// holder miss it together, once the value has reached the fault. Any other node misses it from its
-/// due time on, for one of these causes:
+/// A node that has restarted misses the value at once. The nodes that a fault has cut off from
+/// every holder miss it together, once the value has reached the fault. Any other node misses it
+/// from its due time on, for one of these causes:
 ///
 /// 1. A fault blocks the routes to the node, or has made the value wait on its way there.
 /// 2. A copy for the node was dropped, and would have arrived by now.
