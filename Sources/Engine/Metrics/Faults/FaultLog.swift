@@ -131,14 +131,19 @@ package struct FaultLog: Sendable {
     // MARK: Explanations
 
     /// Returns the state of a value that no node will send again, and that the `lacking` nodes do
-    /// not hold. A node accepted it from a client at `start`. The first rule that applies decides:
+    /// not hold. The first rule that applies decides:
     ///
-    /// 1. A lacking node may have missed it through a drop: lost, for the reason of that drop.
-    /// 2. A lacking node has crashed or restarted since `start`: lost in a crash.
-    /// 3. Otherwise it died out, with a note on whether there was a cut at `start`.
-    func stoppedState(of value: ValueID, acceptedAt start: Instant, missingAt lacking: NodeSet)
-        -> ValueState
-    {
+    /// 1. No node holds it, since its origin has crashed: lost in a crash.
+    /// 2. A lacking node may have missed it through a drop: lost, for the reason of that drop.
+    /// 3. A lacking node has crashed or restarted since the value began: lost in a crash.
+    /// 4. Otherwise it died out, with a note on whether it began during a cut.
+    func stoppedState(of spread: ValueSpread, missingAt lacking: NodeSet) -> ValueState {
+        let value = spread.value
+        let start = spread.acceptedAt
+        if spread.holders.isEmpty, mayHaveLostValue(spread.origin, acceptedAt: start) {
+            return .lost(.down)
+        }
+
         let dropsOfValue = value.index < drops.count ? drops[value.index] : []
         if let drop = dropsOfValue.first(where: { !$0.nodes.intersection(lacking).isEmpty }) {
             return .lost(drop.reason)

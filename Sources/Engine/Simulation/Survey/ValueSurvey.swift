@@ -126,8 +126,7 @@ final class ValueSurvey {
         }
 
         // The value is *lost* if a past fault explains why it stopped. Otherwise it has *died out*.
-        let lostOrDiedOut = faultLog.stoppedState(
-            of: spread.value, acceptedAt: spread.acceptedAt, missingAt: others)
+        let lostOrDiedOut = faultLog.stoppedState(of: spread, missingAt: others)
 
         // A protocol written in Python may be keeping the value, to send it with later ones.
         if case .diedOut = lostOrDiedOut, mayFileSendWithLaterValues { return .unknown }
