@@ -25,7 +25,7 @@ public struct BlockedLinks: Hashable, Sendable {
     public var isEmpty: Bool { sourceSetIndex.isEmpty }
 
     /// True if the nodes fall into several sides, as defined at `sides(nodeCount:)`.
-    var separatesNodes: Bool { !sideOfNode.isEmpty }
+    package var separatesNodes: Bool { !sideOfNode.isEmpty }
 
     /// True if messages from `source` to `destination` are dropped.
     public func contains(from source: NodeID, to destination: NodeID) -> Bool {

@@ -111,6 +111,65 @@ struct FaultAnswerTests {
         try expect(fact, fate, in: player("--rate 0 --gossip-mode none", line))
     }
 
+    @Test(arguments: [
+        ("", "kill n3@1 kill n0-n2@4 restart@6 end@8", "push would help"),
+        ("", "pause n5@2 kill n5@3 restart n5@4 end@5", "After the pause, :gossip-mode push"),
+        ("--gossip-peers neighbors", "cut n3|n4@1 end@5", "after healing, :gossip-mode push"),
+    ])
+    func `The advice on gossip names its limits`(options: String, line: String, advice: String)
+        throws
+    {
+        let player = try Player(
+            options: "--topology line --node-count 8 --rate 10 --gossip-mode none \(options)",
+            doing: line, columns: 80, rows: 24)
+        try expect(advice, in: player)
+    }
+
+    @Test(arguments: [("", "never heals"), (" for 9s", "fter healing")])
+    func `A healing is promised only if it can come`(length: String, prospect: String) throws {
+        let base = try Player(options: "--rate 10 --gossip-mode push").clusters.first.scenario
+        let fault = ["--fault", "partition n0-n4 at 1s\(length)"]
+        var player = Player(
+            try ScenarioOptions.parse(reading: fault).given.interactiveScenario(base: base))
+        player.play(for: 3_000)
+        try expect(prospect, in: player)
+    }
+
+    @Test func `A value that no node has any more was lost in the crash, not at a cut`() throws {
+        let player = try player(
+            "--rate 0 --gossip-mode push",
+            "partition n0@1 broadcast n0@2 kill n0@3 restart@4 heal@4.5 end@9")
+        try expect("lost for good", in: player)
+        #expect(player.state.run.cluster.snapshot.missingEntries.map(\.state) == [.lost(.down)])
+    }
+
+    @Test func `A pause of all nodes is not called harmless`() throws {
+        let line = "pause n0-n24@1"
+        try expect("No node is running", in: player("--rate 0", "\(line) end@2"))
+        let text = try player("--rate 0", "\(line) resume@2 end@3").text(of: .changeSummary)
+        #expect(text.contains("none was late") && !text.contains("harm"), "\(text)")
+    }
+
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [
+            ("plumtree --gossip-mode push", "pause n24@2 resume@2.001 end@15", "takes longer"),
+            ("plumtree", "pause n24@2 resume@2.001 end@3", "n24 resumed after 1 ms"),
+            ("rumor --gossip-mode none", "kill n3@2 end@5", "even without faults"),
+        ])
+    func `The answer tells what the protocol does by itself`(
+        name: String, line: String, fact: String
+    ) throws {
+        try expect(fact, in: player("--rate 10 --protocol \(name)", line))
+    }
+
+    @Test func `A low histogram names both kinds of delivery in its extra column`() throws {
+        let player = try Player(
+            options: "--topology heap --rate 20 --gossip-mode push", doing: "loss 30%@2 end@7",
+            columns: 80, rows: 24)
+        #expect(try player.text(of: .latency).hasSuffix("ms late+miss"))
+    }
+
     @Test func `A cut that outlasts a partition keeps its start`() throws {
         var scenario = try Player(options: "--rate 4").clusters.first.scenario
         let faults = ["--fault", "cut n0|n1 at 1s", "--fault", "partition n0-n9 at 2s for 1s"]
@@ -118,7 +177,7 @@ struct FaultAnswerTests {
             base: scenario)
         var player = Player(scenario, columns: 160, rows: 50)
         player.play(to: .zero + .milliseconds(2_500))
-        try expect("partitioned for 0.5 s", in: player)
+        try expect("link n0|n1 cut for 1.5 s, partitioned for 0.5 s", in: player)
         player.play(to: .zero + .seconds(4))
         try expect("link n0|n1 cut for 3.0 s", in: player)
     }

@@ -8,7 +8,7 @@ struct HeadingCounts {
         func number(_ pattern: Regex<(Substring, Substring)>) -> Int? {
             text.firstMatch(of: pattern).flatMap { Int($0.1) }
         }
-        missing = number(/(\d+) [a-z]+ missing/) ?? number(/missing at (\d+)/) ?? 0
+        missing = number(/(\d+) (?:[a-z]+ )?missing(?! at)/) ?? number(/missing at (\d+)/) ?? 0
         late = number(/(\d+) (?:[a-z]+ )?late/) ?? 0
     }
 }

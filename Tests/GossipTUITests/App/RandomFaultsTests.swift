@@ -218,8 +218,10 @@ private struct ScreenCheck {
         for instant in [span.start, span.end].compactMap(\.self) {
             #expect(changes.contains { $0.instant == instant }, note)
         }
-        let time = ((span.end ?? snapshot.now) - span.start).inSeconds.withOneDecimal
-        #expect(answer.contains("\(span.isActive ? "for" : "after") \(time) s"), note)
+        let length = (span.end ?? snapshot.now) - span.start
+        let word = span.isActive ? "for" : "after"
+        let times = ["\(length.inSeconds.withOneDecimal) s", "\(length.wholeMilliseconds) ms"]
+        #expect(times.contains { answer.contains("\(word) \($0)") }, note)
     }
 
     // MARK: Suggestions
@@ -236,7 +238,7 @@ private struct ScreenCheck {
                 "gossip-mode", "heal", "resume", "restart", "partition", "again",
             ]), note)
 
-        if commands.contains("gossip-mode") { followAdviceOnGossip() }
+        if commands.contains("gossip-mode") { followAdviceOnGossip(in: text) }
         for command in ["heal", "resume", "restart"] where commands.contains(command) {
             #expect(after { $0.type(command) }.faults != snapshot.faults, note)
         }
@@ -264,8 +266,9 @@ private struct ScreenCheck {
         return player.state.run.cluster.snapshot
     }
 
-    /// Checks that gossip brings each missing value that a node still has, once the faults end.
-    private func followAdviceOnGossip() {
+    /// Checks that gossip brings the values that `advice` promises, once the faults that it names
+    /// have ended.
+    private func followAdviceOnGossip(in advice: String) {
         var player = player
         player.type("gossip-mode push")
         #expect(player.clusters.first.scenario.broadcastProtocol.antiEntropy != nil, note)
@@ -274,9 +277,17 @@ private struct ScreenCheck {
         guard snapshot.scenario.nemesis == Nemesis(), snapshot.now > .zero + .seconds(3) else {
             return
         }
-        for command in ["heal", "restart", "resume", "loss 0", "rate 0"] { player.type(command) }
+        let endings = [
+            "after healing": ["heal"], "after the pause": ["resume"],
+            "after the faults": ["heal", "resume", "loss 0"],
+        ]
+        for (condition, commands) in endings where advice.lowercased().contains(condition) {
+            for command in commands { player.type(command) }
+        }
+        player.type("rate 0")
         player.play(for: 30_000)
         let remaining = player.state.run.cluster.snapshot.missingEntries
         #expect(remaining.allSatisfy { $0.holders.isEmpty }, note)
+        #expect(remaining.isEmpty || advice.contains(/would (bring (some|those)|help)/), note)
     }
 }

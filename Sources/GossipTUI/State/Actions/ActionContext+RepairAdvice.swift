@@ -13,12 +13,17 @@ extension ActionContext {
         }
         guard cluster.snapshot.needsGossip else { return nil }
         guard let command = commandThatStartsGossip else { return "Nothing repairs that." }
-        let when = cluster.snapshot.blockedLinks.isEmpty ? "" : " after the healing"
-        return "Nothing repairs that, but \(command) would\(when)."
+        let limit = cluster.snapshot.goneValueCount > 0 ? " help" : ""
+        let when = cluster.snapshot.conditionOfGossip.map { " \($0)" } ?? ""
+        return "Nothing repairs that, but \(command) would\(limit)\(when)."
     }
 
-    /// The text that the user types to switch anti-entropy on; nil if that is not possible now.
-    var commandThatStartsGossip: String? { possibleSetting("gossip-mode", "push") }
+    /// The text that the user types to switch anti-entropy on; nil if that is not possible now, or
+    /// if gossip would have to wait for a healing that never comes.
+    var commandThatStartsGossip: String? {
+        if cluster.snapshot.mayCutStopGossip, cluster.snapshot.isCutEndless { return nil }
+        return possibleSetting("gossip-mode", "push")
+    }
 
     private struct Attempt: Equatable {
         let words: [String]
@@ -52,5 +57,44 @@ extension ClusterSnapshot {
 
         // A value that has stopped can be sent again only if some node still holds it.
         return valueStates.incomplete.contains { $0.state.hasStopped && !$0.holders.isEmpty }
+    }
+
+    /// The number of values that no node has any more.
+    var goneValueCount: Int {
+        valueStates.incomplete.count { $0.holders.isEmpty && $0.state.hasStopped }
+    }
+
+    /// The words for the faults that have to end before gossip is sure to reach every node, such as
+    /// `after healing`; nil if there are none.
+    var conditionOfGossip: String? {
+        var conditions: [String] = []
+        if mayCutStopGossip { conditions.append("after healing") }
+        if hasTotalLoss { conditions.append("after the loss") }
+        if nodeStates.contains(.paused) { conditions.append("after the pause") }
+        if scenario.broadcastProtocol.gossipsWithNeighbors, nodeStates.contains(.down) {
+            conditions.append("after a restart")
+        }
+        return conditions.count > 1 ? "after the faults" : conditions.first
+    }
+
+    /// True if gossip may find no way around the blocked links. Among neighbours, one is enough.
+    fileprivate var mayCutStopGossip: Bool {
+        scenario.broadcastProtocol.gossipsWithNeighbors
+            ? !blockedLinks.isEmpty : blockedLinks.separatesNodes
+    }
+
+    /// True if some links lose every message, and so may stop a repair as a cut does.
+    var hasTotalLoss: Bool {
+        scenario.network.loss >= 1
+            || faults.contains { if case .loss(_, 1) = $0 { true } else { false } }
+    }
+
+    /// True if links are blocked for good: the scenario's schedule has cut them without an end, in
+    /// a run without a time limit.
+    var isCutEndless: Bool {
+        guard scenario.workload.timeLimit == nil else { return false }
+        let endless = scenario.faults.filter { $0.end == nil }.map(\.fault)
+        let cuts = faults.filter(\.isCut)
+        return !cuts.isEmpty && !isHealable && cuts.allSatisfy(endless.contains)
     }
 }

@@ -158,13 +158,14 @@ struct ChangeSummaryPane: Pane {
         let consequences = content.consequenceWordings.map {
             $0.wrapped(to: columns, style: .label)
         }
+        let lastResort = content.lastResortConsequence?.wrapped(to: columns, style: .label) ?? []
 
         // Prefer a wording of the reason that leaves room for the shortest consequence. If there is
-        // none, the reason may take those rows too.
+        // none, the reason may take those rows too, but for the last resort's.
         let shortestConsequenceRows = consequences.last?.count ?? 0
         var reason = budget.take(firstOf: reasons, leaving: shortestConsequenceRows)
+        if reason.isEmpty { reason = budget.take(firstOf: reasons, leaving: lastResort.count) }
         if reason.isEmpty { reason = budget.take(firstOf: reasons) }
-        let lastResort = content.lastResortConsequence?.wrapped(to: columns, style: .label) ?? []
         return reason + budget.take(firstOf: consequences + [lastResort])
     }
 

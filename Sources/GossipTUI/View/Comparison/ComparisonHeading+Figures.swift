@@ -19,7 +19,9 @@ extension ComparisonHeading {
         let joined = times.dropLast().flatMap { time in
             notes.map { StyledText.joining([time, $0], by: separator) }
         }
-        return joined + notes
+        let missingCount = compared.backlog.missing[measure]
+        let bare = StyledText("\(missingCount.grouped) missing", .lagging)
+        return joined + notes + (missingCount > 0 ? [bare] : [])
     }
 
     /// True if the times cover the late samples as well as the timely ones. That is so for the

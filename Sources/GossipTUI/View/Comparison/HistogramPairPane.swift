@@ -192,9 +192,10 @@ struct HistogramPairPane: Pane {
     private func extraColumnLabel(within columns: Int) -> String {
         let hasLate = sides.both.contains { $0.lateCount(measure) > 0 }
         guard sides.both.contains(where: \.backlog.hasMissing) else { return "late" }
+        guard hasLate else { return "missing" }
 
-        // On a short axis, both words would crowd out the ticks.
+        // On a short axis, the whole words would crowd out the ticks.
         let both = "late+missing"
-        return hasLate && both.displayWidth <= columns / 3 ? both : "missing"
+        return both.displayWidth <= columns / 3 ? both : "late+miss"
     }
 }

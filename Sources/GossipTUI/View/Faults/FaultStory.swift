@@ -28,11 +28,19 @@ struct FaultStory {
         faults.activeSpans.isEmpty && faults.healing?.incompleteOldValues.isEmpty == true
     }
 
+    /// True if every node has been down or paused. Clients then had to wait, or failed.
+    private var hasStoppedAllNodes: Bool {
+        let outages = faults.spans.filter { $0.kind == .crash || $0.kind == .pause }
+        return outages.reduce(NodeSet()) { $0.union($1.nodes) }.count == snapshot.nodeStates.count
+    }
+
     // MARK: The effect
 
     var effect: [String] {
         if !missing.isEmpty { return Shortfall(missingIn: snapshot).wordings }
         if !late.values.isEmpty { return Shortfall(late, in: snapshot).wordings }
+
+        guard snapshot.nodeStates.contains(.running) else { return ["No node is running."] }
 
         let running = faults.isActive(.crash) ? "running " : ""
         let hasMetValue = faults.episode.periods.changed.propagation.count > 0
@@ -42,7 +50,7 @@ struct FaultStory {
 
         // Only a flood has due times that would show any delay. A crash costs a node its values.
         let short = "Nothing is missing or late."
-        guard isBuiltInFlood, !faults.isActive(.crash) else {
+        guard isBuiltInFlood, !faults.isActive(.crash), !hasStoppedAllNodes else {
             return ["No \(running)node is missing a value, and none was late.", short]
         }
 

@@ -20,7 +20,8 @@ struct FaultTitle {
 
     /// The title in several lengths, longest first.
     var wordings: [String] {
-        let active = faults.activeSpans
+        // A cut is named during a partition too, because it has begun earlier.
+        let active = faults.spans.filter(\.isActive)
         let ended = faults.spans.filter { !$0.isActive }
         guard !active.isEmpty else { return wordings(ofEnded: ended) }
 
@@ -55,7 +56,8 @@ struct FaultTitle {
             return []
         }
 
-        let time = Self.text(of: faults.episode.changedAt - latest.start)
+        let length = faults.episode.changedAt - latest.start
+        let time = length < .milliseconds(50) ? length.briefText : Self.text(of: length)
         let long = "\(ending(of: latest)) after \(time)"
         guard spans.count > 1 else {
             let shorter = [briefEnding(of: latest), "\(latest.kind.briefNoun) ended"]

@@ -24,8 +24,7 @@ struct RepairProspect {
     private var snapshot: ClusterSnapshot { context.cluster.snapshot }
     private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
 
-    /// The number of values that no node has any more.
-    private var goneCount: Int { missing.count { $0.holders.isEmpty && $0.state.hasStopped } }
+    private var goneCount: Int { snapshot.goneValueCount }
 
     /// Returns true if some of the `missing` values will never arrive, unless the user acts.
     static func isHopeless(
@@ -35,6 +34,14 @@ struct RepairProspect {
         let hasRepair = cluster.snapshot.scenario.broadcastProtocol.repair != nil
         let losesForGood = faults.isActive(.partition) && !hasRepair && !cluster.runsOwnCode
         return cluster.isOver || missing.contains(where: \.state.hasStopped) || losesForGood
+            || waitsForEndlessCut(missing, after: faults, in: cluster.snapshot)
+    }
+
+    private static func waitsForEndlessCut(
+        _ missing: [ValueStates.Entry], after faults: FaultProgress, in snapshot: ClusterSnapshot
+    ) -> Bool {
+        guard snapshot.isCutEndless else { return false }
+        return faults.isActive(.partition) || missing.contains { $0.state == .blocked(by: .cut) }
     }
 
     /// The clause in several lengths, longest first; empty if the prospect is not known.
@@ -42,7 +49,15 @@ struct RepairProspect {
         if faults.isProtocolToBlame, !faults.isActive(.partition) {
             let isAll = faults.missingCountWithoutFault == faults.missingCount
             let fact = isAll ? "no fault is to blame" : "most of them met no fault"
-            return ["\(fact): this protocol can leave nodes out", fact]
+            let hasStopped = missing.contains(where: \.state.hasStopped)
+            let habit = hasStopped ? "can leave nodes out" : "takes longer for some values"
+            return ["\(fact): this protocol \(habit)", fact]
+        }
+        if Self.waitsForEndlessCut(missing, after: faults, in: snapshot) {
+            return [
+                "the scenario never heals this cut, so no repair gets across it",
+                "this cut never heals",
+            ]
         }
         guard Self.isHopeless(for: missing, after: faults, in: context.cluster) else {
             return context.cluster.runsOwnCode ? [] : repairToCome
@@ -78,32 +93,34 @@ struct RepairProspect {
         // A value that a pause holds back still arrives. One behind a partition has yet to be lost.
         let stoppedCount = missing.count(where: \.state.hasStopped)
         let areAllLost = stoppedCount == missing.count || faults.isActive(.partition)
-        let object = areAllLost ? "that" : "\(stoppedCount.grouped) of them"
+        let object = areAllLost ? "that" : "\(stoppedCount.grouped) of the \(missing.count.grouped)"
         let fact = "nothing repairs \(object)"
         let explained = "\(fact): \(lackOfRepair)"
         guard !spreading.hasFullLossRepair, let command = context.commandThatStartsGossip?.unbroken
         else { return [explained, fact] }
 
         // The command never ends a sentence, or the full stop would seem to be a part of it.
-        if faults.isActive(.partition) || hasTotalLoss {
-            let when = faults.isActive(.partition) ? "after healing" : "after the loss"
+        if let when = snapshot.conditionOfGossip {
             let remedy = "\(when), \(command) would"
+            let promise = "\(remedy) bring \(goneCount > 0 ? "some" : them)"
             return [
-                "\(explained); \(remedy) bring \(them)", "gossip is off; \(remedy) bring \(them)",
-                "gossip is off; \(remedy) help",
+                "\(explained); \(promise)", "gossip is off; \(promise)",
+                "gossip is off; \(remedy) help", "\(remedy) help",
             ]
         }
 
-        let remedy = "\(command) would"
+        let remedy = "\(command) would\(goneCount > 0 ? " help" : "")"
         let limit = goneCount > 0 ? " bring those that a node still has" : ""
         let long = "with \(command), gossip would\(limit)"
-        return ["\(explained); \(long)", "\(explained); \(remedy)", "\(fact), but \(remedy)"]
-    }
+        let short = "\(fact), but \(remedy)"
 
-    /// True if some links lose every message, and so may stop a repair as a cut does.
-    private var hasTotalLoss: Bool {
-        snapshot.scenario.network.loss >= 1
-            || snapshot.faults.contains { if case .loss(_, 1) = $0 { true } else { false } }
+        // Which of the losses are the fault's cannot be told if chance leaves nodes out too.
+        let missesByChance = spreading.traits.routing == .random && !spreading.rule.sendsNothing
+        guard !missesByChance else {
+            let habit = "this protocol can miss nodes even without faults"
+            return ["\(habit); \(short)", "\(habit); \(command) would help", short]
+        }
+        return ["\(explained); \(long)", "\(explained); \(remedy)", short]
     }
 
     // MARK: Values that will come
@@ -115,7 +132,7 @@ struct RepairProspect {
         if let repair = spreading.repair, faults.isActive(.partition) || isBlocked(by: .cut) {
             return afterHealing(by: repair)
         }
-        if hasTotalLoss, spreading.repair != nil { return afterTotalLoss }
+        if snapshot.hasTotalLoss, spreading.repair != nil { return afterTotalLoss }
         if isPausedNodeMissingValues || isBlocked(by: .pause) { return afterPause }
         if isBlocked(by: .crash) {
             return ["the crash holds \(them) back until a restart", "that needs a restart"]
@@ -188,8 +205,9 @@ struct RepairProspect {
                 "after healing, \(repair.name) will repair the loss", "a repair follows healing",
             ]
         }
+        let peers = spreading.gossipsWithNeighbors ? "neighbours" : "random peers"
         return [
-            "after healing, gossip with random peers (anti-entropy) will repair the loss",
+            "after healing, gossip with \(peers) (anti-entropy) will repair the loss",
             "after healing, gossip will repair the loss", "after healing, gossip resends",
         ]
     }
