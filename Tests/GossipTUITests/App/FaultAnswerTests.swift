@@ -133,6 +133,13 @@ struct FaultAnswerTests {
             try ScenarioOptions.parse(reading: fault).given.interactiveScenario(base: base))
         player.play(for: 3_000)
         try expect(prospect, in: player)
+
+        // A cut that the user can heal changes nothing about the scenario's.
+        player.type("cut n20|n21")
+        player.play(for: 1_000)
+        try expect(prospect, in: player)
+        player.press("p")
+        #expect(player.state.notice.text?.hasSuffix("stays for good") == length.isEmpty)
     }
 
     @Test func `A value that no node has any more was lost in the crash, not at a cut`() throws {

@@ -88,13 +88,4 @@ extension ClusterSnapshot {
         scenario.network.loss >= 1
             || faults.contains { if case .loss(_, 1) = $0 { true } else { false } }
     }
-
-    /// True if links are blocked for good: the scenario's schedule has cut them without an end, in
-    /// a run without a time limit.
-    var isCutEndless: Bool {
-        guard scenario.workload.timeLimit == nil else { return false }
-        let endless = scenario.faults.filter { $0.end == nil }.map(\.fault)
-        let cuts = faults.filter(\.isCut)
-        return !cuts.isEmpty && !isHealable && cuts.allSatisfy(endless.contains)
-    }
 }

@@ -45,7 +45,7 @@ extension ClusterCommands {
     /// The links of each active partition that lists them, such as that of `cutInHalves`.
     private var explicitPartitions: [LinkGroup] {
         snapshot.faults.compactMap { fault in
-            guard case .cut(let links) = fault, isPartition(links) else { return nil }
+            guard case .cut(let links) = fault, snapshot.isPartition(links) else { return nil }
             return links
         }
     }
@@ -57,19 +57,15 @@ extension ClusterCommands {
         return explicitPartitions.map { .healLinks($0) }
     }
 
-    /// Returns true if cutting `links` separates some nodes from all others, in both directions.
-    private func isPartition(_ links: LinkGroup) -> Bool {
-        guard links.isMutual, case .nodes(let one) = links.sources,
-            case .nodes(let other) = links.destinations
-        else { return false }
-        return one.complement(nodeCount: snapshot.scenario.nodeCount) == other
-    }
-
     // MARK: The key that cuts and heals
 
     private var toggleKey: String { context.keys.label(for: .cluster(.togglePartition)) }
     private static let digitsHint = "1-5 pick another partition"
-    private static let scheduledCutNote = "the scheduled cut stays, and ends by itself"
+
+    private var scheduledCutNote: String {
+        "the scheduled cut stays"
+            + (snapshot.endlessCuts.isEmpty ? ", and ends by itself" : " for good")
+    }
 
     /// The meanings of the key, each with the cuts for which it applies.
     private enum ToggleMeaning {
@@ -91,7 +87,7 @@ extension ClusterCommands {
         let areAllCutsScheduled = !snapshot.hasHealableCut
         if areAllCutsScheduled { return isPartitioned ? .refuseToHeal : .cutInHalves }
 
-        if snapshot.scheduledCutCount > 0 { return .healBesideScheduledCut }
+        if !snapshot.scheduledCuts.isEmpty { return .healBesideScheduledCut }
         return isPartitioned ? .healPartitions : .healAllLinks
     }
 
@@ -113,9 +109,9 @@ extension ClusterCommands {
         case .refuseToHeal:
             // This is nil if `.heal` could still end a fault other than a cut, such as packet loss.
             let nothingToHealNote = noOpReason(of: [.heal])
-            return .notice(nothingToHealNote ?? Self.scheduledCutNote)
+            return .notice(nothingToHealNote ?? scheduledCutNote)
         case .healBesideScheduledCut:
-            return request([.heal], notice: "your links are healed; \(Self.scheduledCutNote)")
+            return request([.heal], notice: "your links are healed; \(scheduledCutNote)")
         case .healPartitions:
             return requestHealing(
                 by: commandsToHealPartitions, leavesFaults: healingPartitionsLeavesFaults)
@@ -159,14 +155,38 @@ extension ClusterSnapshot {
     /// True if a command can heal some cut.
     var hasHealableCut: Bool {
         // `isHealable` is also true if the user's one fault is a lossy link, so look for a cut too.
-        let hasUnscheduledCut = faults.count(where: \.isCut) > scheduledCutCount
+        let hasUnscheduledCut = faults.count(where: \.isCut) > scheduledCuts.count
         return isHealable && hasUnscheduledCut
     }
 
-    /// The number of active cuts that the scenario has scheduled.
-    fileprivate var scheduledCutCount: Int {
+    /// True if a healing cannot reconnect the nodes, because of `endlessCuts`.
+    var isCutEndless: Bool {
+        let endless = endlessCuts
+        let hasPartition = endless.contains { fault in
+            if case .partition(let kind) = fault { return kind != .majoritiesRing }
+            return fault.links.map(isPartition) ?? false
+        }
+        return hasPartition || (!endless.isEmpty && endless.count == faults.count(where: \.isCut))
+    }
+
+    /// Returns true if cutting `links` separates some nodes from all others, in both directions.
+    fileprivate func isPartition(_ links: LinkGroup) -> Bool {
+        guard links.isMutual, case .nodes(let one) = links.sources,
+            case .nodes(let other) = links.destinations
+        else { return false }
+        return one.complement(nodeCount: scenario.nodeCount) == other
+    }
+
+    /// The `scheduledCuts` without an end, in a run without a time limit.
+    fileprivate var endlessCuts: [Fault] {
+        guard scenario.workload.timeLimit == nil else { return [] }
+        return scheduledCuts.filter { $0.end == nil }.map(\.fault)
+    }
+
+    /// The active cuts that the scenario has scheduled.
+    fileprivate var scheduledCuts: [ScheduledFault] {
         let elapsed = now - Instant.zero
-        return scenario.faults.count { scheduled in
+        return scenario.faults.filter { scheduled in
             let hasEnded = scheduled.end.map { $0 <= elapsed } ?? false
             let isDue = scheduled.start <= elapsed && !hasEnded
             return isDue && scheduled.fault.isCut && faults.contains(scheduled.fault)

@@ -55,8 +55,8 @@ struct RepairProspect {
         }
         if Self.waitsForEndlessCut(missing, after: faults, in: snapshot) {
             return [
-                "the scenario never heals this cut, so no repair gets across it",
-                "this cut never heals",
+                "the scenario never heals its cut, so no repair gets across it",
+                "the scheduled cut never heals",
             ]
         }
         guard Self.isHopeless(for: missing, after: faults, in: context.cluster) else {
