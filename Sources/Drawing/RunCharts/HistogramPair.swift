@@ -50,8 +50,8 @@ package struct HistogramPair {
     private let axisSource: LatencyChart
     /// The number of samples that one broadcast value adds, such as one for each node it reaches.
     private let samplesPerValue: Int
-    /// The label of the bar for the samples that are late or missing.
-    package var lateOrMissingLabel = ""
+    /// The label of the bar for the samples that are late or missing, in forms, longest first.
+    package var lateOrMissingLabels: [String] = []
     /// True to mark, on the changed side, the limits that Maelstrom's broadcast exercises set for
     /// the median and the maximum latency.
     package var hasLimits = false
@@ -175,9 +175,15 @@ package struct HistogramPair {
 
     private func drawLabels(of axis: any LatencyAxis, on canvas: inout Canvas, in line: Rect) {
         let hasLateOrMissing = histograms.both.contains { $0.lateOrMissingCount > 0 }
-        let lateOrMissing = StyledText(hasLateOrMissing ? lateOrMissingLabel : "", .lagging)
-        ChartAxes.drawLabels(
-            axis.tickLabels, ending: .joining([.label(axis.unit), lateOrMissing]),
-            on: &canvas, in: line)
+        let unit = StyledText.label(axis.unit)
+        let endings = (hasLateOrMissing ? lateOrMissingLabels : []).map {
+            StyledText.joining([unit, StyledText($0, .lagging)])
+        }
+
+        // The ending takes less than half of the line, and spares the tick that gives the scale.
+        let secondTick = axis.tickLabels.dropFirst().first?.column ?? 0
+        let freeColumns = min(line.columns / 2 - 1, line.columns - secondTick - 2)
+        let ending = endings.first { $0.columns <= freeColumns } ?? endings.last ?? unit
+        ChartAxes.drawLabels(axis.tickLabels, ending: ending, on: &canvas, in: line)
     }
 }

@@ -19,9 +19,13 @@ extension ComparisonHeading {
         let joined = times.dropLast().flatMap { time in
             notes.map { StyledText.joining([time, $0], by: separator) }
         }
-        let missingCount = compared.backlog.missing[measure]
-        let bare = StyledText("\(missingCount.grouped) missing", .lagging)
-        return joined + notes + (missingCount > 0 ? [bare] : [])
+        return joined + notes
+    }
+
+    /// The count of the missing samples without its unit; nil if none is missing.
+    var lastResortFigures: StyledText? {
+        let count = compared.backlog.missing[measure]
+        return count > 0 ? StyledText("\(count.grouped) missing", .lagging) : nil
     }
 
     /// True if the times cover the late samples as well as the timely ones. That is so for the

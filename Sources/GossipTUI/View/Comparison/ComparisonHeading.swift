@@ -57,13 +57,18 @@ struct ComparisonHeading {
         return comparison.change.faults?.hasBaseline == false ? "overall" : "after"
     }
 
-    /// Returns the longest form of the figures that fits beside `name`, or else the shortest.
+    /// Returns the longest form of the figures that fits beside `name`, or else the shortest. That
+    /// keeps its unit unless even the `lastResortName` would have to be cut.
     private func longestFigures(beside name: String, within columns: Int) -> StyledText {
         // The changed side's name stands out by its colour, so one blank is enough.
         let gap = side == .changed ? 1 : 2
         let freeColumns = columns - name.displayWidth - gap
         let forms = figureForms
-        return forms.first { $0.columns <= freeColumns } ?? forms.last ?? .empty
+        if let form = forms.first(where: { $0.columns <= freeColumns }) { return form }
+
+        let shortest = forms.last ?? .empty
+        let cutsName = lastResortName.displayWidth + shortest.columns >= columns
+        return cutsName ? lastResortFigures ?? shortest : shortest
     }
 
     // MARK: Names

@@ -110,7 +110,7 @@ struct HistogramPairPane: Pane {
 
         let histograms = Pair { histogram(of: $0, columns: area.columns) }
         var chart = HistogramPair(histograms, scale: scale, expectations: initialAxis)
-        chart.lateOrMissingLabel = extraColumnLabel(within: area.columns)
+        chart.lateOrMissingLabels = extraColumnLabels
         chart.hasLimits = marksChallengeLimits
         chart.showsBaseline = showsBaseline
         chart.draw(on: &canvas, in: area)
@@ -188,14 +188,10 @@ struct HistogramPairPane: Pane {
         return areClientsActive ? "" : "The clients have stopped."
     }
 
-    /// Returns the label of the extra column: `late`, `missing`, or both.
-    private func extraColumnLabel(within columns: Int) -> String {
+    /// The label of the extra column, longest form first: `late`, `missing`, or both.
+    private var extraColumnLabels: [String] {
         let hasLate = sides.both.contains { $0.lateCount(measure) > 0 }
-        guard sides.both.contains(where: \.backlog.hasMissing) else { return "late" }
-        guard hasLate else { return "missing" }
-
-        // On a short axis, the whole words would crowd out the ticks.
-        let both = "late+missing"
-        return both.displayWidth <= columns / 3 ? both : "late+miss"
+        guard sides.both.contains(where: \.backlog.hasMissing) else { return ["late"] }
+        return hasLate ? ["late+missing", "late+miss", "late+"] : ["missing"]
     }
 }
