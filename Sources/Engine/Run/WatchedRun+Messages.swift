@@ -83,12 +83,16 @@ extension WatchedRun {
     /// The latest faults, and what they have cost; nil if there were none.
     package var latestEpisode: FaultEpisode? { cluster.measurements.periods.latestEpisode }
 
-    /// Returns true if a fault has been in the way of `value`, or a node has restarted without it.
-    package func hasMetFault(_ value: ValueID) -> Bool {
+    /// Returns the number of the `values` that have met no fault: none has been in their way, and
+    /// no node has restarted without them.
+    package func countWithoutFault(among values: [ValueID]) -> Int {
+        // Each access copies the measurements.
         let measurements = cluster.measurements
-        return measurements.hasMetFault(value)
-            || measurements.faults.hasCrashOrRestart(
-                after: measurements.ledger.spread(of: value).acceptedAt)
+        return values.count { value in
+            !measurements.hasMetFault(value)
+                && !measurements.faults.hasCrashOrRestart(
+                    after: measurements.ledger.spread(of: value).acceptedAt)
+        }
     }
 
     /// The missing values over the time of the `latestEpisode`.

@@ -16,7 +16,7 @@ extension ChangeDetector {
                 run.spread(of: $0.value)?.acceptedAt
             },
             missingCount: missing.count,
-            missingCountWithoutFault: missing.count { !run.hasMetFault($0.value) },
+            missingCountWithoutFault: run.countWithoutFault(among: missing.map(\.value)),
             isByLinkCommand: isLinkCommand(at: episode.changedAt))
 
         // The network's loss is one of the faults here, and no difference between the settings.

@@ -81,7 +81,8 @@ struct ChangeSummaryPane: Pane {
 
         /// Returns the first of the `forms` of a part that fits and leaves `reserve` rows free, and
         /// deducts its rows. Returns no lines if no form fits.
-        mutating func take(firstOf forms: [[StyledText]], leaving reserve: Int = 0) -> [StyledText]
+        mutating func take(firstOf forms: some Sequence<[StyledText]>, leaving reserve: Int = 0)
+            -> [StyledText]
         {
             let lines = forms.first { $0.count + reserve <= freeRows } ?? []
             freeRows -= lines.count
@@ -154,11 +155,10 @@ struct ChangeSummaryPane: Pane {
 
     /// Returns the reason and the consequence, as far as they fit, and deducts their rows.
     private func sentenceLines(columns: Int, from budget: inout RowBudget) -> [StyledText] {
-        let reasons = content.reasonWordings.map { $0.wrapped(to: columns, style: .label) }
-        let consequences = content.consequenceWordings.map {
-            $0.wrapped(to: columns, style: .label)
-        }
-        let lastResort = content.lastResortConsequence?.wrapped(to: columns, style: .label) ?? []
+        let lines = { (text: String) -> [StyledText] in text.wrapped(to: columns, style: .label) }
+        let reasons = content.reasonWordings.lazy.map(lines)
+        let consequences = content.consequenceWordings.lazy.map(lines)
+        let lastResort = content.lastResortConsequence.map(lines) ?? []
 
         // Prefer a wording of the reason that leaves room for the shortest consequence. If there is
         // none, the reason may take those rows too, but for the last resort's.
@@ -166,7 +166,9 @@ struct ChangeSummaryPane: Pane {
         var reason = budget.take(firstOf: reasons, leaving: shortestConsequenceRows)
         if reason.isEmpty { reason = budget.take(firstOf: reasons, leaving: lastResort.count) }
         if reason.isEmpty { reason = budget.take(firstOf: reasons) }
-        return reason + budget.take(firstOf: consequences + [lastResort])
+
+        let consequence = budget.take(firstOf: consequences)
+        return reason + (consequence.isEmpty ? budget.take(firstOf: [lastResort]) : consequence)
     }
 
     /// Returns the heading, and a line for each bar; empty if there are no bars.

@@ -95,7 +95,7 @@ struct Shortfall {
 
         let range = fewest == most ? most.grouped : "\(fewest.grouped) to \(most.grouped)"
         let amount = "\(range) \(most == 1 ? "value" : "values")"
-        let briefRange = range.replacingBytes(of: " to ", with: "-")
+        let briefRange = fewest == most ? range : "\(fewest.grouped)-\(most.grouped)"
         let brief = [nodeCount, nodes.count.grouped].map {
             "\(briefRange) \(state.rawValue) at each of \($0)."
         }
