@@ -52,7 +52,9 @@ enum TourStep: CaseIterable, Hashable {
 
         // During a cut, the only hint is to heal it.
         let hasCut = !snapshot.blockedLinks.isEmpty
-        if hasCut { return unseen.contains(.healing) && snapshot.hasHealableCut ? .healing : nil }
+        if hasCut {
+            return unseen.contains(.healing) && snapshot.areAllCutsHealable ? .healing : nil
+        }
 
         return unseen.first { step in
             // Without a cut there is nothing to heal.

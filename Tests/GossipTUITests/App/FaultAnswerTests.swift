@@ -189,6 +189,27 @@ struct FaultAnswerTests {
         try expect("link n0|n1 cut for 3.0 s", in: player)
     }
 
+    @Test func `A cut that began during a partition has its own age`() throws {
+        let base = try Player(options: "--rate 4").clusters.first.scenario
+        let fault = ["--fault", "partition n0-n4 at 1s for 3s"]
+        var player = Player(
+            try ScenarioOptions.parse(reading: fault).given.interactiveScenario(base: base),
+            columns: 160, rows: 50)
+        player.play(to: .zero + .seconds(2))
+        player.type("cut n20|n21")
+        player.play(to: .zero + .seconds(3))
+        #expect(!render(player.state).text.contains("heals the cut"))
+        player.play(to: .zero + .seconds(5))
+        try expect("link n20|n21 cut for 3.0 s", in: player)
+    }
+
+    @Test func `A narrow title does not give several faults the age of the oldest`() throws {
+        let player = try Player(
+            options: "--rate 0", doing: "kill n4@1 loss 20%@2 pause n5@3 end@4", columns: 80,
+            rows: 24)
+        try expect("3 faults for up to 3.0 s", in: player)
+    }
+
     @Test func `A harmless fault is not named as the cause of what another has done`() throws {
         let player = try player(
             "--rate 0 --gossip-mode push", "pause n20@1 clog 1ms n1|n2@1 broadcast n0@1 end@3")

@@ -39,6 +39,13 @@ package struct FaultSpans: Hashable, Sendable {
     private var impairments: [Fault] = []
     /// The links of the active span of the kind `cut`.
     private var cutLinks = BlockedLinks.none
+    /// The changes of the blocked links during the active partition, which may hide a new cut.
+    private var changesInPartition: [LinkChange] = []
+
+    private struct LinkChange: Hashable, Sendable {
+        let instant: Instant
+        let blockedLinks: BlockedLinks
+    }
 
     /// The faults in force. A partition stands for all blocked links, so a cut is left out then.
     package var active: [FaultSpan] {
@@ -82,9 +89,19 @@ package struct FaultSpans: Hashable, Sendable {
             cutLinks = .none
         }
 
+        // A cut that a healed partition leaves behind has begun when its links were blocked.
+        var start = instant
+        if links.separatesNodes {
+            changesInPartition.append(LinkChange(instant: instant, blockedLinks: links))
+        } else {
+            let covering = changesInPartition.reversed().prefix { $0.blockedLinks.includes(links) }
+            start = covering.last?.instant ?? instant
+            changesInPartition = []
+        }
+
         let senders = cutLinks.pairs.reduce(NodeSet()) { $0.union($1.sources) }
         let ends = cutLinks.pairs.reduce(senders) { $0.union($1.destinations) }
-        let span = FaultSpan(kind: .cut, start: instant, nodes: ends, senders: senders)
+        let span = FaultSpan(kind: .cut, start: start, nodes: ends, senders: senders)
         let cut = cutLinks.isEmpty ? nil : span
         let partition = links.separatesNodes ? FaultSpan(kind: .partition, start: instant) : nil
         let changes = [
@@ -171,7 +188,8 @@ package struct FaultSpans: Hashable, Sendable {
             return
         }
 
-        all.append(span)
+        let earlier = all.lastIndex { $0.start <= span.start }
+        all.insert(span, at: earlier.map { $0 + 1 } ?? 0)
         if all.count > Self.capacity, let oldest = all.firstIndex(where: { !$0.isActive }) {
             all.remove(at: oldest)
         }

@@ -159,6 +159,8 @@ extension ClusterSnapshot {
         return isHealable && hasUnscheduledCut
     }
 
+    var areAllCutsHealable: Bool { hasHealableCut && scheduledCuts.isEmpty }
+
     /// True if a healing cannot reconnect the nodes, because of `endlessCuts`.
     var isCutEndless: Bool {
         let endless = endlessCuts

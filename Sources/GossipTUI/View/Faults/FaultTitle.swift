@@ -44,9 +44,11 @@ struct FaultTitle {
         guard spans.count > 1 else {
             return timed + ["\(spans[0].kind.briefNoun) for \(time)"]
         }
+
+        let bound = spans.allSatisfy { $0.start == spans[0].start } ? "" : "up to "
         return [
             timed.joined(separator: ", "), spans.map(state).joined(separator: ", "),
-            "\(spans.count) faults for \(time)",
+            "\(spans.count) faults for \(bound)\(time)",
         ]
     }
 
