@@ -205,7 +205,7 @@ struct FaultAnswerTests {
 
     @Test func `A narrow title does not give several faults the age of the oldest`() throws {
         let player = try Player(
-            options: "--rate 0", doing: "kill n4@1 loss 20%@2 pause n5@3 end@4", columns: 80,
+            options: "--rate 0", doing: "kill n14@1 loss 20%@2 pause n15@3 end@4", columns: 80,
             rows: 24)
         try expect("3 faults for up to 3.0 s", in: player)
     }
