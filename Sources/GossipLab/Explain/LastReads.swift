@@ -1,6 +1,7 @@
 import Engine
 import Harness
 import Maelstrom
+import Text
 import Workloads
 
 /// The last read of each node in a test of real programs, and whether it contained a given value.
@@ -14,22 +15,22 @@ import Workloads
 struct LastReads {
     private struct Read {
         let askedAt: Instant
+        let answeredAt: Instant
         let showsValue: Bool
+        /// True if the node was read again, without success.
+        var isFollowedByFailure = false
+        /// True if one of those later reads got an error, and not just no reply.
+        var isFollowedByError = false
     }
 
-    /// The sending of a message with the value.
-    private struct Sending {
-        let sender: NodeID
-        let sentAt: Instant
-    }
+    /// The time after its reply to a read in which a node's message may still be prompted by it.
+    private static let reactionTime = TimeSpan.milliseconds(20)
 
     private let value: ValueID
-    /// The last read of each node; nil if there was none.
+    /// The last successful read of each node; nil if there was none.
     private var reads: [Read?]
     /// The invocation times of the pending reads, by operation number.
     private var pendingReads: [Int: Instant] = [:]
-    /// The latest message with the value to each node.
-    private var latestSendings: [NodeID: Sending] = [:]
 
     /// Creates the reads of a run at its start.
     init(of value: ValueID, nodeCount: Int) {
@@ -49,14 +50,14 @@ struct LastReads {
             guard let askedAt = pendingReads.removeValue(forKey: operation.number), let message
             else { return }
             reads[operation.node.index] = Read(
-                askedAt: askedAt, showsValue: showsValue(message, in: run))
-        case .sent(let peerMessage) where peerMessage.content.carries(value):
-            // A service, such as `lin-kv`, is numbered after the nodes, and has no last read.
-            guard reads.indices.contains(peerMessage.source.index) else { return }
-            latestSendings[peerMessage.destination] = Sending(
-                sender: peerMessage.source, sentAt: entry.instant)
+                askedAt: askedAt, answeredAt: entry.instant,
+                showsValue: showsValue(message, in: run))
         case .timedOut(let operation), .failed(let operation, _):
-            pendingReads[operation.number] = nil
+            guard let askedAt = pendingReads.removeValue(forKey: operation.number),
+                let read = reads[operation.node.index], askedAt >= read.askedAt
+            else { return }
+            reads[operation.node.index]?.isFollowedByFailure = true
+            if case .failed = entry.event { reads[operation.node.index]?.isFollowedByError = true }
         default: break
         }
     }
@@ -91,17 +92,20 @@ struct LastReads {
         return Fact("last reads", text)
     }
 
-    /// Returns the facts about nodes that were sent the value but did not show it. Either the value
-    /// came too late for the read, or the node did not keep it.
+    /// Returns the facts about nodes that were sent the value but did not show it. Either the node
+    /// had stopped answering, or the value came too late for the read, or the node did not keep it.
     ///
     /// `journey` is the record of the messages with the value. It counts a node as holding the
     /// value (`isHeld`) once the value has reached the node, whatever the program did with it.
     func failureFacts(in journey: ValueJourney) -> [Fact] {
         let lacking = nodes(showingValue: false)
-        let late = lacking.filter { cameTooLate(to: $0, in: journey) }
-        let forgetful = lacking.filter { journey.isHeld(by: $0) && !late.contains($0) }
+        let afterRead = lacking.filter { cameTooLate(to: $0, in: journey) }
+        let forgetful = lacking.filter { journey.isHeld(by: $0) && !afterRead.contains($0) }
+        // The value is not late for a node whose later reads would have shown it.
+        let silent = afterRead.filter { reads[$0.index]?.isFollowedByFailure == true }
+        let late = afterRead.filter { !silent.contains($0) }
 
-        var facts: [Fact] = []
+        var facts = silenceFacts(about: silent)
         if !forgetful.isEmpty {
             let text =
                 "\(forgetful.names()) got value \(value), but did not show it in the last "
@@ -110,7 +114,7 @@ struct LastReads {
         }
         if !late.isEmpty {
             var text = "value \(value) came to \(late.names()) after the last read was asked"
-            if let sender = senderAfterOwnRead(toAnyOf: late) {
+            if let sender = senderPromptedByRead(toAllOf: late, in: journey) {
                 text += ", because \(sender) sent it only when it was read itself"
             }
             facts.append(Fact("too late", text))
@@ -146,14 +150,39 @@ struct LastReads {
         return arrival.at >= read.askedAt
     }
 
-    /// Returns a node that sent the value to one of `nodes` only after its own last read was asked.
-    private func senderAfterOwnRead(toAnyOf nodes: [NodeID]) -> NodeID? {
-        for node in nodes {
-            guard let sending = latestSendings[node], let read = reads[sending.sender.index] else {
-                continue
-            }
-            if read.askedAt <= sending.sentAt { return sending.sender }
+    /// Returns the fact that `nodes` have stopped answering reads; empty if there are no nodes.
+    private func silenceFacts(about nodes: [NodeID]) -> [Fact] {
+        guard let latest = nodes.compactMap({ reads[$0.index]?.answeredAt }).max() else {
+            return []
         }
-        return nil
+
+        // Round up, so that the sentence stays true.
+        let seconds = (latest.sinceStart.inSeconds * 10).rounded(.up) / 10
+        let hasErrors = nodes.contains { reads[$0.index]?.isFollowedByError == true }
+        let manner = hasErrors ? "without an error " : ""
+        let text =
+            "\(nodes.names()) answered no read \(manner)after \(seconds.fixed(1)) s, and value "
+            + "\(value) came later"
+        return [Fact("not read", text)]
+    }
+
+    /// Returns the node whose own last read prompted the first copy of the value that reached each
+    /// of `nodes`; nil if there is no such node.
+    ///
+    /// A message counts as prompted if its sender had the value before that read, and sent it while
+    /// it handled the read.
+    private func senderPromptedByRead(toAllOf nodes: [NodeID], in journey: ValueJourney) -> NodeID?
+    {
+        let senders = nodes.map { node -> NodeID? in
+            guard let arrival = journey.learnings.last(where: { $0.node == node }),
+                let carrier = arrival.carrier, let parent = arrival.parent,
+                reads.indices.contains(carrier.source.index), let read = reads[carrier.source.index]
+            else { return nil }
+
+            let wasHeldBack = journey.learnings[parent].at < read.askedAt
+            let handling = read.askedAt...(read.answeredAt + Self.reactionTime)
+            return wasHeldBack && handling.contains(carrier.sentAt) ? carrier.source : nil
+        }
+        return Set(senders).count == 1 ? senders[0] : nil
     }
 }

@@ -9,8 +9,12 @@ import Workloads
 /// The explanation of a value that real nodes got, but did not show.
 @Suite struct LastReadsTests {
     /// Returns the facts about the last reads of a run in which n0 accepts value 0, and both nodes
-    /// are read last at 100 ms. n1 shows nothing, and gets the value at `arrival`.
-    private func facts(arrival: Int64) -> [String] {
+    /// are read last at 100 ms. n1 shows nothing, and gets the value at `arrival`, in a message that
+    /// was sent at `sending`. `laterRead` is the end of one more read at n1.
+    private func facts(
+        arrival: Int64, sending: Int64? = nil, laterRead: ((ClientOperation) -> RunEvent)? = nil
+    ) -> [String] {
+        let sending = sending ?? arrival
         let plan = TestPlan(
             program: "node", names: ["n0", "n1"], workload: BroadcastWorkload(),
             scenario: .maelstromDefault)
@@ -31,23 +35,30 @@ import Workloads
         let message = Message(
             number: 0, source: NodeID(0), destination: NodeID(1),
             content: Message.Content(kind: .dissemination, payload: .one(value)),
-            sentAt: Instant(microseconds: arrival * 1_000))
+            sentAt: Instant(microseconds: sending * 1_000))
         func arrive() {
-            record(.sent(message), at: arrival)
+            if sending == arrival { record(.sent(message), at: arrival) }
             record(.delivered(message), at: arrival)
             record(.learned(NodeID(1), value, from: NodeID(0)), at: arrival)
         }
         record(.invoked(broadcast), at: 0)
         record(.learned(NodeID(0), value, from: nil), at: 0)
         record(.completed(broadcast), at: 0)
+        if sending < arrival { record(.sent(message), at: sending) }
         if arrival < 100 { arrive() }
         record(.entered(.recovering), at: 90)
         record(.invoked(first), at: 100)
         record(.invoked(second), at: 100)
-        if arrival >= 100 { arrive() }
+        if (100...200).contains(arrival) { arrive() }
         record(.completed(first), at: 200, ["messages": [0]])
         record(.completed(second), at: 200, ["messages": []])
-        record(.entered(.finished), at: 200)
+        if arrival > 200 { arrive() }
+        if let laterRead {
+            let third = ClientOperation(number: 3, node: NodeID(1), action: .read)
+            record(.invoked(third), at: 900)
+            record(laterRead(third), at: 950)
+        }
+        record(.entered(.finished), at: 1_000)
         return (reads.failureFacts(in: journey) + [reads.summary]).map(\.line)
     }
 
@@ -61,5 +72,18 @@ import Workloads
         let facts = facts(arrival: 110)
         #expect(facts.count == 2)
         #expect(facts.first?.contains("n0 sent it only when it was read itself") == true)
+    }
+
+    @Test(arguments: [(110, 50), (500, 500)] as [(Int64, Int64)])
+    func aReadIsNotBlamedForAMessageFromAnotherTime(arrival: Int64, sending: Int64) {
+        #expect(
+            facts(arrival: arrival, sending: sending).first
+                == "too late     value 0 came to n1 after the last read was asked")
+    }
+
+    @Test func aNodeThatHangsIsNotLate() {
+        let facts = facts(arrival: 500, laterRead: RunEvent.timedOut)
+        #expect(facts.count == 2)
+        #expect(facts[0] == "not read     n1 answered no read after 0.2 s, and value 0 came later")
     }
 }
