@@ -315,7 +315,24 @@ import Workloads
                 }
             }
         }
-        expect(run, status: 0, "lines a second", "not back to where it came from")
+        expect(run, status: 0, "lines a second", "500 requests repeat an earlier one")
+    }
+
+    @Test func aNodeThatSendsOnlyNewMessagesIsNotAccusedOfRepeating() throws {
+        let run = try judge { node in
+            BroadcastNodes.sendsToAll(node)
+            for step in 0..<200 {
+                node.after(.milliseconds(Int64(10 * step))) {
+                    guard let other = node.others.first else { return }
+                    for index in 0..<100 {
+                        node.send(
+                            ["type": "beat", "number": JSONValue(100 * step + index)], to: other)
+                    }
+                }
+            }
+        }
+        let flood = try #require(run.record.mistakes.first { $0.kind == .flood })
+        #expect(flood.advice == "Send fewer messages.")
     }
 
     @Test func aNodeTellsNobody() throws {

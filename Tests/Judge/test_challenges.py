@@ -64,6 +64,15 @@ def test_a_run_with_faults_is_followed_by_a_run_without():
     assert ended.returncode == 0 and "no faults    a second run" in ended.stdout, ended.stdout
 
 
+@pytest.mark.alone
+@pytest.mark.parametrize("fault, verdict", [
+    ("partition majority at 10s", "passed, and the nodes survived the partition"),
+    ("pause n3 at 5s for 1s", "passed")])
+def test_the_last_line_has_the_verdict_of_both_runs(fault, verdict):
+    ended = must_pass("3e", ["--fault", fault], [])
+    assert ended.stdout.splitlines()[-1] == f"challenge 3e {verdict}", ended.stdout
+
+
 @pytest.mark.parametrize("options", [["--format", "json"], ["--format", "ndjson", "--runs", "1"]])
 @pytest.mark.parametrize("node, verdict", [
     ([], "passed"), (["--dissemination", "flood"], "not passed")])

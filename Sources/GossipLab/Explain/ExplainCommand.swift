@@ -235,6 +235,7 @@ struct ExplainCommand: ParsableCommand {
 
 extension ExplainCommand {
     private func simulatedAnswer(showing progressLine: ProgressLine) throws -> Answer {
+        QuickBuild.relaunchOptimized(ifLarge: [request.scenario])
         request.printWarnings()
         let experiment = Experiment(request.scenario)
         // `update` shows the progress, and returns false after Ctrl-C.

@@ -57,6 +57,10 @@ struct TopologyCommand: ParsableCommand {
 
     func run() throws {
         let scenario = try readScenario()
+        // Measuring the graph takes about as long as a run without clients.
+        var idle = scenario
+        idle.workload.rate = 0
+        QuickBuild.relaunchOptimized(ifLarge: [idle])
         printWarnings(about: scenario)
         let graph = scenario.overlay.graph(nodeCount: scenario.nodeCount)
 

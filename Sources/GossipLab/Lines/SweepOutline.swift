@@ -24,11 +24,10 @@ struct SweepOutline: Hashable {
 
     var runCount: Int { combinationCount * seeds.count }
 
-    /// Returns the words of the shell command for the sweep, which has these `combinations`. An
+    /// Returns the arguments of `gossip-lab` for the sweep, which has these `combinations`. An
     /// input that cannot be read again, such as a pipe, is replaced by its contents.
     func command(for combinations: [Scenario]) -> [String] {
-        ["gossip-lab", "sweep"] + arguments.withInlineInputs(of: combinations)
-            + criteria.arguments
+        ["sweep"] + arguments.withInlineInputs(of: combinations) + criteria.arguments
     }
 
     /// Returns true if this sweep has the options of `other`, but with longer lists of values, as

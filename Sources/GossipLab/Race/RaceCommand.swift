@@ -71,6 +71,7 @@ struct RaceCommand: ParsableCommand {
     func run() throws {
         guard let race else { throw ExitCode.internalError }
         let scenarios = race.contenders.map(\.scenario)
+        QuickBuild.relaunchOptimized(ifLarge: scenarios, seedCount: race.seeds.count)
         printWarnings(about: race, with: scenarios)
 
         // A user's protocol in Python may print lines. Make each of them begin with the options and

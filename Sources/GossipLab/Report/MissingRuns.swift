@@ -125,17 +125,16 @@ struct MissingRuns {
         }
 
         let ownCombinations = sweep.combinationIndices.sorted().map { combinations[$0] }
-        // The words of the shell command: `gossip-lab`, `sweep`, and the sweep's options.
         let sweepWords = outline.command(for: ownCombinations)
         let isOneResumableFile = paths.all.count == 1 && paths.all[0].hasSuffix(".ndjson")
         if hasOneSweep, shards.isEmpty, isOneResumableFile {
             let resumeWords = sweepWords + ["--output", paths.all[0]]
-            return [Fact("to finish", resumeWords.shellCommand).line]
+            return [Fact("to finish", Launcher.lab.command(resumeWords)).line]
         }
 
         let output = outputPath(for: sweep)
         let skipWords = sweepWords + ["--output", output, "--skip"]
-        let command = "\(skipWords.shellCommand) \(paths.shellArguments)"
+        let command = "\(Launcher.lab.command(skipWords)) \(paths.shellArguments)"
         let pipeStep = paths.isPiped ? "pipe the same lines into that command, and " : ""
 
         var lines: [String] = []

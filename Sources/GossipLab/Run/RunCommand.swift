@@ -105,6 +105,7 @@ struct RunCommand: ParsableCommand {
             return
         }
 
+        QuickBuild.relaunchOptimized(ifLarge: [request.scenario], seedCount: seeds ?? 1)
         request.printWarnings()
         // A text report itself warns if the run imitates a flaw of an earlier release.
         if format != .text { LegacyNotice(on: [request.scenario]).printWarnings() }

@@ -140,7 +140,7 @@ struct RunRequest {
     /// The shell command that repeats the run.
     var repeatCommand: String {
         guard let sessionFileArguments else { return command(for: scenario) }
-        return (["gossip-lab", "run"] + sessionFileArguments).shellCommand
+        return Launcher.lab.command(["run"] + sessionFileArguments)
     }
 
     /// Returns the shell command for a `variant` of the run, with further `options`.
@@ -157,7 +157,7 @@ struct RunRequest {
         // `explain` needs the session's commands as text, which not every stored session allows.
         let canBeScripted = (try? session?.scenarioWithCommandsAsScript()) != nil
         guard canBeScripted else { return nil }
-        return (["gossip-lab", "explain", "\(value)"] + sessionFileArguments).shellCommand
+        return Launcher.lab.command(["explain", "\(value)"] + sessionFileArguments)
     }
 
     /// The options that name the file of a stored session, such as `--scenario session.json`, if

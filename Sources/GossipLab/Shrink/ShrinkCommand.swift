@@ -35,6 +35,9 @@ struct ShrinkCommand: ParsableCommand {
     /// The exit status 1, which here means that no run fails.
     private static var nothingFails: ExitCode { .invalidRun }
 
+    /// The number of runs that take as long as shrinking a simulation.
+    private static let typicalRunCount = 25
+
     @Argument(help: "The folder or the log of a run that failed.")
     var log: String?
 
@@ -188,7 +191,9 @@ struct ShrinkCommand: ParsableCommand {
     // MARK: Simulated nodes
 
     private func shrinkSimulation(showing progress: ProgressLine) throws {
-        let smallest = try options.scenario().smallestFailing {
+        let scenario = try options.scenario()
+        QuickBuild.relaunchOptimized(ifLarge: [scenario], seedCount: Self.typicalRunCount)
+        let smallest = scenario.smallestFailing {
             progress.update { "shrinking" }
         }
         progress.clear()

@@ -27,6 +27,11 @@ extension SweepCommand {
         var work = try SweepWork(self, plan: plan)
         work.sweep.quantities = criteria.requiredQuantities
         work.sweep.workerCount = workerCount
+        if !listJobs {
+            let runs = work.sweep.runs
+            QuickBuild.relaunchOptimized(
+                ifLarge: work.sweep.missingRunIndices.lazy.map { runs[$0] })
+        }
         printWarnings(about: work, typedPlan: plan)
 
         if listJobs {

@@ -13,9 +13,10 @@ import Maelstrom
 ///
 /// A run is *valid* if its replies are correct, and *passed* if it also meets its challenge. A
 /// *gap* is a reason why a valid run cannot be judged in its challenge, such as faults that the
-/// limits are not meant for. Each added run gets one line:
+/// limits are not meant for. Each added run gets one line, and a pass gets a last line:
 ///
 ///     partitions   a second run, with seed 7: passed
+///     challenge 3d passed, and the nodes survived the partition
 extension TestCommand {
     /// A run that was added, with its title, such as `partitions`.
     typealias AddedRun = (title: String, outcome: TestPool.Outcome)
@@ -82,8 +83,18 @@ extension TestCommand {
         if !judged.challengeGaps.isEmpty {
             let verdict = ChallengeVerdict.notJudged(judged.challengeGaps).text
             StandardError.writeLine("'--must-pass' fails, because the challenge was \(verdict).")
+        } else if !addedRuns.isEmpty {
+            try writePass(after: initial.outcomes + addedRuns.map(\.outcome))
         }
         return judged
+    }
+
+    /// Writes the verdict of all runs together, which the report on the first run could not give.
+    private func writePass(after outcomes: [TestPool.Outcome]) throws {
+        guard format == .text, let name = try plan.challengeName else { return }
+        let wasPartitioned = outcomes.contains(where: \.wasPartitioned)
+        let verdict = wasPartitioned ? "passed, and the nodes survived the partition" : "passed"
+        try StandardOutput.writeLine(Fact("challenge \(name)", verdict).line)
     }
 
     /// Runs `plan`, and prints a line such as `a second run, with seed 7: passed`. Unless the run
@@ -109,6 +120,9 @@ extension TestCommand {
         guard let outcome = outcomes.compactMap(\.self).first else {
             if ProgressLine.isInterrupted {
                 return TestResult(exitStatus: ExitCode.interrupted.rawValue)
+            }
+            if let reason = pool.reasonForOptimizedTester {
+                return continueInOptimizedTester(because: reason)
             }
             StandardError.writeLine("Error: \(pool.obstacle ?? "the run has no verdict").")
             return TestResult(exitStatus: Self.noVerdictStatus)

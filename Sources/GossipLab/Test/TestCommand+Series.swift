@@ -27,6 +27,9 @@ extension TestCommand {
         }
         progress.clear()
 
+        if let reason = pool.reasonForOptimizedTester {
+            return continueInOptimizedTester(because: reason)
+        }
         // An obstacle, such as an unusable folder for the results, has stopped the series.
         if let obstacle = pool.obstacle {
             StandardError.writeLine("Error: \(obstacle).")
@@ -44,7 +47,7 @@ extension TestCommand {
 
         let report = TestSeriesReport(
             outcomes: outcomes, requestedCount: requestedCount ?? outcomes.count, load: series.load,
-            arguments: Array(CommandLine.arguments.dropFirst()), plan: series.plan)
+            arguments: typedArguments, plan: series.plan)
         // Under `--must-pass`, a JSON report is withheld until the final verdict is added to it.
         let pendingReport = try writeOrWithhold(report.text, report.json)
         return TestResult(

@@ -70,6 +70,9 @@ extension TestCommand {
         progress.clear()
 
         let lastNotifications = run.endAndWriteResults()
+        if run.needsOptimizedTester, let reason = run.record.failure {
+            return .ended(continueInOptimizedTester(because: reason))
+        }
         if let rerun = run.rerun { return .inconclusive(rerun) }
 
         if format == .text {

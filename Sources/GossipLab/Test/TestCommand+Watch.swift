@@ -45,7 +45,11 @@ extension TestCommand {
             // `build` prints the output of a build that fails.
             let isBuilt = try build(program.build)
             if isBuilt {
-                try retry(&minimal, &failures)
+                do {
+                    try retry(&minimal, &failures)
+                } catch let error as TesterTooSlow {
+                    throw ExitCode(continueInOptimizedTester(because: error.reason).exitStatus)
+                }
                 let areKnownFailuresFixed = minimal == nil && failures.isEmpty
                 if areKnownFailuresFixed { failures = try runWholeTest().failures }
 

@@ -143,6 +143,9 @@ struct TestCommand: ParsableCommand {
         }
     }
 
+    /// The words after the subcommand's name.
+    var typedArguments: TestArguments { TestArguments(Array(CommandLine.arguments.dropFirst(2))) }
+
     /// The plan of the first run: the program, the workload, the network and the seed.
     var plan: TestPlan {
         get throws {
@@ -153,6 +156,7 @@ struct TestCommand: ParsableCommand {
             plan.isUnattended = true
             // In watch mode, the user wants the verdict as early as possible.
             plan.failsFast = watch
+            plan.typedArguments = typedArguments
             return plan
         }
     }
@@ -207,6 +211,15 @@ struct TestCommand: ParsableCommand {
     func runWholeTest() throws -> TestResult {
         let result = isSeries ? try runSeries() : try runOnce()
         return mustPass ? try finishMustPassTest(result) : result
+    }
+
+    /// Leaves the whole command to an optimized tester. If that is not possible, prints an error, and
+    /// returns a result without a verdict.
+    func continueInOptimizedTester(because reason: String) -> TestResult {
+        Launcher.lab.relaunchOptimized(
+            because: "Note: \(reason). An optimized tester will repeat the test.")
+        StandardError.writeLine("Error: \(reason): use '\(Launcher.lab.optimizedCommand)'.")
+        return TestResult(exitStatus: Self.noVerdictStatus)
     }
 
     /// Writes a report in the chosen `format`, and returns nil. A JSON report under `--must-pass`

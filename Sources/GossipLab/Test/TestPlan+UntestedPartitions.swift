@@ -7,11 +7,8 @@ import Workloads
 /// Gossip Glomers, such as 3b) does not require them:
 ///
 ///     untested     partitions, which 3b does not require. To test them too:
-///                  gossip-lab test --challenge 3b --must-pass --fault …
+///                  gossip-lab test --must-pass --fault 'partition majority at 10s' --challenge …
 extension TestPlan {
-    /// A partition that lasts from the middle of a challenge's run until the clients stop.
-    private static let latePartition = "partition majority at 10s"
-
     /// Returns the lines that say that partitions were not tested, with the command that tests
     /// them; empty unless one of `results` is about a broadcast challenge that a node can pass
     /// without any partition.
@@ -25,12 +22,23 @@ extension TestPlan {
         // A partition needs two nodes, and the command needs the path of the program.
         guard nodeNames.count > 1, !program.isEmpty else { return [] }
 
-        var words = ["gossip-lab", "test", "--challenge", result.name, "--must-pass"]
-        words += ["--fault", Self.latePartition, "--bin", program]
-        if !arguments.isEmpty { words += ["--"] + arguments }
+        let text = "partitions, which \(result.name) does not require"
+        guard let command = commandWithPartition(in: result.name) else {
+            return Fact("untested", text).lines()
+        }
+        return Fact("untested", "\(text). To test them too:").lines() + [Fact("", command).line]
+    }
 
-        let text = "partitions, which \(result.name) does not require. To test them too:"
-        return Fact("untested", text).lines() + [Fact("", words.shellCommand).line]
+    /// Returns the user's command with a partition from the middle of the run until the clients
+    /// stop; nil if `--fault` would refuse the names of the nodes.
+    private func commandWithPartition(in challenge: String) -> String? {
+        guard hasNumberedNodes, let timeLimit = scenario.workload.timeLimit else { return nil }
+
+        // The limits hold only without faults. With these two options, a second run checks them.
+        var arguments = userArguments
+        if challengeName == nil { arguments = arguments.adding(["--challenge", challenge]) }
+        let partition = "partition majority at \((timeLimit / 2))"
+        return arguments.adding(["--fault", partition]).adding(["--must-pass"]).command
     }
 
     /// Returns true if `result` has no failure, in a broadcast challenge that requires no

@@ -244,15 +244,15 @@ private struct ResultText {
     private var commands: [Fact] {
         var facts: [Fact] = []
         if let value = run.firstMissingValue {
-            let command = "gossip-lab explain \(value) --trace \(path.shellQuoted)"
+            let command = Launcher.lab.command(["explain", "\(value)", "--trace", path])
             facts.append(Fact("explain", "\(command) shows where it got stuck"))
         }
         if let key = anomalousKey {
-            let command = "gossip-lab explain \(key.shellQuoted) --trace \(path.shellQuoted)"
+            let command = Launcher.lab.command(["explain", key, "--trace", path])
             facts.append(Fact("explain", "\(command) shows that key's history"))
         }
         if let isValid = judgement.isValid, !isValid, run.isJudged {
-            let command = "gossip-lab shrink \(folder.shellQuoted)"
+            let command = Launcher.lab.command(["shrink", folder])
             facts.append(Fact("shrink", "\(command) finds a minimal run that fails like this"))
         }
         return facts

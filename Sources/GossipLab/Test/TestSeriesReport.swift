@@ -22,8 +22,7 @@ struct TestSeriesReport {
     let requestedCount: Int
     /// The number of concurrent runs, and the *lateness*: the time by which timers overran.
     let load: TestSeries.MachineLoad
-    /// The words of the command line after the program's name.
-    let arguments: [String]
+    let arguments: TestArguments
     /// The plan that the runs share; nil if it is not known.
     var plan: TestPlan?
 
@@ -150,15 +149,26 @@ struct TestSeriesReport {
             if !repeatsErrorLine { details.append("found    \(finding)") }
         }
 
-        // An intermittent failure may not recur at once, so its command tries up to 20 times.
         let isIntermittent = kind.runs.count < outcomes.count
-        let command = repeatCommand(for: example, testCount: isIntermittent ? 20 : 1)
-        details.append("repeat   \(command)")
+        details.append("repeat   \(repeatCommand(for: example, isIntermittent: isIntermittent))")
         if example.canBeShrunk {
-            details.append("shrink   gossip-lab shrink \(example.path.shellQuoted)")
+            details.append("shrink   \(Launcher.lab.command(["shrink", example.path]))")
         }
 
         return [Fact(kind.runs.count.times, title).line] + details.map { Fact("", $0).line }
+    }
+
+    /// Returns the command that repeats one `run` of the series.
+    private func repeatCommand(for run: TestPool.Outcome, isIntermittent: Bool) -> String {
+        var single = arguments.withoutRepetition.removing(options: ["--seed"])
+
+        // A valid run with an objection, such as too many messages, fails only with `--must-pass`.
+        let hasOnlyObjection = run.failure == nil
+        if hasOnlyObjection { single = single.adding(["--must-pass"]) }
+        // Under `--stress`, a series uses real time for some of its runs without being asked to.
+        if run.isStressedInRealTime { single = single.adding(["--real-time"]) }
+        if isIntermittent { single = single.tryingRepeatedly }
+        return single.adding(["--seed", "\(run.seed)"]).command
     }
 
     // MARK: The conditions of the runs

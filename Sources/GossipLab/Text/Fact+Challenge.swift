@@ -32,8 +32,8 @@ extension Fact {
         guard let designOptions = Self.testOptions(forDesignOf: scenario, preset: preset) else {
             return nil
         }
-        let command = ["gossip-lab", "test", "--challenge", result.name, "--must-pass"]
-        self.init("whole test", (command + designOptions).shellCommand)
+        let command = ["test", "--challenge", result.name, "--must-pass"]
+        self.init("whole test", Launcher.lab.command(command + designOptions))
     }
 
     /// Returns the end of a test command, `--protocol hub -- …`; nil if options cannot describe the

@@ -11,6 +11,7 @@ import Text
 /// Hidden for jobs under half a second, and if stderr is not a terminal.
 final class ProgressLine: Sendable {
     private let line: Mutex<StatusLine>
+    private let advisesIfSlow = StandardError.isTerminal
 
     /// Creates the line, and catches Ctrl-C: the first asks the job to stop, and the second ends
     /// the program.
@@ -30,7 +31,13 @@ final class ProgressLine: Sendable {
     /// Shows `text`, unless the last update was less than 0.2 seconds ago. Returns false after
     /// Ctrl-C.
     func update(showing text: () -> String) -> Bool {
-        line.withLock { $0.show(text) }
+        line.withLock { line in
+            if advisesIfSlow, let advice = QuickBuild.takeAdviceIfSlow() {
+                line.clear()
+                StandardError.writeLine("gossip-lab: \(advice)")
+            }
+            line.show(text)
+        }
         return !Self.isInterrupted
     }
 

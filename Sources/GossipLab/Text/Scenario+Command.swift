@@ -22,13 +22,13 @@ extension Scenario {
         _ name: String = "run", extraOptions options: [String], preset: String? = nil,
         challenge: BroadcastChallenge? = nil
     ) -> String {
-        let start = ["gossip-lab", name] + options
+        let start = [name] + options
 
         let triesShortForm = preset != nil || challenge != nil || hasEndlessScript
         if triesShortForm, let words = shortForm(preset: preset, challenge: challenge) {
-            return (start + words).shellCommand
+            return Launcher.lab.command(start + words)
         }
-        return (start + longForm(challenge: challenge)).shellCommand
+        return Launcher.lab.command(start + longForm(challenge: challenge))
     }
 
     private var hasEndlessScript: Bool { script != nil && workload.timeLimit == nil }

@@ -72,6 +72,7 @@ struct TraceCommand: ParsableCommand {
     }
 
     func run() throws {
+        QuickBuild.relaunchOptimized(ifLarge: [request.scenario])
         request.printWarnings()
         // This warns if the run simulates the flawed behaviour of an earlier release.
         LegacyNotice(on: [scenario]).printWarnings()

@@ -21,7 +21,7 @@ struct SeriesObjectionTests {
     private static func lines(_ outcomes: [TestPool.Outcome]) -> [String] {
         TestSeriesReport(
             outcomes: outcomes, requestedCount: outcomes.count, load: TestSeries.MachineLoad(),
-            arguments: ["test", "--runs", "9", "--bin", "node"]
+            arguments: TestArguments(["--runs", "9", "--bin", "node"])
         ).text.split(separator: "\n").map { $0.split(separator: " ").joined(separator: " ") }
     }
 

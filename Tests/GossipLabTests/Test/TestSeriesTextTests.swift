@@ -16,10 +16,10 @@ struct TestSeriesTextTests {
                     failures: failure.map { [$0] } ?? [],
                     path: "store/\(index)")
             }, requestedCount: requested ?? failures.count, load: load,
-            arguments: [
-                "test", "--runs", "50", "--seed", "100", "-w", "echo", "--bin", "./my node",
+            arguments: TestArguments([
+                "--runs", "50", "--seed", "100", "-w", "echo", "--bin", "./my node",
                 "--until-failure", "--", "--runs", "7",
-            ]
+            ])
         ).text
     }
 

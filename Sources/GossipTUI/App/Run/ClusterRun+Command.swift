@@ -109,11 +109,7 @@ extension ClusterRun {
     }
 
     /// Returns the shell command that starts the dashboard with `arguments`.
-    static func command(_ arguments: [String]) -> String {
-        // A script that starts the program gives its own name, as the program may not be in PATH.
-        let program = Environment.value(of: "GOSSIP_TUI_COMMAND") ?? "gossip-tui"
-        return ([program] + arguments).shellCommand
-    }
+    static func command(_ arguments: [String]) -> String { Launcher.dashboard.command(arguments) }
 }
 
 extension RunHistory {

@@ -45,6 +45,10 @@ extension TestPlan {
             members.append(("value-keys", .array(keys)))
         }
 
+        if let typedArguments {
+            members.append(("arguments", .array(typedArguments.words.map { .string($0) })))
+        }
+
         // The engine draws the requests and the random faults from the scenario's seed.
         members.append(("scenario", scenario.json))
         return JSONValue(members: members)
@@ -101,5 +105,8 @@ extension TestPlan {
 
         let keys = header.stringElements(at: "value-keys")
         if !keys.isEmpty { valueKeys = Set(keys) }
+
+        let words = header.stringElements(at: "arguments")
+        if !words.isEmpty { typedArguments = TestArguments(words) }
     }
 }

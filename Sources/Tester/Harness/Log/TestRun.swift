@@ -51,6 +51,9 @@ package final class TestRun {
     /// The longest time that a node waited for a CPU between two moments at which all nodes slept.
     /// It is measured only in virtual time, and set at the end of the run.
     private(set) var longestCPUWait = TimeSpan.zero
+    /// True if the ended run has no verdict, because this tester is too slow for it. The record's
+    /// `failure` has the reason.
+    package private(set) var needsOptimizedTester = false
     /// True if a cause may be named before the end of the run.
     private var namesCausesEarly = false
     /// The causes that were named before the end of the run, and that the end may still refute.
@@ -298,6 +301,13 @@ package final class TestRun {
         let areNodesBlamed = !record.mistakes.isEmpty || record.hasEndedInFailure
         if areNodesBlamed, discardIfDiskIsFull() { news.removeAll(where: \.blamesNode) }
 
+        if let reason = reasonForOptimizedTester {
+            needsOptimizedTester = true
+            for mistake in record.mistakes { recordAndLog(.withdrawn(mistake)) }
+            record.discard(because: reason)
+            news.removeAll(where: \.blamesNode)
+        }
+
         writeResults()
         return news
     }
@@ -377,15 +387,5 @@ extension Mistake {
     /// Returns true if one of `others` has the same kind and the same node.
     fileprivate func hasMatch(in others: [Mistake]) -> Bool {
         others.contains { $0.kind == kind && $0.node == node }
-    }
-}
-
-extension ProcessRun.Notification {
-    /// True if the notification says that a node is at fault.
-    fileprivate var blamesNode: Bool {
-        switch self {
-        case .mistake, .counterexample: true
-        case .event, .withdrawn, .forwarded, .clientMessage: false
-        }
     }
 }

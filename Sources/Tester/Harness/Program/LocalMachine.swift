@@ -1,6 +1,7 @@
 import CProcesses
 import Engine
 import Files
+import Formats
 import Platform
 import SystemPackage
 import VirtualTime
@@ -107,6 +108,10 @@ final class LocalMachine: Machine {
     private func letProgramsReact() { virtualClock?.release() }
 
     // MARK: Inspection
+
+    var unoptimizedProcessorTime: TimeSpan? {
+        Launcher.isOptimized ? nil : .microseconds(Int64(ProcessorTime.ofThread / .microseconds(1)))
+    }
 
     /// Returns the longest time that a program waited for a CPU since the previous call. Only the
     /// virtual clock measures it.

@@ -40,6 +40,10 @@ protocol Machine: AnyObject {
 
     // MARK: Inspection
 
+    /// The processor time that the calling thread has used, if the tester is not optimized; nil if
+    /// it is.
+    var unoptimizedProcessorTime: TimeSpan? { get }
+
     /// Returns the longest known time that a program waited for a CPU since the previous call.
     func takeLongestCPUWait() -> TimeSpan
 
@@ -97,6 +101,7 @@ extension Machine {
     func setSpeed(thousandths: Int?) {}
     func allowStalls(seed: UInt64) {}
     func setStalling(_ isOn: Bool) {}
+    var unoptimizedProcessorTime: TimeSpan? { nil }
     func takeLongestCPUWait() -> TimeSpan { .zero }
     func totalCPUWait(of nodeIndex: Int) -> TimeSpan { starvedCPUWait(of: nodeIndex) }
 }

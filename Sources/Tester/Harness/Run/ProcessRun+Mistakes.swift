@@ -53,3 +53,13 @@ extension ProcessRun {
         pendingNotifications.append(.withdrawn(mistake))
     }
 }
+
+extension ProcessRun.Notification {
+    /// True if the notification says that a node is at fault.
+    var blamesNode: Bool {
+        switch self {
+        case .mistake, .counterexample: true
+        case .event, .withdrawn, .forwarded, .clientMessage: false
+        }
+    }
+}

@@ -154,8 +154,7 @@ extension ProcessRun {
         } else {
             report(
                 .tooMuchInput, nodeIndex, "gets more messages than it can read",
-                advice: "\(backlog) Let nodes send only what is new, several values in one "
-                    + "message, and nothing back to where it came from."
+                advice: "\(backlog) Let the nodes send fewer messages, or handle them faster."
                     + busyMachineAdvice(for: nodeIndex))
         }
     }
@@ -187,9 +186,23 @@ extension ProcessRun {
 
         report(
             .flood, nodeIndex, "prints \(Int(linesPerSecond)) lines a second",
-            advice:
-                "Send a value only to nodes that may lack it: not back to where it came from, and "
-                + "not again when it comes back.")
+            advice: adviceOnFlood(from: plan.nodeNames[nodeIndex]))
+    }
+
+    /// Returns the advice for a node that prints too much. It names repetitions only if most of the
+    /// node's latest messages are repetitions.
+    private func adviceOnFlood(from node: String) -> String {
+        let sampleSize = 500
+        let latest = trafficLog.messages.reversed().lazy.filter { $0.sender == node && !$0.isReply }
+        let sample = Array(latest.prefix(sampleSize))
+        let byReceiver = Dictionary(grouping: sample, by: \.destination)
+        let distinctCounts = byReceiver.values.map { Set($0.map(\.bodyWithoutMessageID)).count }
+
+        let repetitionCount = sample.count - distinctCounts.reduce(0, +)
+        guard repetitionCount * 2 > sample.count else { return "Send fewer messages." }
+        return
+            "\(repetitionCount) of its last \(sample.count) requests repeat an earlier one to the "
+            + "same receiver. Send a message again only as a retry, after a wait such as 1 s."
     }
 
     /// Returns true if, in the last second, the tester was suspended (as by Ctrl-Z), or the node
@@ -227,7 +240,9 @@ extension ProcessRun {
         let perOperation = count / max(1, operationCount)
         let isHeavyTraffic =
             count > Self.stormMessageCount && perSecond > Self.stormMessagesPerSecond
-        guard isHeavyTraffic, perOperation > maxMessagesPerOperation else { return }
+        let isStorm = isHeavyTraffic && perOperation > maxMessagesPerOperation
+        // An unoptimized tester gives up sooner, and the diagnosis decides whose fault that is.
+        guard isStorm || testerLoad?.isSaturated == true else { return }
 
         monitor.hasMessageStorm = true
         state = .abandoned(

@@ -130,6 +130,9 @@ package final class ProcessRun {
     private var latestClockCheck: Instant
     /// The record of how late this process has been in its turns.
     private(set) var eventLoopDelays = EventLoopDelays()
+    /// The work of an unoptimized tester since the first operation; nil for an optimized tester,
+    /// and unless the run is unattended.
+    private(set) var testerLoad: TesterLoad?
     /// The time that each node waited for a CPU while it started; empty unless the run may be
     /// judged by its latencies.
     var initialCPUWaits: [TimeSpan] = []
@@ -338,6 +341,16 @@ package final class ProcessRun {
                 readers.append(nodeIndex)
             }
             if program.hasQueuedInput { writers.append(nodeIndex) }
+        }
+
+        if state == .running, plan.isUnattended, let time = machine.unoptimizedProcessorTime {
+            if testerLoad == nil { testerLoad = TesterLoad() }
+            testerLoad?.beginWait(atProcessorTime: time, now: now)
+        }
+        defer {
+            if let time = machine.unoptimizedProcessorTime {
+                testerLoad?.endWait(atProcessorTime: time)
+            }
         }
         return machine.wait(forOutputOf: readers, writableAt: writers, atMost: limit)
     }

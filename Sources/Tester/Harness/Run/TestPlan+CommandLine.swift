@@ -12,35 +12,73 @@ extension TestPlan {
     /// The words after `gossip-lab test` that repeat the run, such as
     /// `-w broadcast --node-count 5 --seed 7 --bin ./node.py`. Most options are left out if they
     /// have their default values.
-    package var commandLine: [String] {
+    package var commandLine: [String] { testWords + programWords }
+
+    /// The arguments that a suggestion starts from: those that the user typed or, for a run of the
+    /// dashboard or of an earlier release, those that repeat it.
+    package var userArguments: TestArguments {
+        if let typedArguments { return typedArguments }
+        let challengeWords = challengeName.map { ["--challenge", $0] } ?? []
+        return TestArguments(challengeWords + commandLine)
+    }
+
+    /// The user's arguments for one test with the cluster, the load and the faults of this plan,
+    /// which may be a shrunk version of the user's test.
+    var argumentsOfThisRun: TestArguments {
+        guard let typedArguments else { return TestArguments(commandLine) }
+
+        var kept = typedArguments.withoutRepetition.removing(
+            options: Self.optionsOfTest, flags: ["--round-trip", "--stress", "--forgiving"])
+        // The user may shrink a run in another folder than the one in which it was started.
+        var ownWords = testWords
+        if kept.contains("--bin") {
+            kept = kept.removing(options: ["--bin"])
+            ownWords += ["--bin", program]
+        }
+        return TestArguments(ownWords + kept.words)
+    }
+
+    /// The settings of the scenario that the tester has options for.
+    private static let settingNames = [
+        "topology", "rate", "time-limit", "latency", "latency-dist", "latency-map", "link-latency",
+        "round-trip", "nemesis", "nemesis-interval", "fault", "recovery", "seed",
+    ]
+
+    /// The options with a value that `testWords` replace.
+    private static var optionsOfTest: [String] {
+        var names = settingNames.filter { $0 != "round-trip" }
+        names += ["challenge", "workload", "node-count", "nodes", "node", "nodes-file"]
+        names += ["topology-format", "concurrency", "availability", "seq-kv", "value-keys"]
+        names += WorkloadOption.testOptions.map(\.rawValue)
+        return ["-w", "-n"] + names.map { "--\($0)" }
+    }
+
+    /// The options that describe the test, apart from its program.
+    private var testWords: [String] {
         var words = ["-w", workload.name]
         words += nodeWords
         words += scenarioWords
         words += concurrencyWords
         words += testerWords
         words += workloadOptionWords
-        words += programWords
         return words
     }
 
+    /// True if the nodes are called n0, n1 …, as faults and latency maps require.
+    package var hasNumberedNodes: Bool { nodeNames == nodeNames.indices.map { "n\($0)" } }
+
     /// `--node-count 3`, or `--nodes a,b,c` for other names than `n0`, `n1`, `n2`.
     private var nodeWords: [String] {
-        let defaultNames = nodeNames.indices.map { "n\($0)" }
-        if nodeNames == defaultNames { return ["--node-count", "\(nodeNames.count)"] }
+        if hasNumberedNodes { return ["--node-count", "\(nodeNames.count)"] }
         return ["--nodes", nodeNames.joined(separator: ",")]
     }
 
     /// The seed, and the scenario's settings that differ from Maelstrom's defaults.
     private var scenarioWords: [String] {
-        let settingNames = [
-            "topology", "rate", "time-limit", "latency", "latency-dist", "latency-map",
-            "link-latency", "round-trip", "nemesis", "nemesis-interval", "fault", "recovery",
-            "seed",
-        ]
         let defaults = Scenario.maelstromDefault
 
         var words: [String] = []
-        for name in settingNames {
+        for name in Self.settingNames {
             // A `Setting` reads its value from a scenario, and writes it as `--rate 10`.
             guard let setting = Setting.named(name) else { continue }
             let value = setting.value(scenario)

@@ -46,6 +46,9 @@ package struct TestPlan: Sendable {
     package var isStressed = false
     /// The command that builds the program; nil for none. It is not stored in a run's log.
     package var build: Build?
+    /// The command line from which the user started the test; nil if it is not known. The run may
+    /// differ from it, as the runs of a series or a shrunk run do.
+    package var typedArguments: TestArguments?
     /// The kinds of *hypotheses*, mistakes that a rule infers, that the run may report; nil for
     /// all.
     ///

@@ -15,9 +15,6 @@ import Workloads
 /// options and seed. Of these `runCount` runs, `failureCount` have failed. If only some have, the
 /// failure is *intermittent*.
 extension MinimalRun {
-    /// The `--test-count` with which the printed command repeats an intermittent failure until it
-    /// occurs.
-    private static let intermittentTestCount = 20
     /// The number of valid runs after which an intermittent failure counts as fixed.
     private static let validRunsForFix = 3
 
@@ -36,20 +33,22 @@ extension MinimalRun {
         // *Virtual time* skips the periods in which all nodes are idle. It could hide a race that
         // the run has hit under `--stress`, which disturbs the schedule.
         let usesVirtualTime = !record.isStressedInRealTime
-        let arguments = (usesVirtualTime ? [] : ["--real-time"]) + plan.commandLine
+        var arguments = plan.argumentsOfThisRun
+        if !usesVirtualTime { arguments = arguments.adding(["--real-time"]) }
 
         // If Maelstrom accepts the run, only the tester objects to it, for example to a deadlock.
         // Such a run counts as failed only with `--must-pass`.
         let isAcceptedByMaelstrom = record.exitStatus == 0
-        let command = Self.testCommand(
-            arguments, isIntermittent: failed.count < count, mustPass: isAcceptedByMaelstrom)
+        if isAcceptedByMaelstrom { arguments = arguments.adding(["--must-pass"]) }
+        let isIntermittent = failed.count < count
+        if isIntermittent { arguments = arguments.tryingRepeatedly }
 
         // Without a time limit, the clients operate until the run ends.
         let operationTime = plan.scenario.workload.timeLimit ?? record.end.sinceStart
         self.init(
             scenario: plan.scenario, operationTime: operationTime,
             timelineEntries: timeline.abridgedEntries, verdictReason: "\(judgement.reason).",
-            command: command)
+            command: arguments.command)
 
         // A long timeline has to be abridged. Only the report on a set or a counter still prints it
         // then; other reports rely on the verdict and the evidence.
@@ -59,7 +58,6 @@ extension MinimalRun {
         requestCount = timeline.requestCount
         verdictWord = judgement.verdictWord
         path = shown.path
-        self.arguments = arguments
         failureKind = shown.failure ?? ""
         runCount = count
         failureCount = failed.count
@@ -73,17 +71,6 @@ extension MinimalRun {
         var lines: [JSONValue] = []
         while let line = try log.next()?.json { lines.append(line) }
         return lines
-    }
-
-    /// Returns a command such as `gossip-lab test --test-count 20 --must-pass …`.
-    private static func testCommand(
-        _ arguments: [String], isIntermittent: Bool, mustPass: Bool
-    ) -> String {
-        var words: [String] = []
-        if isIntermittent { words += ["--test-count", "\(intermittentTestCount)"] }
-        if mustPass { words.append("--must-pass") }
-        words += arguments
-        return "gossip-lab test " + words.shellCommand
     }
 
     /// Takes the evidence and the advice from the checker's counterexample, or else from the
@@ -121,6 +108,7 @@ extension MinimalRun {
         let pool = TestPool(storingIn: store, mustPass: failsOnlyUnderMustPass)
         // Runs that were stopped have no outcome.
         let outcomes = pool.run(plans, while: shouldContinue).outcomes.compactMap(\.self)
+        if let reason = pool.reasonForOptimizedTester { throw TesterTooSlow(reason: reason) }
         // An obstacle is a reason why nothing can be run.
         if let obstacle = pool.obstacle { throw InputFailure("\(obstacle).") }
 

@@ -48,6 +48,8 @@ extension TestPool {
         package var faultFamilies: [Nemesis.Family] = []
         /// True if the challenge requires partitions, and the run has not had them.
         package var lacksPartitions = false
+        /// True if a partition has separated nodes for long enough to count.
+        package var wasPartitioned = false
         /// The result in the challenge that the user named; nil if the user named none.
         package var challengeResult: ChallengeResult?
         /// The reasons why the run is not judged in its challenge.
@@ -85,6 +87,7 @@ extension TestPool.Outcome {
         let errorLine = Self.startupErrorLine(of: record, in: path) ?? reasonForAbort
         let objection = record.objection
         let judgement = record.judgement
+        let longestSeparation = record.measurements.disturbances.longestSeparation
 
         let exitStatus: Int32
         let failures: [String]
@@ -105,7 +108,9 @@ extension TestPool.Outcome {
             isStressedInRealTime: record.isStressedInRealTime,
             errorLine: errorLine, objection: objection,
             faultFamilies: record.plan.scenario.nemesis.families,
-            lacksPartitions: record.lacksPartitions, challengeResult: judgement.ownChallengeResult,
+            lacksPartitions: record.lacksPartitions,
+            wasPartitioned: longestSeparation >= ChallengeRules.minSeparation,
+            challengeResult: judgement.ownChallengeResult,
             reasonsNotJudged: judgement.reasonsNotJudged,
             hasConclusiveAnomaly: record.hasConclusiveAnomaly)
     }

@@ -34,6 +34,8 @@ package final class TestPool: Sendable {
         var reasonForRealTime: String?
         /// The reason why the program cannot be run, or the store cannot be used.
         var obstacle: String?
+        /// True if the obstacle is that this tester is not optimized.
+        var needsOptimizedTester = false
         /// True if a low-priority run was discarded, because the machine was busy.
         var wasBusy = false
     }
@@ -84,6 +86,11 @@ package final class TestPool: Sendable {
 
     /// The reason why nothing can be run; nil if it can.
     package var obstacle: String? { shared.withLock(\.obstacle) }
+
+    /// The `obstacle`, if an optimized tester would not have it; otherwise nil.
+    package var reasonForOptimizedTester: String? {
+        shared.withLock { $0.needsOptimizedTester ? $0.obstacle : nil }
+    }
 
     /// The reason why the nodes are no longer traced; nil while they are.
     package var reasonForRealTime: String? { shared.withLock(\.reasonForRealTime) }
@@ -184,14 +191,21 @@ package final class TestPool: Sendable {
         return max(.zero, overruns[overruns.count * 99 / 100])
     }
 
-    /// Runs `plan` to its end; nil if the run could not start, was stopped, or could not be stored.
-    /// If it could not start or be stored, the reason becomes the pool's `obstacle`.
+    /// Runs `plan` to its end; nil if the run could not start, was stopped, or does not count.
+    /// Unless it was stopped, the reason becomes the pool's `obstacle`.
     private func finishedRun(of plan: TestPlan, while shouldContinue: () -> Bool) -> TestRun? {
         do {
             let run = try TestRun(plan, storingIn: store)
             repeat { _ = run.runTurn() } while shouldContinue() && run.state.isActive
             _ = run.endAndWriteResults()
 
+            if run.needsOptimizedTester {
+                shared.withLock {
+                    $0.obstacle = run.record.failure
+                    $0.needsOptimizedTester = true
+                }
+                return nil
+            }
             if let obstacle = run.store.failureMessage {
                 shared.withLock { $0.obstacle = obstacle }
             }
