@@ -63,6 +63,9 @@ struct MaelstromBroadcast: DocumentedCommand {
 
     /// Adds the option that a bare word stands for.
     private mutating func addOption(for word: String) throws {
+        let isHarnessCommand = word == "test" && BareWord.option(for: word) == nil
+        if isHarnessCommand { throw ValidationError("'\(word)' \(Self.harnessAdvice)") }
+
         let option = try BareWord.requireOption(for: word)
         // A file that is neither a protocol nor a graph is taken for a stored run (`--scenario`),
         // which only the simulator can repeat.

@@ -2,6 +2,7 @@
 
 import functools
 import json
+import os
 import re
 import shlex
 import subprocess
@@ -200,3 +201,68 @@ def test_a_corrected_spelling_survives_a_partition_or_gets_the_advice_for_that(m
 def test_the_advice_on_durable_nodes_survives_a_partition(folder):
     option = re.search("'(--data-dir FOLDER)'", log("--durable"))[1]
     assert survives_partition(option.replace("FOLDER", f"{folder}/values"))
+
+
+def help_entries():
+    """Returns the options of the full help: the name, whether it is a flag, and the summary."""
+    text = subprocess.check_output([NODE, "--help-all"], text=True)
+    found = re.findall(r"^  (--[\w-]+)(,?)(.*?)(?=^  --|^\S|\Z)", text, re.MULTILINE | re.DOTALL)
+    return [(name, comma == ",", " ".join(summary.split())) for name, comma, summary in found]
+
+
+def test_typing_a_default_of_the_help_leaves_the_default_node():
+    accepted = 0
+    for name, is_flag, summary in help_entries():
+        default = re.search(r"\(default: (?:the design's, such as )?([\w.]+)", summary)
+        if not default:
+            continue
+        flag = name if default[1] == "on" else f"--no-{name[2:]}"
+        line = flag if is_flag else f"{name} {default[1]}"
+        # The node refuses the options of other protocols, and words such as `random`.
+        said = log(line)
+        if not said.startswith("Error"):
+            assert f"running {DEFAULT}\n" in said, line
+            accepted += 1
+    assert accepted > 15
+
+
+@pytest.mark.parametrize("line", [
+    "--batch-interval 100ms", "--topology grid", "--no-send-empty-batches",
+    "--batch-clock periodic", "--gossip-peers all", "--no-strict-rounds", "--no-legacy-memberlist"])
+def test_the_help_says_which_options_select_a_flood(line):
+    option = line.split()[0].replace("--no-", "--")
+    (summary,) = (summary for name, _, summary in help_entries() if name == option)
+    assert "selects a flood without repair" in summary
+    assert re.search("running flood, .*no anti-entropy", log(line))
+
+
+@pytest.mark.long
+def test_the_examples_of_the_help_test_the_node(folder):
+    (folder / "maelstrom-broadcast").symlink_to(NODE)
+    # The laboratory takes Maelstrom's options, and stands in for it.
+    for name in "maelstrom", "gossip-lab":
+        (folder / name).write_text(f'#!/bin/sh\nexec {LABORATORY} "$@"\n')
+        (folder / name).chmod(0o755)
+
+    examples = help_between("EXAMPLES:", "USAGE:").removeprefix("EXAMPLES:")
+    said = subprocess.check_output(
+        ["sh", "-ec", examples.replace(" test ", " test --seed 1 ")], text=True, timeout=PATIENCE,
+        env=os.environ | {"PATH": f"{folder}:{os.environ['PATH']}"})
+    assert len(re.findall("^VALID", said, re.MULTILINE)) == examples.count(" test ") == 3
+
+
+def test_each_option_that_only_the_tester_has_leads_to_the_tester():
+    text = subprocess.check_output([LABORATORY, "test", "--help-all"], text=True)
+    # `--node` names a node there, but is more likely to be short for `--node-count` here.
+    options = set(re.findall(r"^  (?:-\w, )?(--[\w-]+)", text, re.MULTILINE)) - {"--node"}
+    for option in options - {name for name, _, _ in help_entries()}:
+        said = log(option)
+        assert "Unknown option" not in said or "Run 'gossip-lab test'" in said, option
+
+
+@pytest.mark.parametrize("line, advice", [
+    ("test -w broadcast", "Run 'gossip-lab test'"),
+    ("test --challenge 3b", "Run 'gossip-lab test'"),
+    ("--verbose", "'gossip-lab test --log-net-send'")])
+def test_a_command_line_for_a_harness_leads_to_the_tester(line, advice):
+    assert advice in log(line)

@@ -7,9 +7,10 @@ extension CommandHints {
     /// all options exist.
     ///
     /// `otherPages` returns the help of each other subcommand that takes all of the options.
+    /// `commandAdvice` returns the advice for an option that only the command itself can give.
     static func unknownOptionError(
         in arguments: [String], among entries: [HelpEntry],
-        otherPages: () -> [HelpPage] = { [] }
+        otherPages: () -> [HelpPage] = { [] }, commandAdvice: (String) -> String? = { _ in nil }
     ) -> String? {
         guard let index = indexOfUnknownOption(in: arguments, among: entries) else { return nil }
         let option = optionName(in: arguments[index])
@@ -17,8 +18,11 @@ extension CommandHints {
         // The value may show what was meant, as in '--kill n5'. Otherwise, guess from the name.
         let byValue = MistakenOption(at: index, in: arguments, among: entries)
         let byName = OptionNameGuesser(option: option, arguments: arguments, entries: entries)
+        let hint =
+            byValue.advice ?? byName.hint(otherPages: otherPages, commandAdvice: commandAdvice)
+
         let error = "Unknown option '\(option)'."
-        guard let hint = byValue.advice ?? byName.hint(otherPages: otherPages) else { return error }
+        guard let hint else { return error }
         return "\(error) \(hint)"
     }
 

@@ -146,7 +146,15 @@ extension JSONValue {
     fileprivate func isTrue(at key: String) -> Bool { value(at: key) == true }
 }
 
+extension Setting {
+    /// The help for a command in which the option has no default.
+    package var helpWithoutDefault: String { help.removingDefault }
+}
+
 extension String {
+    /// The summary of an option without its note such as ` (default: 100)`.
+    var removingDefault: String { replacing(/\ \(default: [^)]*\)/, with: "") }
+
     /// Returns the text in lines of at most 80 columns. A line that fits keeps its spaces, and a
     /// wrapped line keeps its indentation.
     func helpLines(indent: Int = 0) -> [String] {

@@ -108,9 +108,7 @@ package struct HelpPage {
         var adapted = entry
         adapted.summary = shortHelp.summaryOverrides[name] ?? entry.summary
         if let value = shortHelp.defaultOverrides[name] {
-            // Remove the shared default, such as ' (default: 100)'.
-            adapted.summary.replace(/\ \(default: [^)]*\)/, with: "")
-            adapted.summary += " (default: \(value))"
+            adapted.summary = "\(adapted.summary.removingDefault) (default: \(value))"
         }
         return adapted
     }

@@ -73,13 +73,15 @@ struct OptionNameGuesser {
     ///
     /// 1. The command has an option with the same meaning.
     /// 2. The word is a common wish that has an answer of its own.
-    /// 3. The option belongs to another subcommand, whose help is among the `otherPages`.
-    /// 4. The command has an option with a similar spelling.
-    func hint(otherPages: () -> [HelpPage]) -> String? {
+    /// 3. There is `commandAdvice` for the option.
+    /// 4. The option belongs to another subcommand, whose help is among the `otherPages`.
+    /// 5. The command has an option with a similar spelling.
+    func hint(otherPages: () -> [HelpPage], commandAdvice: (String) -> String?) -> String? {
         if let meant = suggestionsByMeaning.first(where: isAccepted) {
             return "Did you mean '\(meant)'?"
         }
         if let answer = answerToCommonWish { return answer }
+        if let advice = commandAdvice(option) { return advice }
         if let owner = otherPages().first(where: { $0.entries.hasOption(option) }) {
             return "It is an option of '\(owner.name)'."
         }

@@ -70,7 +70,13 @@ extension ParsableCommand {
         if arguments.first == "advise" { checked.removeAll(where: isMemberlistWord) }
 
         return CommandHints.unknownOptionError(
-            in: checked, among: page.entries, otherPages: { pages(takingOptionsIn: arguments) })
+            in: checked, among: page.entries, otherPages: { pages(takingOptionsIn: arguments) },
+            commandAdvice: { commandAdvice(for: $0, in: arguments) })
+    }
+
+    /// Returns the advice that only this command can give for an unknown `option`; nil for none.
+    private static func commandAdvice(for option: String, in arguments: [String]) -> String? {
+        (self as? any DocumentedCommand.Type)?.advice(forUnknownOption: option)
     }
 
     /// Returns true for an option of memberlist, such as `--gossip-nodes=3` or `--probe-interval`,

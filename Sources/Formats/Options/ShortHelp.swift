@@ -39,4 +39,12 @@ package struct ShortHelp: Sendable {
 /// A command whose `--help` shows examples.
 package protocol DocumentedCommand: ParsableCommand {
     static var shortHelp: ShortHelp { get }
+
+    /// Returns the command's own advice for an `option` that it does not have, such as `--verbose`;
+    /// nil if it has none.
+    static func advice(forUnknownOption option: String) -> String?
+}
+
+extension DocumentedCommand {
+    package static func advice(forUnknownOption option: String) -> String? { nil }
 }
