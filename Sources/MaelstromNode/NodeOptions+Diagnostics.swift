@@ -97,10 +97,7 @@ extension NodeOptions {
     private func topologyWarning(in scenario: Scenario) -> String? {
         guard let name = given.text(of: "topology") else { return nil }
 
-        // `3d` names both a topology and a challenge. With `--challenge`, the meaning is clear.
-        let hasChallengeOption = given.challenge != nil
-        let isChallengeName = BroadcastChallenge.named(name) != nil
-        if isChallengeName, !hasChallengeOption {
+        if hasAmbiguousTopology {
             return "'\(name)' is the topology \(scenario.overlay.name): for the challenge, leave "
                 + "it out." + suggestionWithoutTopology
         }
@@ -109,6 +106,19 @@ extension NodeOptions {
         guard isTopologyUnused else { return nil }
         return "warning: the topology has no effect on \(scenario.protocolName), which chooses "
             + "its own peers, unlike a flood." + suggestionWithoutTopology
+    }
+
+    /// True if the topology's name is also that of a challenge, as `3d` is. With `--challenge`, the
+    /// meaning is clear.
+    private var hasAmbiguousTopology: Bool {
+        guard let name = given.text(of: "topology"), given.challenge == nil else { return false }
+        return BroadcastChallenge.named(name) != nil
+    }
+
+    /// These options, with the topology's full name if its name is ambiguous: `grid3d` for `3d`.
+    private var withUnambiguousTopology: NodeOptions {
+        guard hasAmbiguousTopology, let overlay = try? scenario().overlay else { return self }
+        return (try? adding(["--topology", overlay.name])) ?? self
     }
 
     private var suggestionWithoutTopology: String {
@@ -147,7 +157,7 @@ extension NodeOptions {
     /// is empty if `options` is nil. If the command changes settings of repair that the user has
     /// typed, a sentence before it says so.
     private func suggestion(_ options: NodeOptions?) -> String {
-        guard let options else { return "" }
+        guard let options = options?.withUnambiguousTopology else { return "" }
         let replacesTypedRepair = Self.repairSettings.contains { name in
             // `--gossip-mode none` asks for no repair, so there is no repair to replace.
             guard let typed = given.text(of: name), typed != "none" else { return false }

@@ -121,6 +121,13 @@ def test_a_suggestion_keeps_the_design_and_has_a_tested_repair(line, suggested):
     assert suggestions(line) == [suggested]
 
 
+@pytest.mark.parametrize("line", ["3d", "--topology 3d", "3d 3c", "3d --gossip-interval 2s"])
+def test_a_suggestion_does_not_call_a_topology_like_a_challenge(line):
+    assert suggestions(line)[-1] == f"--topology grid3d {PUSH}"
+    for suggested in suggestions(line):
+        assert suggestions(suggested) == []
+
+
 @functools.cache
 def invalid_runs(line):
     """Simulates a node under Maelstrom's partitions, with 30 seeds for 5 and for 25 nodes."""
