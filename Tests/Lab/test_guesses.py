@@ -181,6 +181,21 @@ def test_a_guess_is_answered_on_its_own_subject(program, line, words):
     assert words in ended.stdout + ended.stderr
 
 
+@pytest.mark.parametrize("program, line", [
+    (DASHBOARD, "--replay theirs"), (DASHBOARD, "theirs"), (LABORATORY, "report theirs"),
+    (LABORATORY, "shrink theirs"), (LABORATORY, "replay theirs"), (LABORATORY, "run theirs"),
+    (LABORATORY, "explain 1 theirs"), (LABORATORY, "explain 1 --trace theirs"),
+])
+def test_a_folder_of_maelstrom_leads_to_the_judge(folder, program, line):
+    (folder / "theirs").mkdir()
+    (folder / "theirs/history.edn").touch()
+    ended = subprocess.run(
+        [program, *line.split()], capture_output=True, text=True, timeout=PATIENCE, check=False)
+    assert ended.returncode == 2
+    for part in "only the clients' history", "'gossip-lab judge theirs'", "'gossip-tui test'":
+        assert part in ended.stderr
+
+
 @pytest.mark.parametrize("commands, idle", [
     ("partition n3,n4@1s heal n3|n7@2s", "heal n3|n7@2s"),
     ("partition n3,n4@1s heal n3,n4|*@2s", "heal n3-n4|*@2s"),

@@ -57,6 +57,7 @@ package enum BareWord {
     /// Like `option(for:)`, but throws a `ValidationError` if `word` names nothing.
     package static func requireOption(for word: String) throws -> String {
         if let option = option(for: word) { return option }
+        if let error = HistoryFolder.missingLogError(at: word) { throw ValidationError(error) }
         throw ValidationError(
             "'\(word)' is not a topology, a protocol, a preset or a file with one of them"
                 + (advice(for: word) ?? alternatives(to: word)))

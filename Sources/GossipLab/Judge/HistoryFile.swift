@@ -1,5 +1,6 @@
 import Checkers
 import Files
+import Formats
 import Harness
 import Text
 
@@ -13,10 +14,6 @@ struct HistoryFile: ~Copyable {
     private static let maxLineLength = 1 << 30
     /// The size in bytes of the pieces in which other histories are read.
     private static let chunkSize = 1 << 20
-    /// The names of the history in a folder of results, which people may have compressed.
-    private static let historyNames = [
-        "history.edn", "history.edn.gz", "history.txt", "history.json",
-    ]
 
     /// The file's path, or the path of the history in a folder of results.
     let path: String
@@ -26,8 +23,7 @@ struct HistoryFile: ~Copyable {
 
     /// Opens the file at `path`, or the history in the folder at `path`.
     init(path: String) throws(InputFailure) {
-        let pathsInFolder = Self.historyNames.map { "\(path)/\($0)" }
-        let historyPath: String = pathsInFolder.first { LineFile.exists(at: $0) } ?? path
+        let historyPath = HistoryFolder.historyPath(in: path) ?? path
 
         let reader: LineReader
         do {

@@ -67,6 +67,9 @@ struct ReportCommand: ParsableCommand {
     func validate() throws {
         try checkFilesDiffer(outputs: ["--svg": svg])
 
+        if let error = files.compactMap(HistoryFolder.missingLogError).first {
+            throw ValidationError(error)
+        }
         if let table = files.first(where: { $0.hasSuffix(".csv") }) {
             throw ValidationError(
                 "'\(table)' is a table, and a report is made of lines of JSON: repeat the sweep "

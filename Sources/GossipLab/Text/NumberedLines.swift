@@ -80,6 +80,7 @@ struct NumberedLines: ~Copyable {
     }
 
     private static func unreadable(_ path: String, _ failure: SystemFailure) -> InputFailure {
+        if let error = HistoryFolder.missingLogError(at: path) { return InputFailure(error) }
         if failure.isStandardOutput { return InputFailure("'\(path)': \(failure).") }
         return InputFailure("'\(path)' cannot be read: \(failure): \(wrongFileAdvice).")
     }

@@ -46,6 +46,7 @@ struct ReplayCommand: ParsableCommand {
     var protocols: [String] = []
 
     func validate() throws {
+        if let error = HistoryFolder.missingLogError(at: file) { throw ValidationError(error) }
         guard !Folder.exists(file) else {
             throw ValidationError(
                 "'\(file)' is no file from 'gossip-lab trace': it is a directory. If it has a run of 'gossip-lab test', 'gossip-tui --replay \(file.shellQuoted)' plays it, and 'gossip-lab report \(file.shellQuoted)' prints its results."

@@ -66,6 +66,8 @@ struct WatchedTest: RealRun {
     /// Throws a `ValidationError` that says what is wrong. A log that was cut off is read as far as
     /// it goes.
     init(recordedIn path: String) throws {
+        if let error = HistoryFolder.missingLogError(at: path) { throw ValidationError(error) }
+
         let log = RunStore.logPath(in: path)
         var lineNumber = 0
         let logged: LoggedRun
