@@ -36,6 +36,7 @@ def test_the_defaults_of_advise_are_those_of_its_runs():
     (DASHBOARD, "lesson --help", "The courses are basics, article"),
     (DASHBOARD, "lesson --help", "--auto"),
     (DASHBOARD, "lesson --help", "The playback speed. (default: set by each chapter)"),
+    (LABORATORY, "run --help-all", "holds up later ones to the same node; '--network ideal'"),
     (LABORATORY, "test --help", "test [<options>] [<argument> ...]"),
     (LABORATORY, "report --help", "report [<options>] <file> ..."),
 ])

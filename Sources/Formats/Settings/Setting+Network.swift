@@ -34,7 +34,11 @@ extension Setting {
         latencyMap, linkLatency,
         Setting(
             "latency-dist", .network,
-            "The latency distribution: constant, uniform or exponential. (default: constant)",
+            """
+            The latency distribution: constant, uniform or exponential. As in Maelstrom, a slow \
+            message holds up later ones to the same node; '--network ideal' makes the delays \
+            independent. (default: constant)
+            """,
             SettingFormat<LatencyModel.Distribution>.choice,
             get: { $0.network.latency.distribution },
             set: { $0.network.latency.distribution = $1 }),
