@@ -119,3 +119,24 @@ def test_a_large_entry_of_a_matrix_can_be_a_weight():
         _, links, warnings = described(text)
         assert links == guess and "'--topology-format matrix'" in warnings
         assert described(text, "--topology-format", "matrix")[1:] == (everything, "")
+
+
+@pytest.mark.parametrize("links, origin, position", [
+    ("r a\nr b\na b\nb c\n", "r", "n0"), ("r a\nr b\na b\nb c\n", "c", "n3"),
+    ('graph { Bern -- Genf -- "New York" }', '"New York"', "n2"),
+    ("n1 n2\nn2 n3\nn3 n4\n", '"n1"', "n0"), ("n1 n2\nn2 n3\nn3 n4\n", "n4", "n3"),
+])
+def test_the_origin_is_a_name_of_the_graph_or_a_position(folder, links, origin, position):
+    (folder / "graph").write_text(links)
+    line = ["run", "--topology", "graph", "--format", "json", "--do"]
+    by_name, by_position, by_other = (
+        json.loads(run(*line, f"origin={node} end@2s").stdout)["digest"]
+        for node in (origin, position, "n1"))
+    assert by_name == by_position != by_other
+
+
+def test_an_unknown_origin_gets_the_names_of_the_graph(folder):
+    (folder / "graph").write_text("r a\nr b\na b\nb c\n")
+    line = ["run", "--topology", "graph", "--do"]
+    refusal(*line, "origin=nobody end@2s", says=["nodes are called r, a, b, c"])
+    refusal(*line, "origin= end@2s", says=["'origin=' must name a node"])

@@ -72,7 +72,7 @@ struct LegacyLineDetector {
     /// A run with `--latency-map` has no short layout.
     private func hasLayout(of release: ReleaseNumber, needsEngineMark: Bool) -> Bool {
         // A line with a mark such as `version=0.8.0` or `origin=n0` is never taken for an old one.
-        guard line.release == nil, line.originWord == nil else { return false }
+        guard line.release == nil, line.origin == nil else { return false }
 
         // Layout 1, which never has the mark `endless`.
         let mayBeShort = !given.contains("latency-map")

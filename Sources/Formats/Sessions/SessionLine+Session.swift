@@ -132,22 +132,25 @@ extension SessionLine {
 
     /// Returns the node that a word such as `origin=n0` names; nil if there is no such word.
     private func originNode(in scenario: Scenario) throws -> NodeID? {
-        guard let originWord else { return nil }
+        guard let origin else { return nil }
+        let node = try Self.node(named: origin, in: scenario)
         guard scenario.firstBroadcast != nil else {
             throw ValidationError(
-                "'\(originWord)' needs a run that begins with a value: write 'broadcast n0@0' instead"
-            )
+                "'\(Self.originPrefix)\(origin.text)' needs a run that begins with a value: "
+                    + "write 'broadcast \(origin.text)@0' instead")
         }
+        return node
+    }
 
-        let name = originWord.dropFirst(Self.originPrefix.count)
-        guard name.first == "n", let index = Int(digits: name.dropFirst()),
-            index < scenario.nodeCount
-        else {
-            throw ValidationError(
-                "'\(originWord)' must name a node from n0 to n\(scenario.nodeCount - 1), such as origin=n0"
-            )
+    private static func node(named origin: NodeReference, in scenario: Scenario) throws -> NodeID {
+        // Printed lines give the origin as a position, even if the graph calls another node so. A
+        // position therefore comes first here, and such a name needs quotes: `origin="n1"`.
+        let name = origin.text
+        if name.first == "n", let index = Int(digits: name.dropFirst()), index < scenario.nodeCount
+        {
+            return NodeID(index)
         }
-        return NodeID(index)
+        return try NodeResolver(scenario).node(origin)
     }
 
     // MARK: Times

@@ -21,9 +21,9 @@ struct SessionLine {
     /// say.
     private(set) var engine: EngineVersion?
     private(set) var isEndless = false
-    /// A word such as `origin=n0`, which names the node of the automatic broadcast that begins a
-    /// run without a time limit; nil for the default node.
-    private(set) var originWord: String?
+    /// The word after `origin=`, which names the node of the automatic broadcast that begins a run
+    /// without a time limit; nil for the default node.
+    private(set) var origin: NodeReference?
     let timedCommands: [TimedCommandText]
     /// True if a comma follows a time, as in `kill n3@2, end@20`. No release has printed such
     /// commas, so they tell `LegacyLineDetector` that a person has typed the line.
@@ -38,8 +38,14 @@ struct SessionLine {
                 release = try Self.release(in: word)
             } else if word.hasPrefix(Self.enginePrefix), engine == nil {
                 engine = try Self.engine(in: word)
-            } else if word.hasPrefix(Self.originPrefix), originWord == nil {
-                originWord = word
+            } else if word.hasPrefix(Self.originPrefix), origin == nil {
+                // Split again, because a quotation must begin a word, as in `origin="New York"`.
+                words =
+                    CommandWord.split(String(words.text.dropFirst(Self.originPrefix.count)))[...]
+                guard let name = words.first, !name.isAfterSpace else {
+                    throw ValidationError("'\(word)' must name a node, such as origin=n0")
+                }
+                origin = NodeReference(name.text)
             } else if word == Self.endlessKeyword, !isEndless {
                 isEndless = true
             } else {
