@@ -24,7 +24,7 @@ enum CommandHints {
         "gossip-tui": "watch show view tui dashboard demo play",
         "gossip-lab test": "check verify maelstrom",
         "gossip-lab explain": "explain why follow",
-        "gossip-lab sweep": "sweep plot",
+        "gossip-lab sweep": "sweep",
         "gossip-lab advise": "advise tune optimize recommend",
         "gossip-lab topology": "topology graph",
         "PROGRAM help": "describe",
@@ -68,6 +68,18 @@ enum CommandHints {
         if word == "replay" {
             return ". Try: gossip-tui FILE for a session or a trace, or gossip-tui --replay FOLDER "
                 + "for a test"
+        }
+        if word == "plot" {
+            return ". To draw the runs of a sweep, use 'gossip-lab report FILE.ndjson --svg "
+                + "CHART.svg'."
+        }
+        if word == "export" {
+            // Many things can be exported, and a file may contain any of them.
+            let arguments = Array(words.dropFirst())
+            guard let subject = arguments.first, Overlay.isFilelessTopology(subject) else {
+                return nil
+            }
+            return ". Try: " + commandLine("gossip-lab topology", with: arguments, in: program)
         }
         if let command = suggestions(for: word, in: commandSynonyms).first {
             return ". Try: " + commandLine(command, with: Array(words.dropFirst()), in: program)

@@ -37,7 +37,7 @@ struct MistakenOption {
     }
 
     /// The way to do what was meant; nil if that is not known.
-    var advice: String? { faultAdvice ?? outputAdvice ?? nodeAdvice }
+    var advice: String? { faultAdvice ?? screenshotAdvice ?? outputAdvice ?? nodeAdvice }
 
     /// The option without its dashes: `kill`.
     private var word: String { String(option.drop { $0 == "-" }) }
@@ -93,6 +93,14 @@ struct MistakenOption {
     }
 
     // MARK: Files
+
+    /// The advice for `--screenshot out.svg`, if the command can print its screen.
+    private var screenshotAdvice: String? {
+        guard word == "screenshot", entries.hasOption("--print") else { return nil }
+        // The picture must not get the name of another kind of file, such as `out.png`.
+        let file = value.flatMap { $0.hasSuffix(".svg") ? $0 : nil } ?? "screen.svg"
+        return "For a picture of the screen, use: --print 120x40 --format svg > \(file.shellQuoted)"
+    }
 
     /// The advice for `--csv` or `--output result.json`, if the command has only `--format`.
     private var outputAdvice: String? {

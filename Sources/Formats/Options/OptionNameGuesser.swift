@@ -33,7 +33,7 @@ struct OptionNameGuesser {
         "--format dot": "dot",
         "--output": "o out save",
         "--svg": "plot chart",
-        "--print 120x40": "headless screenshot",
+        "--print 120x40": "headless",
         "--bin": "binary program exec cmd",
         "--d": "D",
         "--topology random-regular:4": "degree",

@@ -25,11 +25,7 @@ struct SweepAxis: Equatable {
         var axes: [SweepAxis] = []
         var rest = spellingOutBareWords(in: arguments)[...]
         while let word = rest.popFirst() {
-            guard word.hasPrefix("--") else {
-                throw ValidationError(
-                    "'\(word)' belongs to no option: values of a list are separated by commas "
-                        + "without blanks, as in '--topology grid,heap'.")
-            }
+            guard word.hasPrefix("--") else { throw error(forStray: word) }
             if let flag = Setting(option: word), flag.isFlag {
                 add(word, of: flag, to: &axes)
                 continue
@@ -51,6 +47,19 @@ struct SweepAxis: Equatable {
             axes.append(try axis(of: option, in: text))
         }
         return axes
+    }
+
+    /// Returns the error for a `word` that is neither an option nor the value of an option.
+    private static func error(forStray word: String) -> ValidationError {
+        let name = word.prefix { $0 != "=" }
+        if Setting(option: "--\(name)") != nil {
+            return ValidationError("'\(word)' is not an option: write '--\(word)'.")
+        }
+        if word.contains("=") { return ValidationError("'\(word)' is not an option.") }
+
+        return ValidationError(
+            "'\(word)' belongs to no option: values of a list are separated by commas without "
+                + "blanks, as in '--topology grid,heap'.")
     }
 
     /// Returns `arguments` with an option before the values at their start that lack one:
