@@ -114,6 +114,17 @@ def test_the_help_is_short_and_begins_with_examples(command):
     assert not re.search("--dissemination|--seeds", " ".join(full))
 
 
+@pytest.mark.parametrize("program, name", [
+    *((LABORATORY, name) for name in SUBCOMMANDS.split() if name != "topology"),
+    *((DASHBOARD, name) for name in ("race", "test", "lesson", "wave")),
+])
+def test_a_subcommand_with_dashes_leads_to_that_subcommand(program, name):
+    ended = subprocess.run(
+        [program, f"--{name}", "1"], capture_output=True, text=True, timeout=PATIENCE, check=False)
+    assert ended.returncode == 2
+    assert re.search(f"Try: gossip-(lab|tui) {name} 1\n", ended.stderr)
+
+
 def test_a_race_of_three_judges_each_pair():
     assert output("race", "grid", "heap", "tree4", *SHORT, "--runs", "2").count("verdict") == 3
 
@@ -174,6 +185,10 @@ def test_a_report_keeps_two_versions_of_a_file_apart(folder):
     (DASHBOARD, "--screenshot out.svg", "--print 120x40 --format svg > out.svg\n"),
     (DASHBOARD, "--screenshot out.png", "--print 120x40 --format svg > screen.svg\n"),
     (DASHBOARD, "--paused", "Space pauses"),
+    (DASHBOARD, "--lesson=article --ascii", "Try: gossip-tui lesson article --ascii\n"),
+    (DASHBOARD, "wave --race", "There is a subcommand 'gossip-tui race'"),
+    (LABORATORY, "run --race", "There is a subcommand 'gossip-lab race'"),
+    (LABORATORY, "sweep --run 5", "Did you mean '--runs'?"),
     (DASHBOARD, "--no-color", "--theme monochrome"),
     (LABORATORY, "run --node-count 10,100", "gossip-lab sweep --node-count 10,100"),
     (LABORATORY, "run --batch-interval=5ms,9ms", "gossip-lab sweep --batch-interval 5ms,9ms"),

@@ -26,7 +26,7 @@ struct OptionNameGuesser {
         "--fanout": "f peers",
         "--gossip-peers neighbors": "neighbors neighbours",
         "--rumor-counter": "k counter",
-        "--runs": "repeat repeats trials iterations",
+        "--runs": "run repeat repeats trials iterations",
         "--format json": "json",
         "--format ndjson": "json ndjson",
         "--format csv": "csv",

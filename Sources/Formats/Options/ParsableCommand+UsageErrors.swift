@@ -1,4 +1,4 @@
-import ArgumentParser
+package import ArgumentParser
 import Files
 
 /// The errors for a wrong command line. They replace the argument parser's own where `CommandHints`
@@ -76,7 +76,28 @@ extension ParsableCommand {
 
     /// Returns the advice that only this command can give for an unknown `option`; nil for none.
     private static func commandAdvice(for option: String, in arguments: [String]) -> String? {
-        (self as? any DocumentedCommand.Type)?.advice(forUnknownOption: option)
+        let ownAdvice = (self as? any DocumentedCommand.Type)?.advice(forUnknownOption: option)
+        return ownAdvice ?? subcommandAdvice(for: option, in: arguments)
+    }
+
+    /// Returns the advice for a subcommand with dashes, as in `gossip-tui --lesson 1`; nil for any
+    /// other `option`.
+    private static func subcommandAdvice(for option: String, in arguments: [String]) -> String? {
+        let word = String(option.drop { $0 == "-" })
+        let standalone = self as? any StandaloneSubcommand.Type
+        let names = standalone?.siblingNames ?? subcommandNames
+        // '--topology' is more likely to be the option of another subcommand.
+        guard names.contains(word), Setting(option: option) == nil else { return nil }
+
+        // The arguments of one subcommand rarely suit another, so they are not repeated.
+        let program = String(programName.prefix { $0 != " " })
+        let hasSubcommand = standalone != nil || names.contains { $0 == arguments.first }
+        if hasSubcommand { return "There is a subcommand '\(program) \(word)'." }
+
+        let otherArguments = arguments.filter { $0 != option }.map {
+            String($0.trimmingPrefix("\(option)="))
+        }
+        return "It is a subcommand. Try: \(([program, word] + otherArguments).shellCommand)"
     }
 
     /// Returns true for an option of memberlist, such as `--gossip-nodes=3` or `--probe-interval`,
@@ -110,4 +131,10 @@ extension ParsableCommand {
         let words = arguments.replacing(arguments[range], with: ["--csv"])
         return MistakenOption(at: range.lowerBound, in: words, among: page.entries).advice
     }
+}
+
+/// A subcommand that is parsed as a root command, under a name such as `gossip-tui race`.
+package protocol StandaloneSubcommand: ParsableCommand {
+    /// The names of all subcommands of its program.
+    static var siblingNames: [String] { get }
 }

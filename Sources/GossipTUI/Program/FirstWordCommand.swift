@@ -7,7 +7,7 @@ import Formats
 /// options first, so the subcommand would never get an option that `gossip-tui` has too, such as
 /// `--speed`. Instead, `GossipTUI.main` looks at the first argument, and runs the command as a root
 /// command of its own.
-protocol FirstWordCommand: ParsableCommand {
+protocol FirstWordCommand: StandaloneSubcommand {
     /// The command's name after `gossip-tui`.
     static var word: String { get }
     /// Returns the command's configuration, under a `name` such as `race` or `gossip-tui race`.
@@ -18,6 +18,8 @@ extension FirstWordCommand {
     static var configuration: CommandConfiguration {
         command(called: FirstWordCommands.name(of: word))
     }
+
+    static var siblingNames: [String] { FirstWordCommands.commands.map { $0.word } }
 
     /// The stand-in for this command in the parent's list of subcommands.
     fileprivate static var placeholder: any ParsableCommand.Type { MisplacedCommand<Self>.self }
