@@ -178,7 +178,7 @@ def test_a_report_keeps_two_versions_of_a_file_apart(folder):
     (LABORATORY, "run --do kill n1 at 1s to 2s", "write 'until' in place of 'to'"),
     (LABORATORY, "run --do heal after 3s", "end each command with '@' and a time"),
     (LABORATORY, "run acked-flood --retry 1s", "Did you mean '--retry-interval'?"),
-    (DASHBOARD, "help article", "article: a course. The article that this project began with"),
+    (DASHBOARD, "help article", 'article: a course. "Efficient Gossip in Distributed Systems"'),
     (LABORATORY, "plot results.csv", "'gossip-lab report FILE.ndjson --svg CHART.svg'"),
     (LABORATORY, "export ring --format dot", "Try: gossip-lab topology ring --format dot\n"),
     (LABORATORY, "export results.csv", "'gossip-lab --help' lists them"),

@@ -109,6 +109,7 @@ def test_each_topology_says_what_it_links():
 def test_a_name_with_two_meanings_has_both_described():
     assert "gossip-tui lesson gossipsub" in page(LABORATORY, "help gossipsub")
     assert "--challenge 3d" in page(LABORATORY, "help 3d")
+    assert re.search("rumor.*anti-entropy", page(LABORATORY, "help gossip"))
 
 
 @pytest.mark.parametrize("command", [[DASHBOARD], [DASHBOARD, "--ascii"], [LABORATORY]])

@@ -70,6 +70,11 @@ extension BuiltInNames {
             let word = name.shellQuoted
             parts.append("\(name): \(summary)\n\n  gossip-tui \(word)\n  gossip-lab run \(word)")
         }
+        if name.normalizedName == "gossip" {
+            parts.append(
+                "\(name): on the dashboard and in options such as --gossip-mode, anti-entropy: the "
+                    + "periodic exchange with random peers\n\n  gossip-tui --gossip-mode push")
+        }
         if let subject = summary(ofCourse: name) {
             parts.append("\(name): a course. \(subject)\n\n  gossip-tui lesson \(name)")
         }
