@@ -62,7 +62,8 @@ def test_a_topology_that_is_built_with_keys_is_saved(dashboard):
     for keys, answer in [
         (":select n2" + ENTER + "A", "new run with n3, linked to n2"),
         ("a", "link from n3: select the other node"),
-        (":select n0" + ENTER + "a", "linked n3 and n0"), ("s", "wrote topology-1.dot"),
+        (":select n0" + ENTER + "a", "linked n3 and n0"),
+        ("s", "wrote the topology to topology-1.dot; e saves the whole run"),
     ]:
         session.press(keys)
         session.wait_for(answer)

@@ -45,8 +45,7 @@ struct TopologyExport {
         } catch {
             return Exports.Receipt(notice: "'\(path)' cannot be written: \(error)")
         }
-        return Exports.Receipt(
-            notice: "wrote \(path); --topology \(path.shellQuoted) opens it again", files: [path])
+        return Exports.Receipt(notice: "wrote the topology to \(path)", files: [path])
     }
 
     /// Writes `text` to a file that appears at `path` only when it is complete.

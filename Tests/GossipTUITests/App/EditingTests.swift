@@ -146,6 +146,7 @@ struct EditingTests {
         player.type("save \(path)")
         player.type("link n0 n24")
         player.type("save \(path)")
+        #expect(player.state.notice.text == "wrote the topology to \(path); e saves the whole run")
         other.type("save \(path)")
         #expect(other.state.notice.text?.contains("exists already") == true)
         let graph = try TopologyGraph.read(file: path).0

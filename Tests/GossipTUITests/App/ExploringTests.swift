@@ -176,6 +176,7 @@ struct ExploringTests {
         ("plumtree", "protocol plumtree"),
         ("preset none", "reset"), ("select 3", "select n3"), ("topolgy rign", "topology ring"),
         ("partition n0-n4|n5-n24", "cut n0-n4|n5-n24"), ("cut n7", "partition n7"),
+        ("rewind 2s", "back 2s"), ("rewind to 2s", "seek 2s"),
     ])
     func `A refused command shows the line that was meant`(line: String, meant: String) throws {
         var player = try Player(options: "")
@@ -183,6 +184,31 @@ struct ExploringTests {
         #expect(player.suggestion == meant, "\(player.notice)")
         for key: Key in [":", "x"] { player.press(key) }
         #expect(player.screen.contains(":\(meant)"))
+    }
+
+    @Test(arguments: ["gossip", "anti-entropy", "gossip-mode"])
+    func `The example of a command changes something`(line: String) throws {
+        var player = try Player(options: "")
+        player.type(line)
+        player.type(try #require(player.suggestion, "\(player.notice)"))
+        #expect(player.snapshot.scenario.broadcastProtocol.antiEntropy != nil)
+    }
+
+    @Test(
+        arguments: [
+            ("delay 20", "message 20 is delayed", "latency 20"),
+            ("delay 900", "no message 900 yet", "latency 900"),
+            ("delay message 20", "message 20 is delayed", nil),
+        ] as [(String, String, String?)])
+    func `A delay with a bare number also names the latency`(
+        line: String, outcome: String, suggestion: String?
+    ) throws {
+        var player = try Player(options: "", columns: 80, rows: 24)
+        player.play(for: 3_000)
+        player.type(line)
+        #expect(player.screen.contains(outcome), "\(player.screen)")
+        #expect(player.suggestion == suggestion, "\(player.notice)")
+        #expect(player.screen.contains(":latency") == (suggestion != nil), "\(player.screen)")
     }
 
     @Test func `Tab lists the commands after an unknown word`() throws {

@@ -12,7 +12,10 @@ extension DashboardModel {
         )
         .write(to: path)
         savedTopologyFiles.formUnion(receipt.versions)
-        return .medium(receipt.notice)
+        guard !receipt.files.isEmpty else { return .medium(receipt.notice) }
+
+        let exportKey = state.keys.label(for: .output(.export(nil)))
+        return .medium("\(receipt.notice); \(exportKey) saves the whole run")
     }
 
     /// Lays out the graphs on the screen that have no fixed shape. The results are discarded here,

@@ -123,7 +123,10 @@ extension DashboardModel {
         case .commands(let commands):
             return apply(commands, notice: notice, drainedCopy: prepared.drainedCopy)
         case .message(let messageEffect):
-            return executeMessageEffect(messageEffect, from: previous).map { Notice($0) }
+            guard let text = executeMessageEffect(messageEffect, from: previous) else { break }
+            var outcome = Notice(text)
+            outcome.advice = notice.advice
+            return outcome
         case .discardEarlierRun: clusters.first.discardEarlierRun()
         case .closeComparison(let change):
             clusters.first.comparisonRunner.facts.closedChange = change

@@ -50,13 +50,19 @@ extension DashboardState {
         // A guess is tried by running it, and must not read a file or start a program. Guesses
         // reuse the typed arguments, so if one names a file, the notice has only the error.
         if namesFile { return correction.refusal(after: error, trying: { _ in false }) }
-        return correction.refusal(after: error, trying: accepts)
+        return correction.refusal(after: error, trying: accepts, confirms: onlyConfirms)
     }
 
     /// Returns true if the command `line` would do something. Throws the error that it would show.
     private func accepts(_ line: String) throws -> Bool {
         var trial = self
         return try trial.execute(line).effect != nil || trial != self
+    }
+
+    /// Returns true if the command `line` only confirms a present setting.
+    private func onlyConfirms(_ line: String) -> Bool {
+        var trial = run.exploration
+        return trial.noteConfirmation(Command.words(of: line), in: context) != nil
     }
 
     // MARK: Running a line
@@ -105,9 +111,20 @@ extension DashboardState {
         // An empty line has no action.
         guard let action else { return .done }
 
+        let adviceOnLatency = latencyAdvice(for: words)
         var result = try apply(action, typed: line)
         if activation != nil { result.appendToNotice(AntiEntropyActivation.shortClause) }
+        result.advice = result.advice ?? adviceOnLatency
         return result
+    }
+
+    /// Returns the advice for `delay 250`, which delays message 250 but reads like a latency; nil
+    /// for other `words`, and if that latency cannot be set.
+    private func latencyAdvice(for words: [String]) -> String? {
+        guard words.count == 2, words[0] == "delay", let number = Int(words[1]) else { return nil }
+        let line = "latency \(number)"
+        guard (try? accepts(line)) == true else { return nil }
+        return "for all messages, use \(context.typedCommand(line))"
     }
 
     /// Applies the `action` that `line` stands for.

@@ -29,14 +29,20 @@ struct CommandCorrection {
     ///     false                the line is not worth suggesting
     ///     throws NoChange      the line is valid, but the cluster already has what it asks for
     ///     throws other errors  the line is wrong
-    func refusal(after error: any Error, trying accepts: (String) throws -> Bool) -> ActionResult {
+    ///
+    /// `confirms` returns true for a line that only confirms a present setting. Such a line may be
+    /// what the user meant, but as an example it would show nothing.
+    func refusal(
+        after error: any Error, trying accepts: (String) throws -> Bool,
+        confirms: (String) -> Bool = { _ in false }
+    ) -> ActionResult {
         let errorText = Self.dashboardText(of: error)
         if error is TypedCommand.NoChange { return .notice(errorText) }
 
         if let result = noticeForGuess(trying: accepts) { return result }
 
-        guard let example = guesser.examples.first(where: { (try? accepts($0)) ?? false })
-        else { return .notice(errorText) }
+        let example = guesser.examples.first { (try? accepts($0)) == true && !confirms($0) }
+        guard let example else { return .notice(errorText) }
         return ActionResult(
             notice: unknownWordReason ?? removingEnding(from: errorText),
             advice: "an example is \(context.typedCommand(example))")

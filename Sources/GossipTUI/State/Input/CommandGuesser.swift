@@ -32,7 +32,8 @@ struct CommandGuesser {
         "clog": ["lag", "delay", "latency"],
         "loss": ["drop", "packet-loss"],
         "rate": ["load"],
-        "seek": ["rewind", "goto"],
+        "back": ["rewind"],
+        "seek": ["goto"],
         "preset maelstrom-grid": ["challenge"],
         "view statistics": ["stats"],
         "reset": ["default", "defaults", "clear", "home", "new"],
@@ -50,7 +51,9 @@ struct CommandGuesser {
 
     init(_ line: String) {
         let withoutPunctuation = String(line.drop { ":- ".contains($0) }).replacing("=", with: " ")
-        let words = CommandWord.split(withoutPunctuation).map(\.text).filter {
+        // In `rewind to 2s`, the word `to` is no filler: it makes the time a destination.
+        let text = withoutPunctuation.replacing(/^rewind to\b/, with: "goto")
+        let words = CommandWord.split(text).map(\.text).filter {
             !Self.fillerWords.contains($0)
         }
         verb = words.first?.lowercased() ?? ""
@@ -84,7 +87,7 @@ struct CommandGuesser {
         // `protocol plumtree`.
         if arguments.isEmpty, TypedCommand.named(verb) == nil {
             lines += ["preset", "view", "select"].map { "\($0) \(verb)" }
-            // `BareWord.names` has the topologies, presets, kinds of gossip and protocols.
+            // `BareWord.allNames` has the topologies, presets, kinds of gossip and protocols.
             if BareWord.allNames.contains(verb) { lines.append("protocol \(verb)") }
         }
 
