@@ -16,6 +16,10 @@ import Text
 /// The levels start at the origin of a value, and not at the tree's root. From any other node, a
 /// value in the heap would seem to jump about, over the links from the leaves. During a partition,
 /// the side of node 0 is to the left of a straight wall, and the other nodes are to its right.
+///
+/// The hops are those of the shortest paths, whatever path a value takes under faults or random
+/// latencies. A level falls short of doubling if some copies reach nodes that have the value
+/// already, as in the last hops.
 struct HopLevels: Hashable, Sendable {
     /// The rows of one level, or of several that share them.
     private struct Band: Hashable {

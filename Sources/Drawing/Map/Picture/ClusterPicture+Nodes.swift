@@ -101,6 +101,7 @@ extension ClusterPicture {
             } else if glyph.displayWidth == 1, glyph != Cell.rightHalf,
                 canvas[column, row.row].style != .fail
             {
+                // The name stays legible. Without colours, this part of the gauge is an underline.
                 canvas[column, row.row].style = .batch
             }
         }

@@ -39,6 +39,9 @@ struct ValuePath: Hashable {
 
     /// Creates the path to `node` or, if that is nil, to the node that got the value last. Returns
     /// nil if no other node has sent the value there. O(arrivals).
+    ///
+    /// A node that receives the value again after a crash counts as the last. `gossip-lab explain`
+    /// uses that node's first arrival instead.
     init?(of value: ValueID, to node: NodeID? = nil, in run: WatchedRun) {
         guard let allArrivals = run.arrivals(of: value),
             let end = node ?? allArrivals.arrivals.last?.node
