@@ -38,7 +38,8 @@ public struct Nemesis: Hashable, Sendable {
 ///
 /// As in `jepsen.nemesis.combined`, partitions have their own timeline. Kill and pause share a
 /// timeline, on which each turn picks one of the two at random. The families that Maelstrom lacks
-/// get a timeline each.
+/// get a timeline each. The first fault starts at once, and the gaps between turns are uniform
+/// between 0 and twice the interval.
 struct NemesisTimeline: Sendable {
     private let families: [Nemesis.Family]
     /// The families with an active fault.

@@ -1,4 +1,5 @@
-/// The test that ends a run whose only value can get no further because of faults.
+/// The test that ends a run whose only value can get no further because of faults. Without it, a
+/// broken line would run for 50,000 rounds.
 ///
 /// It applies to a run that waits until the value has reached the *live* nodes, those that are not
 /// down. The *holders* are the nodes that have the value. Faults are *permanent* if none is due

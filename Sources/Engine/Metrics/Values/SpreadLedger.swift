@@ -3,7 +3,8 @@
 ///
 /// A value is *accepted* when its first node, the origin, learns it. It is *complete* while every
 /// live node holds it. A crash can complete a value, and a restart makes it incomplete again, but
-/// its latency remains that of the first completion.
+/// its latency remains that of the first completion. The nodes of one fault crash simultaneously,
+/// so a value that is lost with them does not count as complete.
 ///
 /// This file records the changes, and the extensions read them.
 public struct SpreadLedger: Sendable {

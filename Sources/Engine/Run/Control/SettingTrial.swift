@@ -3,6 +3,9 @@
 /// A `ControlledExperiment` compares the two latest settings. The dashboard uses trials for the
 /// settings that the user had tried before those. A trial depends only on its scenario, so it gives
 /// the same figures after a rewind, and for a setting that was left before any value had spread.
+///
+/// The setting's own period in the run would not do. It may be too short to measure, may have had
+/// another load, and its last values finish under the next setting.
 package struct SettingTrial: Sendable {
     /// The figures of the values that a trial has counted.
     package struct Result: Hashable, Sendable {

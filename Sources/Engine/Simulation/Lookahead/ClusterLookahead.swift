@@ -7,6 +7,10 @@
 /// are certain until then, and has them computed. It copies the whole run, so prefetches become
 /// rarer while they find few.
 ///
+/// On Maelstrom's network, that also needs a steady load without faults; `NodeLookahead` serves the
+/// other cases. Python ends a batch early if a handler sets a timer within it, or changes its
+/// links.
+///
 /// Two things are counted. The runner computes *calls* of the protocol's handlers.
 /// `Simulation.eventCount` counts events of all kinds, each of which may make any number of calls.
 ///
