@@ -3,6 +3,9 @@
 ///
 ///     knownAt               sentAt                          arrivedAt
 ///        ├ validation ┼ waiting ┼ queue ┼ upload ┼ flight ┼ pause ┤
+///
+/// A trace does not contain the code of a protocol file, so `explain --trace` counts that file's
+/// validation time as waiting.
 package struct HopTimes: Hashable, Sendable {
     /// A part of a hop. The cases are in the order of time, and their names are those shown.
     package enum Part: String, CaseIterable, Sendable {
