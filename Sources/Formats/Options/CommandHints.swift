@@ -128,7 +128,7 @@ enum CommandHints {
             command = "gossip-lab topology"
         }
 
-        let start = command.replacing("PROGRAM", with: program)
+        let start = Launcher.asTyped(command.replacing("PROGRAM", with: program))
         if !arguments.isEmpty { return "\(start) \(arguments.shellCommand)" }
         if let example = exampleArguments[command] { return "\(start) \(example)" }
         return start

@@ -97,7 +97,8 @@ extension ParsableCommand {
         let otherArguments = arguments.filter { $0 != option }.map {
             String($0.trimmingPrefix("\(option)="))
         }
-        return "It is a subcommand. Try: \(([program, word] + otherArguments).shellCommand)"
+        let line = ([program, word] + otherArguments).shellCommand
+        return "It is a subcommand. Try: \(Launcher.asTyped(line))"
     }
 
     /// Returns true for an option of memberlist, such as `--gossip-nodes=3` or `--probe-interval`,

@@ -22,7 +22,7 @@ package enum HistoryFolder {
         let hasLog = LineFile.exists(at: "\(path)/log.ndjson")
         guard !hasLog, historyPath(in: path) != nil else { return nil }
         return "'\(path)' has only the clients' history, and no log of 'gossip-lab test'. "
-            + "'gossip-lab judge \(path.shellQuoted)' gives the verdict, and 'gossip-tui test' "
-            + "shows the node in a new run."
+            + "'\(Launcher.lab.command(["judge", path]))' gives the verdict, and "
+            + "'\(Launcher.dashboard.command(["test"]))' shows the node in a new run."
     }
 }

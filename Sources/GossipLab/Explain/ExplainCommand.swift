@@ -101,6 +101,7 @@ struct ExplainCommand: ParsableCommand {
             trace = words.remove(at: index)
         }
         if let path = words.first(where: Self.isUnknownPath) {
+            if let error = HistoryFolder.missingLogError(at: path) { throw ValidationError(error) }
             throw ValidationError(
                 "there is no run in '\(path)': give the folder that 'gossip-lab test' has printed.")
         }

@@ -44,7 +44,7 @@ package struct TestPlan: Sendable {
     /// True if the seed disturbs the schedule, with bursts of requests, held messages and, if the
     /// nodes are traced, stalled threads.
     package var isStressed = false
-    /// The command that builds the program; nil for none. It is not stored in a run's log.
+    /// The command that builds the program; nil for none, and in a plan from a run's log.
     package var build: Build?
     /// The command line from which the user started the test; nil if it is not known. The run may
     /// differ from it, as the runs of a series or a shrunk run do.

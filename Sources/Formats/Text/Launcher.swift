@@ -4,9 +4,9 @@ import Platform
 /// The way in which the user starts one of our programs: by its installed name, or through a script
 /// of the checkout, such as `scripts/lab`.
 ///
-/// A script starts with the *quick build*, which compiles soon but is not optimized. It gives its
-/// own name in an environment variable, so that the program can suggest commands that work without
-/// an installation, and can return to the script for an optimized build.
+/// A script starts with the *quick build*, which compiles soon but is not optimized. It gives the
+/// paths of both scripts in environment variables, so that a program can suggest commands that work
+/// without an installation, and can return to its script for an optimized build.
 package struct Launcher: Sendable {
     package static let dashboard = Launcher(
         installedName: "gossip-tui", variable: "GOSSIP_TUI_COMMAND")
@@ -27,6 +27,13 @@ package struct Launcher: Sendable {
     /// Returns the shell command that starts the program with `arguments`.
     package func command(_ arguments: [String]) -> String {
         ([script ?? installedName] + arguments).shellCommand
+    }
+
+    /// Returns `line`, such as `gossip-lab race`, with its program called as the user calls it.
+    static func asTyped(_ line: String) -> String {
+        let program = line.prefix { $0 != " " }
+        let launcher = [dashboard, lab].first { $0.installedName == program }
+        return launcher.map { $0.command([]) + line.dropFirst(program.count) } ?? line
     }
 
     /// The command that starts an optimized program, without its arguments.
