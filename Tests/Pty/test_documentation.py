@@ -79,6 +79,8 @@ def copy(folder, monkeypatch):
         write_program(f"bin/{name}", f'exec {program} "$@"')
         # The mark of a build after the last change.
         pathlib.Path(f".build/programs/{name}.built").touch()
+    write_program(".build/programs/quick/maelstrom-broadcast", f'exec {NODE} "$@"')
+    pathlib.Path(".build/programs/quick/maelstrom-broadcast.built").touch()
     write_program("bin/swift", 'echo "Swift version 6.2"')
     monkeypatch.setenv("PATH", f"{folder}/bin:{os.environ['PATH']}")
 
@@ -112,11 +114,8 @@ def test_a_command_succeeds_and_prints_what_the_page_shows(copy, command):
 def test_the_way_to_maelstrom_needs_no_program_on_the_path(copy, folder, page):
     for name in ("gossip-tui", "gossip-lab", "maelstrom-broadcast"):
         os.remove(f"bin/{name}")
-    write_program(".build/programs/quick/maelstrom-broadcast", f'exec {NODE} "$@"')
-    pathlib.Path(".build/programs/quick/maelstrom-broadcast.built").touch()
     # The laboratory takes Maelstrom's options, and stands in for it.
     write_program("elsewhere/maelstrom", f'exec {LABORATORY} "$@"')
-    write_program("scripts/install", f"mkdir -p ~/.local/bin; ln -s {LABORATORY} ~/.local/bin")
 
     text = (ROOT / page).read_text(encoding="utf-8").replace("\\\n", " ")
     script = "\n".join(
