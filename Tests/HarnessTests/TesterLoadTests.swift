@@ -5,8 +5,8 @@ import Testing
 
 /// The measure of whether an unoptimized tester keeps up with its nodes.
 struct TesterLoadTests {
-    /// Returns the load after a turn every 10 ms, with the milliseconds of `work` in each. The tracer
-    /// computes for the rest of the time.
+    /// Returns the load after a turn every 10 ms, with the milliseconds of `work` in each. The
+    /// tracer computes for the rest of the time.
     private func load(after work: [Int64]) -> TesterLoad {
         var load = TesterLoad()
         for (turn, milliseconds) in work.enumerated() {

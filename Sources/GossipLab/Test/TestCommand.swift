@@ -213,8 +213,8 @@ struct TestCommand: ParsableCommand {
         return mustPass ? try finishMustPassTest(result) : result
     }
 
-    /// Leaves the whole command to an optimized tester. If that is not possible, prints an error, and
-    /// returns a result without a verdict.
+    /// Leaves the whole command to an optimized tester. If that is not possible, prints an error,
+    /// and returns a result without a verdict.
     func continueInOptimizedTester(because reason: String) -> TestResult {
         Launcher.lab.relaunchOptimized(
             because: "Note: \(reason). An optimized tester will repeat the test.")

@@ -51,8 +51,8 @@ enum QuickBuild {
         return max(minOperationCount, load.rate * timeLimit.inSeconds)
     }
 
-    /// Returns the advice to use an optimized build once, when the program has computed for a while;
-    /// otherwise nil.
+    /// Returns the advice to use an optimized build once, when the program has computed for a
+    /// while; otherwise nil.
     static func takeAdviceIfSlow() -> String? {
         guard !Launcher.isOptimized, ProcessorTime.ofProcess > slowJob else { return nil }
         return hasAdvised.exchange(true, ordering: .relaxed) ? nil : Launcher.lab.advice

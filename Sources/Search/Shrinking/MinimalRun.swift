@@ -32,6 +32,8 @@ package struct MinimalRun: Hashable, Sendable {
 
     /// The folder of the run; nil for a simulated run.
     package var path: String?
+    /// The arguments of `gossip-tui test` that repeat the run.
+    package var arguments: [String] = []
     /// The most important kind of failure, in a few words: `not passed (deadlock)`.
     package var failureKind = ""
     /// The number of runs with the same options and seed. Real programs are not deterministic.

@@ -274,9 +274,11 @@ struct WatchedTest: RealRun {
 
             let run = try shrinker.shrink { shouldContinue(shrinker.runCount) }
             if let obstacle = shrinker.reasonForNoRuns { throw NoMinimalRun(obstacle) }
-            guard let run, let path = run.path else {
+            guard var run, let path = run.path else {
                 throw NoMinimalRun("\(shrinker.reasonForNoMinimalRun), so there is none to show")
             }
+            // A log does not have the command that builds the program.
+            if let build = plan.build { run.arguments = ["--build", build.command] + run.arguments }
             return (try WatchedTest(recordedIn: path), run)
         } catch {
             throw error as? NoMinimalRun ?? NoMinimalRun("the search failed: \(error)")

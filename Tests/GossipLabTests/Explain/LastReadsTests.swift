@@ -9,8 +9,8 @@ import Workloads
 /// The explanation of a value that real nodes got, but did not show.
 @Suite struct LastReadsTests {
     /// Returns the facts about the last reads of a run in which n0 accepts value 0, and both nodes
-    /// are read last at 100 ms. n1 shows nothing, and gets the value at `arrival`, in a message that
-    /// was sent at `sending`. `laterRead` is the end of one more read at n1.
+    /// are read last at 100 ms. n1 shows nothing, and gets the value at `arrival`, in a message
+    /// that was sent at `sending`. `laterRead` is the end of one more read at n1.
     private func facts(
         arrival: Int64, sending: Int64? = nil, laterRead: ((ClientOperation) -> RunEvent)? = nil
     ) -> [String] {

@@ -9,9 +9,10 @@ package struct TesterTooSlow: Error {
 /// Decides whether the result of an unoptimized tester counts. If it does not, the run has no
 /// verdict and blames no node, and an optimized tester must repeat it.
 extension TestRun {
-    /// The most that an unoptimized tester adds to a latency while it keeps up, as a share of a
-    /// challenge's limit. About 1 % has been measured.
-    private static let addedLatencyShare = 0.03
+    /// Bounds on the milliseconds that an unoptimized tester adds to the median and to the maximum
+    /// latency while it keeps up. See "The quick tester" in `docs/reference/measurements.md`.
+    private static let addedToMedian = 20.0
+    private static let addedToMaximum = 60.0
 
     /// The reason why the diagnosed run needs an optimized tester; nil if its result stands.
     var reasonForOptimizedTester: String? {
@@ -42,9 +43,12 @@ extension TestRun {
         if judgement.reasonsNotJudged.contains(where: \.isBusyMachine) { return true }
 
         let excesses = judgement.exceededLimits
-        return !excesses.isEmpty
-            && excesses.allSatisfy { excess in
-                excess.metric.isTime && excess.value < excess.limit * (1 + Self.addedLatencyShare)
-            }
+        return !excesses.isEmpty && excesses.allSatisfy(Self.mayBeDueToTester)
+    }
+
+    private static func mayBeDueToTester(_ excess: ChallengeLimits.Excess) -> Bool {
+        guard excess.metric.isTime else { return false }
+        let added = excess.metric == .stableLatency(1) ? addedToMaximum : addedToMedian
+        return excess.value < excess.limit + added
     }
 }

@@ -58,6 +58,8 @@ extension MinimalRun {
         requestCount = timeline.requestCount
         verdictWord = judgement.verdictWord
         path = shown.path
+        // The user's arguments may have options that the dashboard lacks, such as `--format`.
+        self.arguments = (usesVirtualTime ? [] : ["--real-time"]) + plan.commandLine
         failureKind = shown.failure ?? ""
         runCount = count
         failureCount = failed.count
