@@ -37,7 +37,7 @@ extension TestPlan {
         // The limits hold only without faults. With these two options, a second run checks them.
         var arguments = userArguments
         if challengeName == nil { arguments = arguments.adding(["--challenge", challenge]) }
-        let partition = "partition majority at \((timeLimit / 2))"
+        let partition = "partition majority at \(timeLimit / 2)"
         return arguments.adding(["--fault", partition]).adding(["--must-pass"]).command
     }
 
