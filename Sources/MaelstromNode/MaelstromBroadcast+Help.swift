@@ -58,7 +58,7 @@ extension MaelstromBroadcast {
     /// The commands with which `--help` begins. On its own, the node would only wait for input, so
     /// a harness starts it in each of them.
     private static let examples = [
-        "node=$(command -v maelstrom-broadcast)",
+        "node=$(command -v maelstrom-broadcast)  # or $(scripts/build-node --quick)",
         #"./maelstrom test -w broadcast --bin "$node" --time-limit 20 -- blog-heap"#,
         #"gossip-lab test --challenge 3d --bin "$node" -- blog-heap"#,
         #"gossip-lab test --challenge 3c --bin "$node""#,

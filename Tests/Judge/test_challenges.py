@@ -73,6 +73,15 @@ def test_the_last_line_has_the_verdict_of_both_runs(fault, verdict):
     assert ended.stdout.splitlines()[-1] == f"challenge 3e {verdict}", ended.stdout
 
 
+@pytest.mark.parametrize("options, advice", [
+    ([], "--must-pass makes a second run"), (["--must-pass"], "a second run tests them")])
+def test_a_report_advises_only_an_option_that_is_not_given(options, advice):
+    ended = run(
+        LABORATORY, "test", "--challenge", "3d", "--time-limit", "1", "--seed", "1", *options,
+        "--bin", NODE)
+    assert f"also requires: {advice}" in unwrapped(ended.stdout)
+
+
 @pytest.mark.parametrize("options", [["--format", "json"], ["--format", "ndjson", "--runs", "1"]])
 @pytest.mark.parametrize("node, verdict", [
     ([], "passed"), (["--dissemination", "flood"], "not passed")])

@@ -25,10 +25,20 @@ FURTHER_OPTIONS = [
 LOSING_NODE = ["--topology", "total", "--batch-interval", "100s"]
 
 
-class Test:
-    """A command of `gossip-lab`, and the run that it has stored last."""
+def stored_settings(folder):
+    """Returns all that a stored run depended on, apart from the spelling of its command."""
+    with open(f"{folder}/log.ndjson") as log:
+        header = json.loads(log.readline())
+    del header["arguments"]
+    return header.pop("scenario") | header
 
-    __test__ = False
+
+def different_names(ours, theirs):
+    return {name for name in ours.keys() | theirs.keys() if ours.get(name) != theirs.get(name)}
+
+
+class Run:
+    """An ended command of `gossip-lab test`, and the settings of the run that it stored last."""
 
     def __init__(self, *words):
         builds = pathlib.Path("builds")
@@ -36,28 +46,19 @@ class Test:
         ended = run(LABORATORY, *words)
         self.status = ended.returncode
         self.text = ended.stdout + ended.stderr
-        self.has_built = builds.exists()
 
-        self.store = "results" if "results" in words else "store"
-        with open(f"{self.store}/latest/log.ndjson") as log:
-            self.header = json.loads(log.readline())
-
-    @property
-    def settings(self):
-        """All that the run depended on, apart from the spelling of its command."""
-        settings = {**self.header, **self.header["scenario"]}
-        del settings["scenario"], settings["arguments"]
-        return {**settings, "has built": self.has_built, "store": self.store}
+        store = "results" if "results" in words else "store"
+        self.settings = stored_settings(f"{store}/latest")
+        self.settings |= {"has built": builds.exists(), "store": store}
 
     def differences(self, other):
-        ours, theirs = self.settings, other.settings
-        return {name for name in ours.keys() | theirs.keys() if ours.get(name) != theirs.get(name)}
+        return different_names(self.settings, other.settings)
 
 
 def random_test(seed, *options, node=()):
     draw = random.Random(seed)
     further = [draw.choice(choices) for choices in draw.sample(FURTHER_OPTIONS, 7)]
-    return Test(
+    return Run(
         "test", "--challenge", "3b", "--seed", str(seed), *options,
         *shlex.split(" ".join(further)), "--bin", NODE, "--", *node)
 
@@ -73,7 +74,7 @@ def suggestion(text, label):
 def test_the_hint_on_partitions_adds_only_a_partition(seed):
     first = random_test(seed, *[[], ["--runs", "1"]][seed % 2], node=["default-node"])
     words = suggestion(first.text, "To test them too:")
-    second = Test(*words)
+    second = Run(*words)
 
     assert first.differences(second) == {"fault"}
     old, new = (test.settings.get("fault") or [] for test in (first, second))
@@ -83,13 +84,13 @@ def test_the_hint_on_partitions_adds_only_a_partition(seed):
 
 
 def test_the_stored_report_has_the_same_hint():
-    first = Test("test", "--challenge", "3b", "--seed", "1", *shlex.split(BUILD), "--bin", NODE)
+    first = Run("test", "--challenge", "3b", "--seed", "1", *shlex.split(BUILD), "--bin", NODE)
     report = run(LABORATORY, "report", "store/latest").stdout
     assert suggestion(report, "too:") == suggestion(first.text, "too:")
 
 
 def test_nodes_that_a_fault_cannot_name_get_no_command():
-    first = Test("test", "--challenge", "3b", "--seed", "1", "--nodes", "a,b,c,d,e", "--bin", NODE)
+    first = Run("test", "--challenge", "3b", "--seed", "1", "--nodes", "a,b,c,d,e", "--bin", NODE)
     assert "untested     partitions, which 3b does not require\n" in first.text
 
 
@@ -97,7 +98,7 @@ def test_nodes_that_a_fault_cannot_name_get_no_command():
 def test_the_repetition_of_a_run_in_a_series_is_that_run(seed):
     repetition = [["--runs", "1"], ["--runs=1"], ["--until-failure"]][seed % 3]
     first = random_test(seed, *repetition, node=LOSING_NODE)
-    second = Test(*suggestion(first.text, "repeat"))
+    second = Run(*suggestion(first.text, "repeat"))
 
     # Two runs of `--until-failure` may both fail, and the latest run is then either of them.
     assert first.differences(second) <= {"seed"}
@@ -108,17 +109,14 @@ def test_the_repetition_of_a_run_in_a_series_is_that_run(seed):
 def test_the_repetition_of_a_minimal_run_is_that_run_with_the_users_program(seed):
     first = random_test(seed, node=LOSING_NODE)
     shrunk = run(LABORATORY, *suggestion(first.text, "shrink")).stdout
-    second = Test(*suggestion(shrunk, "repeat"))
+    second = Run(*suggestion(shrunk, "repeat"))
 
     folder = re.search(r"^log +(.*)", shrunk, re.MULTILINE)[1]
-    with open(f"{folder}/log.ndjson") as log:
-        minimal = json.loads(log.readline())
     # The command has the whole recovery period, and the minimal run is too small for a challenge.
-    minimal["scenario"]["recovery"] = first.header["scenario"]["recovery"]
-    second.header, repeated = {**minimal, "challenge": None}, second.settings
-
-    assert repeated == second.settings and second.status == 1
-    assert first.differences(second).isdisjoint({"command", "has built", "store"})
+    differences = different_names(stored_settings(folder), second.settings)
+    assert differences <= {"recovery", "challenge", "has built", "store"}
+    assert first.differences(second).isdisjoint({"command", "recovery", "has built", "store"})
+    assert second.status == 1
 
 
 @pytest.mark.parametrize("seed", range(40, 43))

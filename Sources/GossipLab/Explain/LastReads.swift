@@ -131,7 +131,8 @@ struct LastReads {
         let judgement = record.judgement
         if let caution = judgement.busyMachineWarning { facts.append(Fact("caution", caution)) }
         if let cause = judgement.mistakes.first(where: \.kind.isDecisive) {
-            facts.append(Fact("cause", "\(cause.sentence) \(cause.adviceLine)"))
+            // The mistake may be about another value.
+            facts.append(Fact("cause", "in the whole run: \(cause.sentence) \(cause.adviceLine)"))
         }
         return facts
     }

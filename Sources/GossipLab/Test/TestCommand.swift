@@ -217,7 +217,7 @@ struct TestCommand: ParsableCommand {
     /// and returns a result without a verdict.
     func continueInOptimizedTester(because reason: String) -> TestResult {
         Launcher.lab.relaunchOptimized(
-            because: "Note: \(reason). An optimized tester will repeat the test.")
+            because: "Note: \(reason). An optimized tester repeats the test; Ctrl-C cancels.")
         StandardError.writeLine("Error: \(reason): use '\(Launcher.lab.optimizedCommand)'.")
         return TestResult(exitStatus: Self.noVerdictStatus)
     }

@@ -155,10 +155,12 @@ struct TestRunFacts {
 
         // The challenge requires partitions, and the user has asked for no random faults at all.
         if run.lacksPartitions && families.isEmpty {
-            return [
-                "partitions, which challenge \(run.plan.challengeName ?? "") also requires: "
-                    + "--must-pass makes a second run, with --nemesis partition"
-            ]
+            let remedy =
+                run.plan.userArguments.contains("--must-pass")
+                ? "a second run tests them if this run passes"
+                : "--must-pass makes a second run, with --nemesis partition"
+            let challenge = run.plan.challengeName ?? ""
+            return ["partitions, which challenge \(challenge) also requires: \(remedy)"]
         }
 
         return families.compactMap { family in

@@ -278,7 +278,9 @@ struct WatchedTest: RealRun {
                 throw NoMinimalRun("\(shrinker.reasonForNoMinimalRun), so there is none to show")
             }
             // A log does not have the command that builds the program.
-            if let build = plan.build { run.arguments = ["--build", build.command] + run.arguments }
+            if let build = plan.build {
+                run.arguments = ["--build", build.command] + run.arguments
+            }
             return (try WatchedTest(recordedIn: path), run)
         } catch {
             throw error as? NoMinimalRun ?? NoMinimalRun("the search failed: \(error)")

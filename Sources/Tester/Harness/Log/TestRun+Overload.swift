@@ -1,4 +1,5 @@
 import Engine
+import Formats
 import Text
 
 /// The error that an unoptimized tester was too slow for a run.
@@ -33,7 +34,11 @@ extension TestRun {
 
         let duration = record.plan.scenario.workload.timeLimit ?? record.end.sinceStart
         guard !load.isNegligible(in: duration), isResultSensitiveToDelays else { return nil }
-        return "the delays of this unoptimized tester may have changed the result"
+
+        // With the figures, a user who is tuning a node may prefer to go on without the build.
+        let reason = "the delays of this unoptimized tester may have changed the result"
+        let result = record.judgement.decisiveResults.last
+        return result.map { "\(reason), which was \"\($0.overallVerdict.text)\"" } ?? reason
     }
 
     /// True if lost time casts doubt on the result, or if the run has only just missed its limits.

@@ -105,9 +105,11 @@ extension TestOptions {
 
         let needsNumberedNames = !fault.isEmpty || latencyMap != nil
         if needsNumberedNames && names != Self.numberedNames(count: names.count) {
+            let hasOwnNames = nodes != nil || !node.isEmpty || nodesFile != nil
+            let option = "'--node-count \(names.count)'"
+            let remedy = hasOwnNames ? "give \(option) in place of your own names" : "add \(option)"
             throw ValidationError(
-                "'--fault' and '--latency-map' need nodes called n0, n1 …: add "
-                    + "'--node-count \(names.count)'.")
+                "'--fault' and '--latency-map' need nodes called n0, n1 …: \(remedy).")
         }
     }
 

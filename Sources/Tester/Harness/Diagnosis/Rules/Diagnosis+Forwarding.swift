@@ -109,7 +109,8 @@ extension Diagnosis {
                 "sent \(value) to \(receiver) only once, when "
                     + "\(reason.clause(about: "the message", to: receiver)): in the whole run, no "
                     + "value of a dropped message is sent again",
-                evidence: [message.line], advice: "Repeat a message until its reply comes.")
+                evidence: [message.line],
+                advice: "Repeat a message until its reply comes, about once a second.")
         }
         return nil
     }

@@ -120,7 +120,8 @@ extension Diagnosis {
                     "acknowledged \(value) and was killed, and the value was gone after its restart",
                     shownBy: [add.request, readAfterKill.answer],
                     advice: "What is only in memory does not survive a kill. Write each value to a "
-                        + "file before the reply, and read that file at the start.")
+                        + "file before the reply, and read that file at the start. A restarted node "
+                        + "gets 'init' again, but no 'topology'.")
             }
         }
         return nil
