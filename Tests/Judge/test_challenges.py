@@ -74,8 +74,8 @@ def test_the_last_line_has_the_verdict_of_both_runs(fault, verdict):
 
 
 @pytest.mark.parametrize("options, advice", [
-    ([], "--must-pass makes a second run"), (["--must-pass"], "a second run tests them")])
-def test_a_report_advises_only_an_option_that_is_not_given(options, advice):
+    ([], "--must-pass makes a second run"), (["--must-pass"], "--must-pass tests them only")])
+def test_a_report_knows_whether_must_pass_is_given(options, advice):
     ended = run(
         LABORATORY, "test", "--challenge", "3d", "--time-limit", "1", "--seed", "1", *options,
         "--bin", NODE)

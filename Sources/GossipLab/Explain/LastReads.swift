@@ -131,8 +131,8 @@ struct LastReads {
         let judgement = record.judgement
         if let caution = judgement.busyMachineWarning { facts.append(Fact("caution", caution)) }
         if let cause = judgement.mistakes.first(where: \.kind.isDecisive) {
-            // The mistake may be about another value.
-            facts.append(Fact("cause", "in the whole run: \(cause.sentence) \(cause.adviceLine)"))
+            let scope = "of the run's failure, perhaps not of this value"
+            facts.append(Fact("cause", "\(scope): \(cause.sentence) \(cause.adviceLine)"))
         }
         return facts
     }

@@ -217,7 +217,8 @@ struct TestCommand: ParsableCommand {
     /// and returns a result without a verdict.
     func continueInOptimizedTester(because reason: String) -> TestResult {
         Launcher.lab.relaunchOptimized(
-            because: "Note: \(reason). An optimized tester repeats the test; Ctrl-C cancels.")
+            because:
+                "Note: \(reason). Building an optimized tester to repeat the test; Ctrl-C cancels.")
         StandardError.writeLine("Error: \(reason): use '\(Launcher.lab.optimizedCommand)'.")
         return TestResult(exitStatus: Self.noVerdictStatus)
     }

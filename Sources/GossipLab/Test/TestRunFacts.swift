@@ -157,7 +157,7 @@ struct TestRunFacts {
         if run.lacksPartitions && families.isEmpty {
             let remedy =
                 run.plan.userArguments.contains("--must-pass")
-                ? "a second run tests them if this run passes"
+                ? "--must-pass tests them only after a run that passes"
                 : "--must-pass makes a second run, with --nemesis partition"
             let challenge = run.plan.challengeName ?? ""
             return ["partitions, which challenge \(challenge) also requires: \(remedy)"]

@@ -19,13 +19,11 @@ extension TestRun {
     var reasonForOptimizedTester: String? {
         guard let load = processRun.testerLoad, !record.isPartial else { return nil }
 
-        if load.isSaturated {
-            // Messages that circulate for ever swamp any tester, and the loop is the nodes' own.
-            let hasLoop = record.mistakes.contains {
-                [.forwardingLoop, .errorLoop].contains($0.kind)
-            }
-            if hasLoop { return nil }
+        // Messages that circulate for ever swamp any tester, and the loop is the nodes' own.
+        let loops: [Mistake.Kind] = [.forwardingLoop, .errorLoop]
+        if record.mistakes.contains(where: { loops.contains($0.kind) }) { return nil }
 
+        if load.isSaturated {
             let cost = Int(record.measurements.traffic.messagesPerOperation ?? 0).grouped
             return
                 "this unoptimized tester cannot keep up with the test, which has \(cost) messages "
@@ -37,8 +35,8 @@ extension TestRun {
 
         // With the figures, a user who is tuning a node may prefer to go on without the build.
         let reason = "the delays of this unoptimized tester may have changed the result"
-        let result = record.judgement.decisiveResults.last
-        return result.map { "\(reason), which was \"\($0.overallVerdict.text)\"" } ?? reason
+        guard let result = record.judgement.decisiveResults.last else { return reason }
+        return "\(reason), which was \"\(result.name) \(result.overallVerdict.text)\""
     }
 
     /// True if lost time casts doubt on the result, or if the run has only just missed its limits.

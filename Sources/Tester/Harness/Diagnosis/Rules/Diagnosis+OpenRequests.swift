@@ -24,8 +24,8 @@ extension Diagnosis {
     }
 
     /// Counts the unanswered requests, and shows what the node did after the first: `3 of 40 add
-    /// and 1 of 12 read requests of clients never got a reply; the first, and a later request
-    /// of n0`.
+    /// and 1 of 12 read requests of clients never got a reply; the first, and a later message
+    /// from n0`.
     func observationOfOpenClientCalls() -> Observation? {
         let unanswered = unansweredRequests
         guard let first = unanswered.first else { return nil }
@@ -41,7 +41,7 @@ extension Diagnosis {
         var text =
             "\(counts.joined(separator: " and ")) requests of clients never got a reply; the first"
         let followUp = followUp(to: first)
-        if followUp != nil { text += ", and a later request of \(first.destination)" }
+        if followUp != nil { text += ", and a later message from \(first.destination)" }
         return Observation(
             .openRequests, at: first.sentAt, text,
             evidence: Message.timeline([first, followUp, followUp.flatMap(trafficLog.answer)]))

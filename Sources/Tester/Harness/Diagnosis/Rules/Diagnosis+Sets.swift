@@ -101,6 +101,10 @@ extension Diagnosis {
     /// - Evidence: the node was killed afterwards, and was read both before and after the kill.
     /// - Ruled out: if the value was missing before the kill, or came back after it.
     func findLossByRestart() -> Mistake? {
+        let topologyAdvice =
+            workload.hasTopology
+            ? " Store the neighbours too: a restarted node gets no 'topology'." : ""
+
         for incomplete in incompleteReads {
             let node = incomplete.node
             let reads = successfulReads(of: node)
@@ -120,8 +124,8 @@ extension Diagnosis {
                     "acknowledged \(value) and was killed, and the value was gone after its restart",
                     shownBy: [add.request, readAfterKill.answer],
                     advice: "What is only in memory does not survive a kill. Write each value to a "
-                        + "file before the reply, and read that file at the start. A restarted node "
-                        + "gets 'init' again, but no 'topology'.")
+                        + "file before the reply, and read that file at the start.\(topologyAdvice)"
+                )
             }
         }
         return nil
