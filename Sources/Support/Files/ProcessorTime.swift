@@ -2,9 +2,17 @@ import Platform
 
 /// The time for which this program has run on a processor.
 package enum ProcessorTime {
-    package static var ofProcess: Duration { read(CLOCK_PROCESS_CPUTIME_ID) }
+    #if canImport(Darwin)
+        private static let processClock = _CLOCK_PROCESS_CPUTIME_ID
+        private static let threadClock = _CLOCK_THREAD_CPUTIME_ID
+    #else
+        private static let processClock = CLOCK_PROCESS_CPUTIME_ID
+        private static let threadClock = CLOCK_THREAD_CPUTIME_ID
+    #endif
+
+    package static var ofProcess: Duration { read(processClock) }
     /// The time of the calling thread.
-    package static var ofThread: Duration { read(CLOCK_THREAD_CPUTIME_ID) }
+    package static var ofThread: Duration { read(threadClock) }
 
     private static func read(_ clock: clockid_t) -> Duration {
         var time = timespec()
