@@ -216,6 +216,16 @@ def test_a_folder_of_maelstrom_leads_to_the_judge(folder, program, line):
         assert part in ended.stderr
 
 
+def test_a_folder_with_a_compressed_log_is_not_said_to_have_none(folder):
+    (folder / "ours").mkdir()
+    for name in "history.edn", "log.ndjson.gz":
+        (folder / "ours" / name).touch()
+    ended = subprocess.run(
+        [LABORATORY, "report", "ours"], capture_output=True, text=True, timeout=PATIENCE,
+        check=False)
+    assert ended.returncode == 2 and "no log" not in ended.stderr
+
+
 @pytest.mark.parametrize("commands, idle", [
     ("partition n3,n4@1s heal n3|n7@2s", "heal n3|n7@2s"),
     ("partition n3,n4@1s heal n3,n4|*@2s", "heal n3-n4|*@2s"),

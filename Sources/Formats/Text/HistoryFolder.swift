@@ -19,7 +19,9 @@ package enum HistoryFolder {
     /// Returns the error for a command that needs a log, if the folder at `path` has only a
     /// history; nil for any other path.
     package static func missingLogError(at path: String) -> String? {
-        let hasLog = LineFile.exists(at: "\(path)/log.ndjson")
+        let hasLog = ["", ".gz", ".xz", ".zst"].contains { suffix in
+            LineFile.exists(at: "\(path)/log.ndjson\(suffix)")
+        }
         guard !hasLog, historyPath(in: path) != nil else { return nil }
         return "'\(path)' has only the clients' history, and no log of 'gossip-lab test'. "
             + "'\(Launcher.lab.command(["judge", path]))' gives the verdict, and "
