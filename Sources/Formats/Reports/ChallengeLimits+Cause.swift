@@ -1,11 +1,10 @@
 package import Engine
 import Text
 
-/// Explains why a run has exceeded a Gossip Glomers challenge's limit on messages or on latency:
-/// `The farthest nodes are 8 hops of 100 ms apart.`
+/// Explains why a run has exceeded a challenge's limit on messages or on latency: `The farthest
+/// nodes are 8 hops of 100 ms apart.`
 ///
-/// The explanation follows from the scenario's settings, and not from measurements. The
-/// protocol's `rule` says to whom a node passes a new value; a *flood* sends it to all neighbours.
+/// The explanation follows from the scenario's settings, and not from measurements.
 extension ChallengeLimits.Excess {
     /// Returns the cause of the excess in a run of `scenario`, or advice, in a sentence or two.
     package func cause(in scenario: Scenario) -> String {

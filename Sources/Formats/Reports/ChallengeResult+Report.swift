@@ -1,11 +1,8 @@
 package import Engine
 package import JSON
 
-/// The verdict on the runs of a Gossip Glomers challenge, as reports give it in text and in JSON:
-/// `in 3 of 4 runs, not passed: 21.00 to 25.00 msgs/op, limit 20`.
-///
-/// Each run has one of the `verdicts`: passed, not passed or not judged. The `overallVerdict` is
-/// that of the run which decides the result, such as the first run that has failed.
+/// The verdict on the runs of a challenge, as reports give it in text and in JSON: `in 3 of 4 runs,
+/// not passed: 21.00 to 25.00 msgs/op, limit 20`.
 extension ChallengeResult {
     /// The words after "passed" if these runs cannot show all that the challenge asks for.
     /// Challenge 3d also asks for a second run, with partitions.
@@ -28,13 +25,12 @@ extension ChallengeResult {
         var text = overallVerdict.text(with: reasons)
         if let passQualifier { text += " \(passQualifier)" }
 
-        // The recovery period is the quiet time before the final reads. Some protocols get a longer
-        // one by default than the challenge allows, unless the user gives `--challenge`.
+        // Some protocols get a longer recovery period by default than the challenge allows, unless
+        // the user gives `--challenge`.
         if hasWrongRecoveryPeriod { text += " (try --challenge \(name), without --recovery)" }
         return text
     }
 
-    /// True if the recovery period is among the `gaps`, the reasons why a run cannot be judged.
     private var hasWrongRecoveryPeriod: Bool {
         overallVerdict.gaps.contains { gap in
             if case .recovery = gap { true } else { false }

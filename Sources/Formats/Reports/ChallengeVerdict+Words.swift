@@ -1,16 +1,10 @@
 package import Engine
 import Text
 
-/// A verdict in a Gossip Glomers challenge as text, which is a label and its reasons:
-/// `not passed: median 545 ms, limit 400; max 848 ms, limit 600`.
+/// A verdict as text, which is a label and its reasons: `not passed: median 545 ms, limit 400; max
+/// 848 ms, limit 600`.
 ///
-/// There are three kinds of reasons:
-///
-/// - A *failure* is a condition that the run has missed. It makes the verdict "not passed". An
-///   *excess* is the failure to keep a limit, as in the example.
-/// - A *gap*, such as a wrong number of nodes, has kept the run from checking a condition. Without
-///   a failure, it makes the verdict "not judged".
-/// - A *doubt* is a gap beside a failure: a busy machine has left further limits undecided.
+/// The reasons are failures, gaps, and a *doubt*, which is a gap beside a failure.
 extension ChallengeVerdict {
     /// The verdict without its reasons.
     package var label: String {
@@ -152,7 +146,6 @@ extension Metric {
     fileprivate var limitName: String {
         switch self {
         case .messagesPerOperation: "msgs/op"
-        // The quantile 1 is the maximum.
         case .stableLatency(1): "max"
         // The third limit is on the quantile 0.5 of the same latency.
         default: "median"

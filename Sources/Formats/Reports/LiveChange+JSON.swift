@@ -1,13 +1,11 @@
 package import Engine
 package import JSON
 
-/// A change to a running cluster as JSON, for a *trace*, the file with all events of a run.
-///
-/// A change replaces one part of the scenario, such as its topology (`overlay`), its network or its
-/// whole protocol. The JSON has the settings of that part: `{"rate":50}`, `{"topology":"ring"}`.
+/// A change to a running cluster as JSON, for a trace. The JSON has the settings of the part of the
+/// scenario that the change replaces: `{"rate":50}`, `{"topology":"ring"}`.
 extension LiveChange {
     /// The settings as a trace lists them. Settings newer than version 0.4.0 are omitted if they
-    /// are inactive, which means that they belong to a feature that is not in use.
+    /// are inactive.
     package var json: JSONValue {
         // The `text` of a topology has the graph itself, where the setting would name a file.
         if let overlay {

@@ -1,8 +1,7 @@
 package import Engine
 package import JSON
 
-/// Finds a metric, such as the messages per operation, in the JSON report on a run. The metric's
-/// `jsonPath` has the keys that lead to its value: `["net", "servers", "msgs-per-op"]`.
+/// Finds a metric in the JSON report on a run, by its `jsonPath`.
 extension Metric {
     /// The metric's name in JSON and CSV, which is its `jsonPath` without `net`, joined by dots:
     /// `servers.msgs-per-op`.

@@ -3,9 +3,6 @@ import Text
 
 /// Describes the latency and the bandwidth of a network in words, such as `100 ms` and
 /// `50 Mbit/s per node`.
-///
-/// Links have one mean latency, unless there is a *latency map*, a file with the latencies between
-/// named groups of nodes, or there are `linkLatencies`, which a graph's file gives for each link.
 extension NetworkModel {
     /// Returns `text` with the names of groups in the latency map, such as `pause asia` for
     /// `pause n17-n24`.

@@ -14,7 +14,6 @@ extension ProtocolField {
         case .text(let text): text
         case .nodes(let nodes):
             nodes.isEmpty ? "none" : nodes.map { names[$0] }.joined(separator: " ")
-        // The values that clients have broadcast are numbers, and are written as a set.
         case .values(let values): values.setNotation()
         }
     }

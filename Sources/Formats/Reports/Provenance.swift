@@ -5,9 +5,7 @@ package import JSON
 /// The versions of the program and of the simulation engine that stored a run. They are the first
 /// members of the run's JSON: `"version":"0.14.0","engine":4`.
 package struct Provenance: Hashable, Sendable {
-    /// The version of the program.
     package let version: String
-    /// The revision of the simulator. Another revision may run the same scenario differently.
     package let engine: EngineVersion
 
     /// This program.

@@ -10,14 +10,13 @@ extension RunEvent {
     /// be empty. The content of a message is left out.
     package func verbAndObject(_ names: NodeNames = NodeNames()) -> (verb: String, object: String) {
         switch self {
-        // Events of messages. `dissemination` is the passing on of new values, as opposed to
-        // repairs such as anti-entropy.
+        // Events of messages.
         case .sent(let message): (message.content.kind == .dissemination ? "sends" : "gossips", "")
         case .delivered: ("arrives", "")
         case .dropped(_, let reason): ("is \(reason.phrase)", "")
         case .duplicated: ("arrives twice", "")
 
-        // Events of a node: it gets a new value, or changes its belief about another node.
+        // Events of a node.
         case .learned(_, let value, let source):
             ("learns \(value)", "from " + (source.map { names[$0] } ?? "its client"))
         case .believed(_, .suspect, let other): ("suspects", names[other])
@@ -35,11 +34,10 @@ extension RunEvent {
         case .changed(let change): (change.words, "")
         case .cut(let links): (links.isEmpty ? "all links work again" : "links are cut", "")
         case .impaired([]): ("all links are healthy again", "")
-        // `naming` puts the names of the nodes in place of `n0`, `n1` and so on.
         case .impaired(let faults): (names.naming(faults.map(\.words).joined(separator: ", ")), "")
         case .nodes(_, let change): (change.verb, "")
 
-        // The start of a phase. The phase before `finished` is the recovery.
+        // The phase before `finished` is the recovery.
         case .entered(.finished): ("the run is over", "")
         case .entered: ("clients stop, all faults end", "")
         }

@@ -8,11 +8,7 @@ import Text
 ///      "net": {…}, "workload": {…}, "propagation": {…}, "valid?": true}
 ///
 /// `net` counts the messages, and `workload` has the checker's results on the clients' reads. Both
-/// use the names of Maelstrom, the test bench of Gossip Glomers. `propagation` says how far and how
-/// fast the values have spread. `digest` is a hash of the run's events.
-///
-/// A run *is partial* if it was interrupted, or if the end of its script of commands stopped it.
-/// Only in the second case does it also *end early*.
+/// use the names of Maelstrom. `propagation` says how far and how fast the values have spread.
 extension RunReport {
     /// The key of the member that a report has only if the run ends early.
     package static let earlyEndKey = "ended-early"
@@ -32,7 +28,6 @@ extension RunReport {
             by: Provenance.current.jsonMembers, results, isPartial: isPartial)
 
         if endsEarly {
-            // A stopped value is one that some node lacks, and that no node spreads any more.
             let earlyEnd: JSONValue = ["stopped-count": JSONValue(stoppedValueCount)]
             report = report.appendingMember(Self.earlyEndKey, earlyEnd)
         }
@@ -55,7 +50,7 @@ extension RunReport {
         object.append("delivery-latencies", deliveryLatenciesJSON)
         object.append("duplicates-per-node", JSONValue(Metric.duplicatesPerNode.value(in: self)))
 
-        // A member such as `until-90-percent-of-nodes` for each level, which is a share of nodes.
+        // A member such as `until-90-percent-of-nodes` for each level.
         for level in Coverage.Level.allCases {
             object.append(Metric.time(to: level).groupKey, coverageJSON(level))
         }
@@ -82,8 +77,8 @@ extension RunReport {
     }
 }
 
-/// A metric's `jsonPath` is its place in the report. In the path
-/// `["propagation", "delivery-latencies", "mean"]`, the group is `delivery-latencies`.
+/// In the `jsonPath` `["propagation", "delivery-latencies", "mean"]`, the group is
+/// `delivery-latencies`.
 extension Metric {
     fileprivate var groupKey: String { jsonPath[1] }
     fileprivate var keyInGroup: String { jsonPath[2] }

@@ -1,6 +1,6 @@
 package import Engine
 
-/// The options of a scenario as columns of a CSV table.
+/// The options as columns of a CSV table.
 ///
 /// A column keeps its position from version to version, so new columns go at the end. The options
 /// are thus in three groups by their age, with columns of measured results (metrics) between them:

@@ -91,11 +91,9 @@ extension Scenario {
 }
 
 extension PlannedRun {
-    /// The scenario as JSON. A planned run is a scenario with the commands that change its cluster
-    /// while it runs, and some members depend on those commands.
+    /// The scenario as JSON. Some members depend on the commands.
     var json: JSONValue {
         var object = scenario.optionsToStore
-        // Flags such as `legacy-memberlist` select the behaviour of an earlier release.
         LegacyModel.writeFlags(to: &object, for: self)
         writeDormantFailureDetector(to: &object)
         scenario.appendAttachments(to: &object)
@@ -125,7 +123,6 @@ extension PlannedRun {
 }
 
 extension SettingValue {
-    /// The value as a member of a JSON object.
     package var json: JSONValue {
         switch self {
         case .integer(let integer): JSONValue(integer)

@@ -3,14 +3,11 @@ package import Engine
 package import JSON
 import ProtocolFiles
 
-/// Reads a scenario from the JSON object that `json` writes, whose members are named after the
-/// command-line options:
+/// Reads a scenario from the JSON object that `Scenario+JSON` describes.
 ///
-///     {"node-count":25,"topology":"grid","latency":100,"latency-map":null,"fault":[]}
-///
-/// Each member becomes a `GivenSetting`, as an option on a command line does. A missing option
-/// has its default. A stored scenario reads no file: an option that names a file has an
-/// *attachment*, another member with the file's contents or its hash.
+/// Each member becomes a `GivenSetting`, as an option on a command line does. A stored scenario
+/// reads no file: an option that names a file has an attachment with the file's contents or its
+/// hash.
 extension Scenario {
     /// Creates the scenario from its own JSON object. For a whole file, use `init(storedIn:)`.
     ///
@@ -27,7 +24,6 @@ extension Scenario {
         // A null time limit means that there is none. For other options, null gives the default.
         if object["time-limit"] == .null { workload.timeLimit = nil }
 
-        // The script has the commands that the cluster gets while it runs.
         if case .string(let text)? = object[JSONKey.script] { self = try withScript(text) }
 
         let hasEnd = plannedDuration != nil
@@ -57,8 +53,8 @@ extension Scenario {
     private static func givenSettings(in object: JSONObject) throws -> [GivenSetting] {
         let overlay = try storedOverlay(in: object)
 
-        // Remove the topology (`overlay`) and the latency map, because parsing them as plain
-        // options could open files. `.none` removes a member, where `nil` would be JSON's null.
+        // Remove the topology and the latency map, because parsing them as plain options could open
+        // files. `.none` removes a member, where `nil` would be JSON's null.
         var plainOptions = object
         plainOptions[JSONKey.latencyMap] = .none
         // A topology that is not a string stays, and is treated like any other option.

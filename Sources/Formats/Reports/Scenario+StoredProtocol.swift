@@ -5,9 +5,9 @@ import ProtocolFiles
 
 /// Gives a stored scenario the code of its protocol file.
 ///
-/// A *protocol file* is a user's protocol in Python. Opening a saved run must never execute code,
-/// so a stored scenario has only the file's path and a hash of its code. To run the scenario again,
-/// the user must name the file, as in `--protocol gossip.py`.
+/// Opening a saved run must never execute code, so a stored scenario has only the file's path and a
+/// hash of its code. To run the scenario again, the user must name the file, as in `--protocol
+/// gossip.py`.
 extension Scenario {
     /// Returns the scenario with the code of the file that the user has given with `--protocol`.
     /// The hashes are not compared, so the code may have changed since the scenario was stored.

@@ -6,9 +6,8 @@ package struct ScenarioPhrase: Hashable, Sendable {
         /// A notice that the run reproduces the flawed behaviour of an earlier release.
         case legacyModel
         case topology
-        /// The way in which nodes pass on a new value, such as `flood`.
         case dissemination
-        /// The regular exchange that brings nodes missed values: `gossip to 2 peers every 1 s`.
+        /// A phrase such as `gossip to 2 peers every 1 s`.
         case antiEntropy
         /// The protocol's own way to bring nodes missed values: `repair by retries`.
         case ownRepair

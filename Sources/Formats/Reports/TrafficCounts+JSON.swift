@@ -5,8 +5,8 @@ package import JSON
 ///
 ///     {"all": {"send-count": …}, "clients": {"send-count": …}, "servers": {"send-count": …}}
 ///
-/// The names are those of Maelstrom, the test bench of Gossip Glomers. `clients` counts the
-/// messages between clients and nodes, and `servers` the messages between nodes.
+/// The names are those of Maelstrom. `clients` counts the messages between clients and nodes, and
+/// `servers` the messages between nodes.
 extension TrafficCounts {
     /// Returns the traffic as JSON.
     ///

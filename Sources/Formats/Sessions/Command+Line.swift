@@ -10,7 +10,6 @@ extension Command {
     /// Parses `line`, which has no time such as `@2s`. Throws a `ValidationError` that says what is
     /// expected.
     package init(_ line: String) throws {
-        // A verb has a parser of its own. Its `example` is for the error messages.
         var reader = CommandReader(line)
         let verb = reader.readWord().flatMap(CommandSyntax.named)
         if let verb, !Self.isSetting(line, despite: verb) {
@@ -18,7 +17,7 @@ extension Command {
             return
         }
 
-        // Any other line must begin with a setting. `words(of:)` turns `heap` into `topology heap`.
+        // Any other line must begin with a setting.
         let words = Self.words(of: line)
         let name = words.first ?? ""
         guard Setting(word: name) != nil else { throw Self.unknownCommandError(name) }

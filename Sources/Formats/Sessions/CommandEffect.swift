@@ -3,9 +3,7 @@ package import Engine
 
 /// The effect of a `Command` on a particular cluster, once its nodes have been looked up.
 ///
-/// A `Command` is parsed text, such as `kill n3`. A `Scenario` holds all settings of the cluster,
-/// and a `LiveCommand` acts on the cluster while it runs. Each place that takes commands decides
-/// which effects it accepts.
+/// Each place that takes commands decides which effects it accepts.
 package enum CommandEffect: Hashable, Sendable {
     /// Commands for the running cluster, as for `kill n3` or `broadcast n4`.
     case commands([LiveCommand])
@@ -22,28 +20,22 @@ package enum CommandEffect: Hashable, Sendable {
     package init(line: String, in scenario: Scenario, resolver: NodeResolver? = nil) throws {
         let resolver = resolver ?? NodeResolver(scenario)
         switch try Command(line) {
-        // `kill n3`, `heal`
         case .fault(let command):
-            // `resolved` chooses the nodes of this run for a command such as `kill 30%`.
             let scriptCommand = try command.checkedCommand(
                 line: line, resolver, nodeCount: scenario.nodeCount)
             self = .commands(scriptCommand.resolved(in: scenario))
 
-        // `drop message 17`
         case .message(let action, .number(let number)):
             self = .commands([.message(MessageCommand(action, .number(number)))])
 
-        // `drop next n1>n4`
         case .message(let action, .next(let source, let destination)):
             let target = MessageCommand.Target.next(
                 from: try resolver.node(source), to: try resolver.node(destination))
             self = .commands([.message(MessageCommand(action, target))])
 
-        // `broadcast n4`
         case .broadcast(let node):
             self = .commands([.broadcast(at: try resolver.node(node))])
 
-        // `link n0 n1`, for which `isPresent` is true, or `unlink n0>n1`, which `isOneWay`
         case .link(let references, let isPresent, let isOneWay):
             let ends = try resolver.endpoints(ofLink: references)
             guard ends.count == 2 else {
@@ -54,8 +46,7 @@ package enum CommandEffect: Hashable, Sendable {
                     link: (ends[0], ends[1]), isPresent: isPresent, isOneWay: isOneWay)
                 self = .edit(edited)
             } catch {
-                // The error speaks of `n0` and `n1`, but the nodes may have names of their own,
-                // which `naming` puts in their place.
+                // The error speaks of `n0` and `n1`, but the nodes may have names of their own.
                 throw ValidationError(resolver.nodeNames.naming("\(error)"))
             }
 
@@ -92,7 +83,6 @@ package enum CommandEffect: Hashable, Sendable {
     }
 }
 
-/// A `ScriptCommand` is a command for any run of a scenario, before a seed has chosen its nodes.
 extension ScriptCommand {
     /// Parses `line` if its effect may depend on the seed or on the size of the cluster; nil for
     /// any other line, whose `CommandEffect` is the same in all runs. Such lines are faults and

@@ -10,8 +10,7 @@ import JSON
 /// - A change such as another number of nodes starts a new run. That run is compared with the run
 ///   that it replaced, its *predecessor*.
 ///
-/// A *session*, the saved form of a run, stores these facts, and so reopens with the same
-/// comparison:
+/// A session stores these facts, and so reopens with the same comparison:
 ///
 ///     "predecessor": {"topology": "grid", …},
 ///     "closed-comparison": {"us": 1200000, "commands": 1}
@@ -29,7 +28,6 @@ package struct ChangeID: Hashable, Sendable {
     /// The place of a change that has started the run: at time 0, before all commands.
     package static let newRun = ChangeID(start: .zero, commandCount: 0)
 
-    /// The time of the change.
     package let start: Instant
     /// The number of commands up to the change, which tells simultaneous changes apart.
     let commandCount: Int
@@ -41,11 +39,8 @@ package struct ChangeID: Hashable, Sendable {
 }
 
 extension ComparisonFacts {
-    /// Reads the facts from the JSON of a session.
-    ///
-    /// A scenario may use a *protocol file*, a protocol that the user has written. The JSON only
-    /// names that file. `stored` is the session's scenario as the JSON has it, and `loaded` is the
-    /// same scenario with the file's code.
+    /// Reads the facts from the JSON of a session. `stored` is the session's scenario as the JSON
+    /// has it, and `loaded` is the same scenario with the code of its protocol file.
     init(in json: JSONValue, stored: Scenario, loaded: Scenario) throws {
         // Swift 6.2 crashes if this initializer assigns to its own wrapped property.
         var facts = ComparisonFacts()

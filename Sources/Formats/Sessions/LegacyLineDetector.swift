@@ -4,7 +4,7 @@ import Engine
 ///
 /// A report prints a command line that repeats its run, with the timed commands in `--do`. Early
 /// releases printed that line without a version. To repeat the same run, such a line needs the
-/// *models* of its release: the behaviour that has since been corrected (see `LegacyModel`).
+/// `LegacyModel`s of its release.
 ///
 /// For example, `--preset memberlist-lan --do 'kill n3@2 end@12'` is taken for a line of 0.6.0:
 /// that release had another model of memberlist, and would have printed exactly these words.
@@ -24,8 +24,7 @@ struct LegacyLineDetector {
         let text: String
     }
 
-    /// The text of `--do`, split into its timed commands and the marks before them, such as
-    /// `version=0.8.0`.
+    /// The text of `--do`. Its *marks* are the words before the commands, such as `version=0.8.0`.
     let line: SessionLine
     /// The options that were given with the line.
     let given: GivenSettings
@@ -58,8 +57,8 @@ struct LegacyLineDetector {
 
     /// Returns true if `release` would have printed the line with these marks and options.
     ///
-    /// In place of a version, early releases could name their *engine*, the revision of the
-    /// simulator, which is 4 since 0.7.0. Their lines had three layouts:
+    /// In place of a version, early releases could name their engine, which is 4 since 0.7.0. Their
+    /// lines had three layouts:
     ///
     /// 1. Short, without an engine, unless `needsEngineMark`:
     ///    `--dissemination hub --do 'kill n0@2 end@14'`.
@@ -158,23 +157,18 @@ struct LegacyLineDetector {
     /// Returns the names of the options, presets, protocols and features that `release` must have
     /// known to print the line.
     private func neededWords(for release: ReleaseNumber) -> [String] {
-        // The scenario at the start, and after each change.
         let scenarios = session.plannedRun.successiveScenarios
 
-        // The options as they were typed, the values of `--preset` and `--dissemination`, and each
-        // built-in protocol of the run.
         var words = given.settingsByName.values.map { $0.typedOptionName ?? $0.name }
         words += ["preset", "dissemination"].compactMap { given.settingsByName[$0]?.text }
         words += scenarios.filter { $0.protocolFile == nil }.map(\.broadcastProtocol.rule.name)
 
-        // The settings that commands change, and commands such as `drop message 17`.
         for (typed, printed) in zip(line.timedCommands, printedCommands) {
             let command = printed.entry.liveCommand
             if command.changesSettings { words += typed.settingWords }
             if case .message = command { words.append(ReleaseNumber.singleMessagesFeature) }
         }
 
-        // Faults such as `kill 30%`.
         if session.scenario.faults.contains(where: { $0.share != nil }) {
             words.append(ReleaseNumber.percentagesFeature)
         }

@@ -1,14 +1,13 @@
 import ArgumentParser
 package import Engine
 
-/// Converts the commands of a running cluster to and from text, such as `latency 50ms`,
-/// `loss 0.3 *|*` or `broadcast n4`. A *session*, a saved run with its commands, stores this text.
+/// Converts the commands of a running cluster to and from text, such as `latency 50ms`, `loss 0.3
+/// *|*` or `broadcast n4`. A session stores this text.
 ///
-/// Both directions need the *scenario*, the set of all settings, that is in force at that moment,
-/// because the text of a change names only some settings, and leaves the others as they are.
-///
-/// A *change* (`LiveChange`) replaces a whole *group* of settings. The text `latency 50ms` gives a
-/// change of the group "network", with the new latency, and with the scenario's loss as it was.
+/// Both directions need the scenario that is in force at that moment, because a `LiveChange`
+/// replaces a whole *group* of settings, of which its text names only some. The text `latency 50ms`
+/// gives a change of the group "network", with the new latency, and with the scenario's loss as it
+/// was.
 extension LiveCommand {
     private typealias SettingWithValue = (setting: Setting, value: SettingValue)
 
@@ -58,7 +57,6 @@ extension LiveCommand {
     private static func line(
         of change: LiveChange, over scenario: Scenario, naming typedSettings: [String]
     ) -> String {
-        // An overlay is a topology. Its text is a name such as `heap`, or an edit: `link n0 n5`.
         if let overlay = change.overlay { return scenario.commandText(changingTo: overlay) }
 
         let group = change.settings
@@ -128,13 +126,11 @@ extension LiveCommand {
         case .commands(let commands):
             return commands
 
-        // An edit of the topology, such as `link n0 n24`.
         case .edit(let edited):
             try checkNodeCount(of: edited, after: line, over: scenario)
             // A random topology is drawn with the seed of the run, which is no part of a command.
             return [.change(.overlay(edited.overlay.withDefaultSeed))]
 
-        // Settings as options: `["--rate", "5"]` for the line `rate 5`.
         case .settings(let arguments):
             let settings = effect.namedSettings
             try checkCanChangeWhileRunning(settings)

@@ -6,7 +6,6 @@ extension MessageCommand {
         let object =
             switch target {
             case .number(let number): "message \(number)"
-            // The next message that `source` sends to `destination`.
             case .next(let source, let destination): "next \(source)>\(destination)"
             }
         return switch effect {

@@ -4,14 +4,10 @@ package import Engine
 /// Edits of the topology as commands: `link n0 n24`, `unlink n0>n1`, `add-node n3 n4` and
 /// `remove-node n7`.
 ///
-/// The scenario's `overlay` is its topology: a base such as `grid`, and a list of `edits`. A link
-/// can change in the running cluster. The number of nodes is fixed for a run, so an edit of nodes
-/// gives the scenario of a new run.
-///
-/// A `TopologyEdit` names its nodes by *edit numbers*, which stay the same when another node is
-/// removed: without `n1`, `n2` has the `NodeID` 1, but still the edit number 2.
+/// A link can change in the running cluster. The number of nodes is fixed for a run, so an edit of
+/// nodes gives the scenario of a new run. A `TopologyEdit` names its nodes by edit numbers, which
+/// stay the same when another node is removed.
 extension Scenario {
-    /// The verbs of edits.
     package static let editVerbs = ["link", "unlink", "add-node", "remove-node"]
 
     /// Returns the edit that adds the link if `isPresent` is true, and otherwise removes it. Throws
@@ -60,7 +56,6 @@ extension Scenario {
             throw ValidationError("a cluster has at most \(nodeCount) nodes")
         }
 
-        // Nodes are counted from 0, so the new node has the index `nodeCount`.
         let newNode = overlay.editNumber(of: NodeID(nodeCount))
         let links = NodeSet(nodes).map { TopologyEdit.link(overlay.editNumber(of: $0), newNode) }
         return try resized(by: [.addNode] + links)
@@ -92,6 +87,13 @@ extension Scenario {
         // settings that depend on it, and checks the limits.
         let topology = GivenSetting(overlay.appending(edits, nodeCount: nodeCount))
         return try GivenSettings([topology]).scenario(base: self)
+    }
+
+    /// Throws a `ValidationError` if the topology is a complete graph too large for an edit.
+    private func checkEditable() throws {
+        guard overlay.isImplicitCompleteGraph(nodeCount: nodeCount) else { return }
+        throw ValidationError(
+            "a complete graph can be edited with at most \(overlay.nodeCounts.upperBound) nodes")
     }
 
     /// Returns the command that changes the topology to `next`: the edit of a link if that is the
@@ -131,7 +133,6 @@ extension Scenario {
         let verb = edit.addsLink ? "link" : "unlink"
         let ends = edit.editNumbers.map { "\(overlay.node(withEditNumber: $0))" }
         let link = ends.joined(separator: edit.isOneWay ? ">" : " ")
-        // Use the nodes' own names if `n0` could be mistaken for the name of another node.
         return disambiguatingNodeNames("\(verb) \(link)")
     }
 }

@@ -2,9 +2,7 @@ package import Engine
 
 /// The scenarios with which the dashboard opens, and the broadcast that begins their runs.
 ///
-/// Such a run is *endless*: it has no time limit. By default, it also has *anti-entropy*, the
-/// periodic exchanges between nodes that repair losses. A *value* is what a client asks the cluster
-/// to broadcast. `--do` is the option with which a command line repeats a run's timed commands.
+/// Such a run is *endless*: it has no time limit. By default, it also has anti-entropy.
 ///
 /// A run that is repeated with `--do` starts differently from a new run on the dashboard:
 ///
@@ -67,11 +65,10 @@ extension Scenario {
         // A run with a time limit must have the same statistics as in the batch tool, `gossip-lab`.
         guard workload.timeLimit == nil else { return false }
 
-        // A warm-up delays the first value, and a script has its own list of timed commands.
         guard workload.warmUp == .zero, script == nil else { return false }
 
-        // A protocol file, which the user has written, may ignore values. It then gets the
-        // broadcast only if the run has clients or anti-entropy. Built-in protocols spread values.
+        // A protocol file may ignore values. It then gets the broadcast only if the run has clients
+        // or anti-entropy.
         let spreadsValues = protocolFile?.declarations?.spreadsValues ?? true
         if spreadsValues || hasClients || broadcastProtocol.antiEntropy != nil { return true }
 

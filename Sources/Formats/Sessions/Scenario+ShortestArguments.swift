@@ -3,9 +3,8 @@ package import Engine
 /// Finds the shortest options that describe a scenario, for the command lines that people pass on,
 /// such as `--preset memberlist-lan --node-count 12`.
 ///
-/// A line may start from the dashboard's defaults (`dashboardBase`) or from a *preset*, a scenario
-/// with a name. Each start gives one candidate, which adds the settings that differ. The shortest
-/// candidate that gives back the scenario wins.
+/// A line may start from `dashboardBase` or from a preset. Each start gives one candidate, which
+/// adds the settings that differ. The shortest candidate that gives back the scenario wins.
 extension Scenario {
     /// The options with which a command line may begin, and the scenario that they give.
     private struct LineStart {
@@ -16,8 +15,8 @@ extension Scenario {
     /// Returns the shortest options that describe the scenario, relative to `dashboardBase` or to a
     /// preset. Nil if there are none, as with a latency map, which needs a file.
     ///
-    /// With a `preset`, only that start is tried. With a `challenge`, an exercise that prescribes
-    /// some settings, the options include `--challenge` and its name.
+    /// With a `preset`, only that start is tried. With a `challenge`, the options include
+    /// `--challenge` and its name.
     package func shortestArguments(
         preset: String? = nil, challenge: BroadcastChallenge? = nil
     ) -> [String]? {
@@ -30,7 +29,6 @@ extension Scenario {
             candidates.append(start.options + arguments(over: start.scenario, topology: topology))
         }
 
-        // Keep the candidates that, when parsed, give back exactly this scenario.
         let base = baseForCheckingOptions
         let correct = candidates.filter { options in
             (try? ScenarioOptions.parse(reading: options).scenario(base: base)) == self
@@ -38,8 +36,8 @@ extension Scenario {
         return correct.min { $0.joined(separator: " ").count < $1.joined(separator: " ").count }
     }
 
-    /// The options for an *endless* run, one without a time limit, that is best described by a
-    /// preset and has a failure detector, such as `memberlist-lan`; nil for any other scenario.
+    /// The options for an endless run that is best described by a preset and has a failure
+    /// detector, such as `memberlist-lan`; nil for any other scenario.
     ///
     /// No option lifts a preset's time limit. So these options describe the scenario with the usual
     /// limit, and the caller adds the word `endless` to the option `--do`.
@@ -57,17 +55,14 @@ extension Scenario {
     /// A graph from a file is written inline, as in `graph:path:3:0-1/1-2`, so that the line works
     /// without the file. Only a long graph, or one whose links have latencies, refers to its file.
     private var topologyArgument: String? {
-        // `overlay` is the topology. Its `text` is a name such as `grid`, or an inline graph.
         let withoutFile = overlay.text
         let needsFile = withoutFile.isLongGraph || network.linkLatencies != nil
-        // `overlay.argument` is the path of the file, if the file can be read again.
         let argument = needsFile ? overlay.argument : withoutFile
         return argument.isLongGraph ? nil : argument
     }
 
-    /// The `dashboardBase` with this scenario's protocol file (a protocol that the user has
-    /// written), if it has one. With the file already in the base, parsing the options need not run
-    /// the file's code.
+    /// The `dashboardBase` with this scenario's protocol file, if it has one. With the file already
+    /// in the base, parsing the options need not run the file's code.
     private var baseForCheckingOptions: Scenario {
         var base = Scenario.dashboardBase
         if var file = protocolFile {
@@ -116,14 +111,13 @@ extension Scenario {
             let name = setting.name
             if isSettingNeedless(name, withTopology: topology) { continue }
 
-            // `--recovery` is the time before the final reads. A protocol such as memberlist may
-            // miss nodes even without faults, and needs extra time to repair that. So a line
-            // without the option implies the protocol's `defaultRecovery`, not the time of `base`.
+            // A protocol such as memberlist needs extra time to repair its misses. So a line
+            // without `--recovery` implies the protocol's `defaultRecovery`, not the time of
+            // `base`.
             if name == "recovery", broadcastProtocol.traits.sending.mayMissNodesWithoutFaults {
                 implied.recovery = defaultRecovery
             }
 
-            // Only a value that differs from the implied value needs an option.
             let value = setting.value(self)
             guard value != setting.value(implied) else { continue }
 
@@ -143,8 +137,7 @@ extension Scenario {
     /// Applies the option that gives `value` to `setting`, which may change other settings too.
     ///
     /// For `--protocol mine.py`, this function does not load the file. It only turns off
-    /// anti-entropy, the regular exchanges that repair losses. It skips the repeatable options,
-    /// `--fault` and `--set`.
+    /// anti-entropy. It skips the repeatable options, `--fault` and `--set`.
     private mutating func adoptImplications(of setting: Setting, _ value: SettingValue) {
         if setting.name == Setting.protocolFile.name {
             broadcastProtocol.antiEntropy = nil

@@ -2,12 +2,7 @@ import Engine
 
 /// Notes on commands that may not do what was meant, such as a `resume` of a node that was killed.
 ///
-/// A *script* is the timed commands of `--do`, such as `kill n3@1s resume n3@2s`. The notes are not
-/// errors, because command lines that people have saved must still run.
-///
-/// `step.command.resolved(in:)` gives a step's commands for one run: it chooses the nodes of
-/// `kill 30%`, for example. A `.strike` begins a fault, and a `FaultEnd` is the `heal`, `restart`
-/// or `resume` that ends it.
+/// The notes are not errors, because command lines that people have saved must still run.
 extension Script {
     /// Returns the notes for a run of `scenario`, at most one on each of these:
     ///
@@ -89,7 +84,6 @@ extension Script {
     private static func note(
         on heal: FaultEnd, at instant: Instant, among openFaults: [Fault], in scenario: Scenario
     ) -> String {
-        // Use the nodes' own names if `n1` could be mistaken for the name of another node.
         let command = scenario.disambiguatingNodeNames("\(heal)")
         let advice =
             openFaults.isEmpty

@@ -1,7 +1,6 @@
 import Engine
 
-/// Builds a *script*, a list of timed commands such as `kill n3@2 end@9`, and gives each of its
-/// commands one spelling.
+/// Builds a script, such as `kill n3@2 end@9`, and gives each of its commands one spelling.
 ///
 /// The text identifies a run in reports, so `kill n3 at 2000ms` and `kill n3@2` get the same text.
 /// That text depends neither on the seed nor on the size of the cluster.
@@ -25,17 +24,15 @@ struct ScriptWriter {
     /// may precede them.
     private var lines: [String] = []
 
-    /// Begins a script for `scenario`. A run without a time limit usually opens with an automatic
-    /// *first broadcast*. It goes to `origin` or, if that is nil, to the scenario's
-    /// `defaultOrigin`, normally the middle node.
+    /// Begins a script for `scenario`. Its `firstBroadcast`, if any, goes to `origin` or, if that
+    /// is nil, to the scenario's `defaultOrigin`.
     init(_ scenario: Scenario, origin: NodeID?) {
         initialScenario = scenario
         currentScenario = scenario
         guard scenario.firstBroadcast != nil else { return }
 
         // The text needs `origin=` if the node is not the default. It also needs it if the default
-        // depends on the seed, so that all seeds use this node. A `.fixed` command is the same in
-        // every run.
+        // depends on the seed, so that all seeds use this node.
         if let origin, origin != scenario.defaultOrigin || scenario.hasRandomOrigin {
             lines.append("\(SessionLine.originPrefix)\(origin)")
             append(.fixed(.broadcast(at: origin)), at: .start)
@@ -50,15 +47,12 @@ struct ScriptWriter {
         let line = line(of: command, typedSettings: typedSettings)
         lines.append("\(line)@\(instant.secondsText)")
 
-        // A moment is a time and a count of events. The largest count is after all events of a
-        // time.
         let afterAllEvents = WatchedRun.Moment(instant: instant, eventCount: .max)
         append(command, at: afterAllEvents)
     }
 
     /// Returns the script, which stops the run at `end` unless that is nil. An example of its text
-    /// is `engine=4 endless kill n3@2 end@9`: `engine` is the revision of the simulator, and
-    /// `endless` says that the run has no time limit.
+    /// is `engine=4 endless kill n3@2 end@9`.
     func script(endingAt end: Instant?) -> Script {
         var lines = lines
         if let end { lines.append("end@\(end.secondsText)") }
@@ -81,11 +75,7 @@ struct ScriptWriter {
         }
     }
 
-    /// Returns the text of `command` without its time. A `share` is a percentage of the nodes, and
-    /// a `.strike` begins a fault.
-    ///
-    /// `disambiguatingNodeNames` uses the nodes' own names if `n1` could be mistaken for the name
-    /// of another node.
+    /// Returns the text of `command` without its time.
     private func line(of command: ScriptCommand, typedSettings: [String]) -> String {
         switch command {
         case .fixed(let command):

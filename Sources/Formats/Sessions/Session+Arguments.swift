@@ -1,12 +1,7 @@
 package import Engine
 
-/// Converts a *session*, a run with the user's commands, to and from command-line arguments. These
-/// are the options of its scenario, and `--do` with the commands and their times, such as
-/// `heap@2 cut n0-n9|n10-n24@5.1 heal@8 end@9`.
-///
-/// An *endless* run has no time limit, and usually begins with an automatic *first broadcast*. The
-/// text of `--do` may begin with a word such as `version=0.9.0`. The run then uses that release's
-/// *models*: its behaviours that have since been corrected.
+/// Converts a session to and from command-line arguments: the options of its scenario, and `--do`
+/// with the commands and their times, such as `heap@2 cut n0-n9|n10-n24@5.1 heal@8 end@9`.
 extension Session {
     /// Creates a session of `scenario` from the text of `--do`. The models are today's unless the
     /// text names an earlier release; no release is guessed from the way the line looks.
@@ -36,8 +31,6 @@ extension Session {
         // gets the options of the limited run, and the word `endless` in `--do`.
         let endlessPreset = scenario.endlessPresetArguments
 
-        // The second choice is options that name the challenge, the exercise in which the run is
-        // judged. The last choice is the shortest options of any kind.
         let withChallenge = challenge.flatMap { scenario.shortestArguments(challenge: $0) }
         guard let options = endlessPreset ?? withChallenge ?? scenario.shortestArguments() else {
             return nil
@@ -71,7 +64,6 @@ extension Session {
     package var timedLines: [String]? { recordedScript(endingAt: end?.instant)?.lines }
 }
 
-/// A `PlannedRun` is a scenario with its commands, without their times.
 extension PlannedRun {
     /// Returns the words that precede the commands in `--do` for this run, such as `version=0.14.0`
     /// and `endless`. `hasEnd` is true if the commands close with a word such as `end@9`.

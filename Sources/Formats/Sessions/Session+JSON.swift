@@ -1,15 +1,14 @@
 package import Engine
 package import JSON
 
-/// Writes a *session*, a run with the user's commands, as JSON. `Session+Reading.swift` reads it.
+/// Writes a session as JSON.
 ///
 /// The JSON is the report of `gossip-lab run --format json`, with these further members:
 ///
 ///     "commands": [{"us": 0, "events": 0, "do": "broadcast n4"}, …],
 ///     "end": {"us": 9000000, "events": 5120}
 ///
-/// `us` and `events` form a *moment*: the microseconds on the clock, and the number of events so
-/// far.
+/// `us` and `events` form a `WatchedRun.Moment`.
 ///
 /// A session may also have these members beside `commands`:
 ///
@@ -18,8 +17,8 @@ package import JSON
 /// - `final-faults`: true if the run treated its faults as permanent after its last command.
 /// - The members of `ComparisonFacts`, which restore the dashboard's comparison.
 extension Session {
-    /// Returns the session as JSON, including the report on its run. If the run is an attempt at a
-    /// `challenge`, an exercise with goals, the JSON also has the verdict.
+    /// Returns the session as JSON, including the report on its run, and the verdict if it has a
+    /// `challenge`.
     package func json(with report: RunReport) -> JSONValue {
         json(extending: report.json).withVerdict(in: challenge, on: [ChallengeEvidence(report)])
     }

@@ -5,8 +5,7 @@ import Text
 /// Checks the commands that name a message by its number, such as `drop message 17`.
 ///
 /// A run numbers its messages from 0, in the order in which it sends them. A command may name a
-/// message that is in flight, or that will be sent later. The session's `entries` are its commands
-/// with their times.
+/// message that is in flight, or that will be sent later.
 extension Session {
     /// The simulated time for which a session without an end waits for a message to be sent.
     private static let searchTime = TimeSpan.seconds(60)
@@ -36,11 +35,10 @@ extension Session {
             let hasFurtherFaults = plannedRun.hasFaults || losesMessages || messageCommandCount > 1
             guard hasPrintedTimes, hasFurtherFaults else { throw error }
 
-            var session = self
-            session.changeWarning =
-                "\(error); if an earlier version printed this line, the simulation was corrected "
-                + "since, so details may differ"
-            return session
+            return warning(
+                ofChange:
+                    "\(error); if an earlier version printed this line, the simulation was corrected "
+                    + "since, so details may differ")
         }
     }
 
@@ -79,7 +77,6 @@ extension WatchedRun {
         guard hasBeenSent, !isInFlight(message: number) else { return }
 
         let time = now.sinceStart.inSeconds.compactText
-        // Say when and how the message ended, if the run still has a record of that.
         guard let record = message(number: number), let end = record.endedAt else {
             throw ValidationError(
                 "message \(number) is no longer in flight at \(time) s: give an earlier time")

@@ -2,18 +2,10 @@ import ArgumentParser
 package import Engine
 package import JSON
 
-/// Reads a *session*, a run with the user's commands, from JSON.
+/// Reads a session from the JSON that `Session+JSON` describes, or from the report of a run.
 ///
-/// The JSON is the *report* of `gossip-lab run --format json`. A session has further members:
-///
-///     "commands": [{"us": 0, "events": 0, "do": "broadcast n4"}, …],
-///     "end": {"us": 9000000, "events": 5120}
-///
-/// `us` and `events` form a *moment*: the microseconds on the clock, and the number of events so
-/// far. The `digest` is a hash of the run's events, which shows whether a repetition is exact.
-///
-/// A *protocol file* is a protocol that the user has written. The JSON has its name and hash, but
-/// its code must be reloaded, and may have changed.
+/// Of a protocol file, the JSON has the name and the hash. Its code must be reloaded, and may have
+/// changed.
 extension Session {
     /// About thirty years in microseconds, a limit that keeps times from overflowing.
     private static let maxMicroseconds = 1_000_000_000_000_000
@@ -59,10 +51,11 @@ extension Session {
         challenge = json.challenge
 
         if loaded.hasOtherProtocolCode(than: stored), let file = scenario.protocolFile {
-            changeWarning =
-                "\(file.name) has changed since this run was saved, so the run may differ"
+            self = warning(
+                ofChange: "\(file.name) has changed since this run was saved, so the run may differ"
+            )
         } else if engine.hasSameEvents(as: .current) {
-            storedResult = Self.result(in: json, traceEnd: traceEnd, of: scenario, by: engine)
+            self = expecting(Self.result(in: json, traceEnd: traceEnd, of: scenario, by: engine))
         }
     }
 
@@ -90,12 +83,11 @@ extension Session {
         let hasFileChanged = loaded.hasOtherProtocolCode(than: stored)
 
         // The stored counts of events hold only if today's run has the same events. Another engine
-        // (revision of the simulator) or changed protocol code may count them differently.
+        // or changed protocol code may count them differently.
         let hasSameEvents = engine.hasSameEvents(as: .current) && !hasFileChanged
 
-        // A *legacy model* is a behaviour of an earlier release, which that release's files keep: a
-        // file of 0.6.0 is read as if it had `--legacy-memberlist`. The commands get their models
-        // here, and the scenario gets its own in `adoptingModels` below.
+        // A file of 0.6.0 is read as if it had `--legacy-memberlist`. The commands get their legacy
+        // models here, and the scenario gets its own in `adoptingModels` below.
         let entries = try Self.entries(
             in: commands, startingFrom: loaded, models: LegacyModel.models(forCommandsIn: json),
             hasSameEvents: hasSameEvents)
@@ -106,12 +98,13 @@ extension Session {
 
         // The digest identifies the stored run, which changed code need not repeat.
         let digest = hasFileChanged ? nil : storedDigest
-        self.init(scenario: scenario, entries: entries, end: end, digest: digest, engine: engine)
 
         // A run without a time limit never finishes by itself.
         let wasStoppedEarly = json.value(at: "partial") != nil
         let isEndless = stored.workload.timeLimit == nil
-        isFinished = !wasStoppedEarly && !isEndless
+        self.init(
+            scenario: scenario, entries: entries, end: end, digest: digest, engine: engine,
+            isFinished: !wasStoppedEarly && !isEndless)
 
         scriptAsTyped = typedScript(in: json, until: end.instant)
         hasPermanentFaults = json.value(at: "final-faults") == .bool(true)

@@ -5,10 +5,6 @@ package import Engine
 ///
 /// A session's `entries` are the commands of one run, such as "kill n2, n5 and n7". A `Script` is a
 /// part of the scenario, and may leave the choice of nodes to each run, as in `kill 30%@1`.
-///
-/// The session's `end` is the moment at which its run stopped, if it has one.
-/// `scriptAsTyped` is the script that the user gave in `--do`, if any. `hasActivity` is false if
-/// nothing has happened in the session, which then needs no script.
 extension Session {
     /// Returns the scenario with the session's commands as its script: as they were typed in
     /// `--do`, or else as they were recorded. The script has a text, so a file or a command line
@@ -20,8 +16,8 @@ extension Session {
     }
 
     /// Returns the scenario with a script that names the nodes of this run, and has one `restart`
-    /// or `resume` for each node. Up to release 0.11.0, sweeps (series of runs) stored their
-    /// scripts in this form. Throws a `ValidationError`.
+    /// or `resume` for each node. Up to release 0.11.0, sweeps stored their scripts in this form.
+    /// Throws a `ValidationError`.
     func scenarioWithExplicitNodes() throws -> Scenario {
         try makeScenario(with: recordedScript(endingAt: end?.instant, joinsNodes: false))
     }
@@ -30,7 +26,7 @@ extension Session {
     /// `ValidationError`.
     ///
     /// This also works where `scenarioWithCommandsAsScript()` cannot write the commands as text.
-    /// The script then has only its *steps*, the parsed commands, which are enough to run it.
+    /// The script then has only its steps, which are enough to run it.
     package func replayScenario() throws -> Scenario {
         try checkEnd()
         guard hasActivity else { return scenario }
@@ -80,9 +76,8 @@ extension Session {
     func recordedScript(endingAt end: Instant?, joinsNodes: Bool = true) -> Script? {
         var remaining = entries[...]
 
-        // A run without a time limit usually begins with an automatic broadcast, which is then the
-        // first entry. Drop that entry, because `ScriptWriter` adds the broadcast itself. Keep only
-        // its node, the `origin`, if that is not the default node.
+        // `ScriptWriter` adds the first broadcast itself. So drop that entry, and keep only its
+        // node, if that is not the default node.
         var origin: NodeID?
         if scenario.firstBroadcast != nil {
             // No script can repeat a run that lacks the broadcast, such as a run in a lesson.
@@ -92,7 +87,6 @@ extension Session {
             if node != scenario.defaultOrigin { origin = node }
         }
 
-        // A `.fixed` command is the same with every seed.
         var writer = ScriptWriter(scenario, origin: origin)
         while let entry = remaining.first {
             if joinsNodes, let joined = commandForAllNodes(startingWith: remaining) {
@@ -114,7 +108,6 @@ extension Session {
     ) -> ScriptCommand? {
         guard let first = entries.first else { return nil }
 
-        // The series must begin with `n0`. A `share` would limit the command to a percentage.
         let command: ScriptCommand
         switch first.liveCommand {
         case .restart(NodeID(0)): command = .restart(.everyone, share: nil)
@@ -166,8 +159,7 @@ extension Session {
     /// Without a version, `kill n3@2 end@20` may be taken for text that an earlier release has
     /// printed, and would run as in that release. The word is nil if that makes no difference.
     private var versionWordNeededWithEnd: String? {
-        // These are the words before the commands. Unless the run is endless, the version is the
-        // only such word.
+        // Unless the run is endless, the version is the only word before the commands.
         plannedRun.linePrefixWords(hasEnd: true, isEndless: false).first
     }
 }
@@ -181,8 +173,7 @@ extension Scenario {
         return (try? session(scriptText: script.text).scenarioWithExplicitNodes()) ?? self
     }
 
-    /// Returns the scenario with the script in `text`. `models` are the behaviours of earlier
-    /// releases that the run should imitate. Throws a `ValidationError`.
+    /// Returns the scenario with the script in `text`, under `models`. Throws a `ValidationError`.
     func withScript(_ text: String, with models: [LegacyModel] = []) throws -> Scenario {
         try session(scriptText: text, with: models).scenarioWithCommandsAsScript()
     }

@@ -2,16 +2,15 @@ package import Engine
 import JSON
 
 /// A run in the dashboard, with everything needed to repeat it: its scenario, and the user's
-/// commands with their times.
+/// commands with their moments.
 ///
-/// A session comes from the dashboard, from a file (see `Session+Reading.swift`), or from a line
-/// such as `--do 'kill n3@2s end@9s'` (see `SessionLine`). Its *digest*, a hash of the run's
-/// events, shows whether a repetition is exact. If another version or a change in the user's own
-/// protocol file may run it differently, the session has a warning (see `Session+Warnings.swift`).
+/// A session comes from the dashboard, from a file (`+Reading`), or from a `SessionLine` such as
+/// `--do 'kill n3@2s end@9s'`. It can become JSON (`+JSON`), a command line (`+Arguments`), or a
+/// scenario with a script (`+Script`).
 ///
-/// A *moment* is a time together with the number of events so far, which orders what happens at the
-/// same time. A *script* is a list of timed commands that is part of a scenario, and works with any
-/// seed.
+/// The digest shows whether a repetition is exact. Before the repetition, `replayWarning` tells
+/// what is known to have changed, such as the version or the protocol file. After it,
+/// `mismatchWarning(forDigests:)` compares the run with the `storedResult`.
 package struct Session: Equatable {
     /// The scenario at the start of the run.
     package let scenario: Scenario
@@ -21,43 +20,40 @@ package struct Session: Equatable {
     package let end: WatchedRun.Moment?
     /// The digest of the events up to `end`; nil if it is not known.
     package let digest: UInt64?
-    /// The revision of the simulator that made the run. Another revision may differ in details.
+    /// Another revision may differ in details.
     package let engine: EngineVersion
     /// The commands as they were typed in `--do`; nil for a session of the dashboard. This has
     /// `kill 30%` where `entries` has the nodes that this run chose.
     package var scriptAsTyped: Script?
     /// True if the run finished by itself at `end`; false if it was stopped there.
-    var isFinished = false
+    let isFinished: Bool
     /// True if the run treats its faults as *permanent* after its last command. For example, a run
     /// with `--preset epidemic --do 'kill n3@2s'` ends without waiting for n3. It is false for a
     /// run in the dashboard, whose user may still restart n3. In JSON, this is `final-faults`.
     package var hasPermanentFaults = false
-    /// A behaviour of an earlier release that the run imitates, such as "memberlist as in 0.6.0".
-    ///
-    /// Releases print `--do` lines that repeat a run. If a line seems to come from an earlier
-    /// release, its run gets that release's behaviours. This is the oldest of them, which a warning
-    /// names; nil if there is none.
-    var assumedLegacyModel: LegacyModel?
-    /// The challenge (an exercise with goals) in which the run is judged; nil if there is none.
+    /// The oldest behaviour of an earlier release that the run imitates because that release seems
+    /// to have printed its `--do` line; nil if there is none.
+    private var assumedLegacyModel: LegacyModel?
+    /// The challenge in which the run is judged; nil if there is none.
     package var challenge: BroadcastChallenge?
-    /// The state of the dashboard's comparison of the cluster with and without a change.
     package var comparisonFacts = ComparisonFacts()
     /// A warning that the run may not be the one that was saved, for a reason that is known before
     /// it is repeated.
-    var changeWarning: String?
+    private(set) var changeWarning: String?
     /// The result with which the run is compared; nil unless another release has saved it.
-    var storedResult: StoredResult?
+    private(set) var storedResult: StoredResult?
 
     /// Creates a session from a run of `scenario` up to `end`.
     package init(
         scenario: Scenario, entries: [RunHistory.Entry], end: WatchedRun.Moment? = nil,
-        digest: UInt64? = nil, engine: EngineVersion = .current
+        digest: UInt64? = nil, engine: EngineVersion = .current, isFinished: Bool = false
     ) {
         self.scenario = scenario
         self.entries = entries
         self.end = end
         self.digest = digest
         self.engine = engine
+        self.isFinished = isFinished
     }
 
     /// True if the run has advanced, has commands, or was started by changing an earlier run.
@@ -69,7 +65,6 @@ package struct Session: Equatable {
         return hasAdvanced || hasCommands || replacesEarlierRun
     }
 
-    /// The scenario with the commands, but without their times.
     var plannedRun: PlannedRun { PlannedRun(scenario, commands: entries.map(\.liveCommand)) }
 
     /// The run of the session, repeated up to `end`, or else up to the last command.
@@ -94,11 +89,9 @@ package struct Session: Equatable {
         }
         return texts
     }
-}
 
-// MARK: Recording
+    // MARK: Recording
 
-extension Session {
     /// Returns the session with the moments and the digest that its run had in `report`.
     ///
     /// A report is *interrupted* if the caller stopped the run. It is *partial* if the run was
@@ -148,5 +141,112 @@ extension Session {
             }
         }
         return recorded
+    }
+
+    // MARK: Warnings
+
+    /// The `replayWarning`, and notes on commands that may not do what was meant. The commands are
+    /// examined as they were typed in `--do`, or else as they were recorded in `entries`.
+    package var notes: [String] {
+        var notes: [String] = []
+        if let replayWarning { notes.append(replayWarning) }
+
+        if let scriptAsTyped {
+            notes += scriptAsTyped.notes(in: scenario)
+        } else {
+            let isolationNote = entries.map(\.liveCommand).isolationNote(in: scenario)
+            let idleClientsNote = scenario.idleClientsNote(
+                on: entries.map { ($0.moment.instant, $0.liveCommand) })
+            notes += [isolationNote, idleClientsNote].compactMap(\.self)
+        }
+        return notes
+    }
+
+    /// A warning before the run is repeated, for the first cause that applies; nil if none does.
+    ///
+    /// 1. The protocol file or the simulation may have changed since the session was saved:
+    ///    `mine.py has changed since this run was saved, so the run may differ`.
+    /// 2. An earlier release seems to have printed the `--do` line, so the run imitates it:
+    ///    `memberlist as in 0.6.0; for today's, begin '--do' with version=0.15.0`.
+    /// 3. The session is from a version of the simulation engine that gives other events.
+    package var replayWarning: String? {
+        if let changeWarning { return changeWarning }
+        if let model = assumedLegacyModel {
+            return "\(model.title); for today's, begin '--do' with "
+                + "\(SessionLine.versionPrefix)\(ReleaseNumber.current)"
+        }
+        return engine.replayWarning
+    }
+
+    /// Returns the session with a `changeWarning`.
+    func warning(ofChange warning: String) -> Session {
+        var session = self
+        session.changeWarning = warning
+        return session
+    }
+
+    /// Returns the session with a warning that it runs under `models`, oldest first, because of a
+    /// guess at the release that has printed its line.
+    func warning(ofAssumed models: [LegacyModel]) -> Session {
+        var session = self
+        session.assumedLegacyModel = models.first
+        return session
+    }
+
+    /// Returns the session with the `result` that its repetition should have.
+    func expecting(_ result: StoredResult?) -> Session {
+        var session = self
+        session.storedResult = result
+        return session
+    }
+
+    /// The session to run instead of this one, once its commands have failed to reproduce its
+    /// result; nil if this release has saved it.
+    ///
+    /// It has the same commands at the same times. It has no digest, and it does not place its
+    /// commands by the saved counts of events, which belong to the run of the other release.
+    var approximateReplay: Session? {
+        guard let storedResult else { return nil }
+
+        let entriesByTime = entries.map {
+            RunHistory.Entry(moment: $0.moment.byTimeOnly, command: $0.liveCommand)
+        }
+        var session = Session(
+            scenario: scenario, entries: entriesByTime, end: end?.byTimeOnly, engine: engine,
+            isFinished: isFinished)
+        session.changeWarning = storedResult.mismatchNotice
+        session.scriptAsTyped = scriptAsTyped
+        session.hasPermanentFaults = hasPermanentFaults
+        session.challenge = challenge
+        session.comparisonFacts = comparisonFacts
+        return session
+    }
+
+    /// Returns a notice if another release has saved the run, and `digests` show that it differs
+    /// today. They are those of the repeated run, and of any further seeds.
+    package func mismatchWarning(forDigests digests: [UInt64]) -> String? {
+        storedResult?.notice(forDigests: digests)
+    }
+
+    /// Returns the session with a `replayWarning`, unless a run shows that it has the result that
+    /// another release has saved. This is for callers that will have no digest to compare.
+    package func checkedByRunning() -> Session {
+        guard let storedResult, let replayed = try? replayScenario() else { return self }
+        guard let notice = storedResult.noticeAfterRunning(replayed) else { return self }
+
+        let differs = notice == storedResult.mismatchNotice
+        var session = (differs ? approximateReplay : nil) ?? self
+        session.changeWarning = notice
+        session.storedResult = nil
+        return session
+    }
+}
+
+extension WatchedRun.Moment {
+    /// The moment after all events of the same instant, however many there are. A moment before
+    /// the run's first event stays as it is.
+    var byTimeOnly: Self {
+        let isBeforeFirstEvent = eventCount == 0
+        return Self(instant: instant, eventCount: isBeforeFirstEvent ? 0 : .max)
     }
 }

@@ -2,18 +2,14 @@ import ArgumentParser
 import Engine
 import Text
 
-/// Builds a `Session` from a line, the text of `--do`, such as `heap@2s kill n3@5s end@9s`.
+/// Builds a `Session` from a line.
 ///
-/// A line of an earlier release runs with that release's *models*: the behaviour that has since
-/// been corrected (see `LegacyModel`). So there are two steps: `sessionChoosingModels` chooses the
-/// models, and `session(in:with:)` reads the commands under them. Most models have a *flag*, an
-/// option such as `--legacy-memberlist` that selects the old behaviour.
-///
-/// A `Session` is a scenario with its timed commands. Besides commands, a line may have the words
-/// `version=…`, `engine=…`, `origin=…` and `endless`, which removes the time limit.
+/// A line of an earlier release runs with that release's `LegacyModel`s. So there are two steps:
+/// `sessionChoosingModels` chooses the models, and `session(in:with:)` reads the commands under
+/// them.
 extension SessionLine {
     /// The release that a word such as `version=0.9.0` names. Without it, a word such as `engine=3`
-    /// (a revision of the simulator) names a release if only one release had that engine.
+    /// names a release if only one release had that engine.
     private var namedRelease: ReleaseNumber? {
         release ?? engine.flatMap(ReleaseNumber.init(having:))
     }
@@ -38,10 +34,11 @@ extension SessionLine {
         // 1. A named release.
         if let namedRelease {
             let models = Self.models(of: namedRelease, for: todaysSession, given: given)
-            var result = try sessionUnder(models)
+            let result = try sessionUnder(models)
+            guard namedRelease != .current else { return result }
+
             // Most corrections cannot be undone by a model, and a line has no digest to compare.
-            if namedRelease != .current { result.changeWarning = namedRelease.uncheckedNotice }
-            return result
+            return result.warning(ofChange: namedRelease.uncheckedNotice)
         }
 
         // 2. A guessed release.
@@ -49,10 +46,7 @@ extension SessionLine {
             let detector = LegacyLineDetector(line: self, given: given, session: todaysSession)
             if let guessedRelease = detector.printingRelease {
                 let models = Self.models(of: guessedRelease, for: todaysSession, given: given)
-                var result = try sessionUnder(models)
-                // The warning about the guess names the oldest model.
-                result.assumedLegacyModel = models.first
-                return result
+                return try sessionUnder(models).warning(ofAssumed: models)
             }
         }
 
@@ -76,7 +70,6 @@ extension SessionLine {
         if isEndless { scenario.workload.timeLimit = nil }
         for model in models { model.apply(to: &scenario) }
 
-        // The writer collects the commands, and tracks the scenario that they change.
         let origin = try originNode(in: scenario)
         var writer = Self.makeWriter(for: scenario, origin: origin, models: models)
         var end: WatchedRun.Moment?
@@ -116,11 +109,8 @@ extension SessionLine {
         return session
     }
 
-    /// Returns a writer without commands of the user.
-    ///
-    /// A run without a time limit usually begins with an automatic broadcast at `origin`. If
-    /// `origin` is nil, or `remove-node` has put it beyond the last node, the models or the
-    /// scenario choose the node.
+    /// Returns a writer without commands of the user. If `origin` is nil, or `remove-node` has put
+    /// it beyond the last node, the models or the scenario choose the node of the first broadcast.
     private static func makeWriter(
         for scenario: Scenario, origin: NodeID?, models: [LegacyModel]
     ) -> ScriptWriter {
@@ -212,7 +202,6 @@ extension SessionLine {
 }
 
 extension ScriptWriter {
-    /// The result of giving the writer the text of a command.
     fileprivate enum Outcome {
         case added
         /// The command adds or removes a node before anything has happened. It is not added:
@@ -240,8 +229,8 @@ extension ScriptWriter {
             return .beginAgain(with: edited)
         }
 
-        // Any other command is `.fixed`: the same in every run. It is read as if the user had typed
-        // the models' flags too. For `protocol memberlist` under the model `--legacy-memberlist`:
+        // Any other command is read as if the user had typed the models' flags too. For `protocol
+        // memberlist` under the model `--legacy-memberlist`:
         //
         //     typed           the switch to today's memberlist
         //     command         the switch to the old memberlist

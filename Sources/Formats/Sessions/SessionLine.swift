@@ -6,8 +6,7 @@ import Text
 ///
 ///     [version=0.9.0] [engine=4] [endless] [origin=n0] COMMAND@TIME … [end@TIME]
 ///
-/// An example is `origin=n0 heap@2s kill n3@5s end@9s`. `SessionLine+Session.swift` builds a
-/// `Session` from the parts.
+/// An example is `origin=n0 heap@2s kill n3@5s end@9s`.
 struct SessionLine {
     /// The word that lifts the time limit of a preset.
     static let endlessKeyword = "endless"

@@ -1,7 +1,7 @@
 package import ArgumentParser
 package import Engine
 
-/// The arguments that name a scenario, or repeat a `Session` (a run with the user's commands):
+/// The arguments that name a scenario, or repeat a `Session`:
 ///
 ///     heap plumtree                 bare words, each of which stands for an option
 ///     --scenario session.json       an exported session, or the report of a run
@@ -32,7 +32,6 @@ package struct SessionOptions: ParsableArguments {
             valueName: "commands"))
     var commands: [String] = []
 
-    /// Creates an empty set of options.
     package init() {}
 
     /// True if `--scenario` or `--do` is given.
@@ -68,7 +67,6 @@ package struct SessionOptions: ParsableArguments {
     }
 
     /// Returns the session to run in place of `session` if its replay differs from the saved run.
-    /// The two are compared by their digests, the hashes of their events.
     ///
     /// Returns nil if no difference is known. Throws a `ValidationError` if the runs differ
     /// although this release has saved the session.
@@ -77,8 +75,8 @@ package struct SessionOptions: ParsableArguments {
     {
         guard let savedDigest = session.digest, savedDigest != digest else { return nil }
 
-        // The earliest revisions of the simulator (engines) have digests that today's need not
-        // reproduce, so a mismatch shows nothing.
+        // The earliest engines have digests that today's need not reproduce, so a mismatch shows
+        // nothing.
         let areDigestsComparable = session.engine.hasSameDigests(as: .current)
         guard areDigestsComparable else { return nil }
 

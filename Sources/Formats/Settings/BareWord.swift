@@ -5,9 +5,8 @@ import JSON
 
 /// The words that choose a part of a scenario without an option, in any of the programs.
 ///
-/// In `gossip-lab run heap plumtree`, the *bare words* `heap` and `plumtree` stand for
-/// `--topology heap` and `--protocol plumtree`. A bare word may also name a file, or a *preset*:
-/// a complete scenario with a name, such as `blog-heap`.
+/// In `gossip-lab run heap plumtree`, the *bare words* `heap` and `plumtree` stand for `--topology
+/// heap` and `--protocol plumtree`. A bare word may also name a file or a preset.
 package enum BareWord {
     /// The protocol names that stand for several options; see `gossipOptions(called:)`.
     static let textbookGossipNames = ["push", "pull", "push-pull"]
@@ -101,7 +100,6 @@ package enum BareWord {
     /// meant; otherwise nil. For `25`, it is "; did you mean '--node-count 25'?".
     static func advice(for word: String) -> String? {
         if Int(word) != nil { return "; did you mean '--node-count \(word)'?" }
-        // A challenge is a predefined exercise, such as `3b`.
         if Setting.challenge.choices.contains(word) {
             return "; did you mean '--challenge \(word)'?"
         }
@@ -168,8 +166,8 @@ package enum BareWord {
         ]
     }
 
-    /// Returns the mode of anti-entropy (the periodic exchanges between peers), such as `push`, if
-    /// nothing else spreads the values of `scenario`; otherwise nil.
+    /// Returns the mode of anti-entropy, such as `push`, if nothing else spreads the values of
+    /// `scenario`; otherwise nil.
     package static func gossipOnlyModeName(of scenario: Scenario) -> String? {
         let broadcastProtocol = scenario.broadcastProtocol
         return broadcastProtocol.rule.sendsNothing ? broadcastProtocol.antiEntropyMode?.name : nil

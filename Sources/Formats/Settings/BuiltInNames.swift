@@ -4,7 +4,7 @@ import Engine
 /// The names of the built-in topologies, protocols, presets and courses, for the command `list`,
 /// the help, and errors about an unknown name.
 ///
-/// A *preset* is a complete scenario with a name, and a *course* is a series of lessons.
+/// A *course* is a series of lessons.
 package enum BuiltInNames {
     /// A kind of name that `list` prints.
     enum Kind: String, CaseIterable {
@@ -61,7 +61,6 @@ package enum BuiltInNames {
         return firstParagraph.prefix { $0 != "." } + "."
     }
 
-    /// The names of all kinds.
     static var allNames: [String] { Kind.allCases.flatMap(\.names) }
 
     /// The `namesSentence` of each kind, one below the other.

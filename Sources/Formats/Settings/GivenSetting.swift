@@ -2,11 +2,8 @@ import Engine
 
 /// A setting with a value that the user gave, such as `--latency 50`.
 ///
-/// `Setting.parse` creates it, and `apply` puts the value into a scenario. `GivenSettings` collects
-/// all that a command line or a file gives, and applies them in the right order.
-///
-/// A setting is *inactive* in a scenario that has no use for it, such as `--gossip-interval`
-/// without anti-entropy. Giving an inactive setting is usually an error.
+/// `Setting.parse` creates it, and `GivenSettings` collects all that a command line or a file
+/// gives.
 package struct GivenSetting: Sendable {
     /// The name of the `Setting`, without the dashes.
     package let name: String

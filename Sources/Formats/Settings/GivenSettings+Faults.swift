@@ -3,23 +3,18 @@ import Engine
 
 /// The step that puts the faults of `--fault` into a scenario.
 ///
-/// Each option is a *statement*, which begins a fault (`kill n3 at 5s`) or ends earlier faults
-/// (`restart at 8s`). The statements therefore take effect together. They come after all other
-/// settings, which determine the nodes and the groups of nodes that a statement may name.
-///
-/// Besides these scheduled faults, the *nemesis* causes random ones. A *family* is a kind of random
-/// fault, such as `partition` or `kill`.
+/// Each option is a `FaultStatement`, which may end earlier faults, so the statements take effect
+/// together. They come after all other settings, which determine the nodes and the groups of nodes
+/// that a statement may name.
 extension GivenSettings {
     /// The time that is left after the last fault when the time limit is extended.
     private static var secondsAfterLastFault: Int64 { 10 }
 
-    /// Puts the given faults into `scenario`, and checks them against its nodes and its time limit.
+    /// Puts the given faults into `scenario` and, if `knowsNodeCount`, checks them against its
+    /// nodes and its time limit.
     ///
-    /// - Parameters:
-    ///   - knowsNodeCount: False for a node under the test harness Maelstrom, whose settings do not
-    ///     tell the size of the cluster. The checks are then left out.
-    ///   - skipsInactive: Decides about random faults of links in a cluster of one node, which has
-    ///     no links. If true, such faults are dropped; if false, they are an error.
+    /// A cluster of one node has no links. Its random faults of links are dropped if
+    /// `skipsInactive`, and are otherwise an error.
     func applyFaults(to scenario: inout Scenario, knowsNodeCount: Bool, skipsInactive: Bool) throws
     {
         if skipsInactive && scenario.nodeCount == 1 {
@@ -111,7 +106,6 @@ extension FaultStatement {
 }
 
 extension Nemesis.Family {
-    /// True if its faults affect links.
     fileprivate var needsLinks: Bool {
         switch self {
         case .partition, .loss, .duplicate, .clog: true

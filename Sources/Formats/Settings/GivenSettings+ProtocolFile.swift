@@ -10,8 +10,6 @@ import Text
 /// path, and not if the path comes from another file.
 ///
 /// `base` is the scenario to which the settings are applied, and may have a protocol file already.
-/// `dissemination` is the setting that chooses a built-in protocol, such as `plumtree`, and
-/// `preset` chooses a complete scenario. `contains(name)` tells whether a setting was given.
 extension GivenSettings {
     static let twoProtocolsError = ValidationError(
         "two options choose the protocol: leave one out, or compare both with 'race'.")
@@ -44,7 +42,7 @@ extension GivenSettings {
     /// Returns `base` with the seed of the first run. A protocol file is loaded for that seed, so
     /// that the run need not load it again.
     ///
-    /// `isForNode` is true under the test harness Maelstrom, where nodes load the file for seed 0.
+    /// `isForNode` is true under Maelstrom, where nodes load the file for seed 0.
     func baseForLoadingProtocol(_ base: Scenario, isForNode: Bool) -> Scenario {
         guard contains(Setting.protocolFile.name) else { return base }
         let seed = settingsByName["seed"].flatMap { UInt64($0.text) } ?? base.seed

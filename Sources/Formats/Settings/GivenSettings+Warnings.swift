@@ -8,8 +8,7 @@ package import Engine
 ///     '--rest' has no effect here: with '--rate 0', there are no clients
 ///     '--recovery 5000' means 5000 seconds, where 10 s is usual: write 5000ms or 5000s
 ///
-/// The same settings may give several scenarios, as in a sweep. A setting is *inactive* in a
-/// scenario that does not use its feature, such as `--gossip-interval` without anti-entropy.
+/// The same settings may give several scenarios, as in a sweep.
 extension GivenSettings {
     /// A number without a unit gets a warning if it is off the usual value by more than this ratio.
     private static let suspiciousRatio: Int64 = 15
@@ -103,8 +102,8 @@ extension GivenSettings {
         return warnings
     }
 
-    /// The warning about a topology whose name is also that of a challenge (a predefined exercise),
-    /// such as `3d`; nil if a challenge was given too.
+    /// The warning about a topology whose name is also that of a challenge, such as `3d`; nil if a
+    /// challenge was given too.
     private var topologyOrChallengeWarning: String? {
         guard let word = settingsByName["topology"]?.text, challenge == nil,
             Setting.challenge.choices.contains(word), let overlay = Overlay.named(word)
@@ -142,8 +141,8 @@ extension GivenSettings {
             + "\(usual.spaced) is usual: write \(given.text)ms or \(given.text)s"
     }
 
-    /// Returns the default of a setting under the given preset (a named scenario) and the protocol
-    /// of `scenario`. If that default is zero or absent, returns the example in the setting's help.
+    /// Returns the default of a setting under the given preset and the protocol of `scenario`. If
+    /// that default is zero or absent, returns the example in the setting's help.
     private func usualDuration(of setting: Setting, in scenario: Scenario) -> TimeSpan? {
         var defaults = presetName.flatMap(NamedScenario.named) ?? Scenario()
         if defaults.protocolName != scenario.protocolName {

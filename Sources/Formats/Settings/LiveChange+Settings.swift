@@ -4,10 +4,9 @@ package import Engine
 ///
 /// A `LiveChange` replaces a whole part of the scenario, so it covers a `Setting.Group`. For
 /// example, `.network` carries the loss as well, even if the user has changed only the latency.
-/// `Setting.Group.change(to:)`, at the end of this file, has the change for each group.
 ///
-/// A setting is *live* if it can change without a restart. An `overlay` is a topology, and a *pace*
-/// is a schedule by which clients broadcast, in place of requests at random times.
+/// A setting is *live* if it `canChangeWhileRunning`. A *pace* is a schedule by which clients
+/// broadcast, in place of requests at random times.
 extension LiveChange {
     /// The settings that the change covers, with their new values.
     package var settings: [(setting: Setting, value: SettingValue)] {
@@ -39,7 +38,6 @@ extension LiveChange {
             guard setting.isChanged(from: own, to: changedOwn) else { continue }
             if setting.isSuperseded(in: other) { continue }
 
-            // `givenSetting` pairs the setting with a value; it is nil for an absent value.
             let newValue = setting.value(changedOwn)
             setting.givenSetting(newValue)?.apply(&changedOther)
         }
@@ -85,8 +83,7 @@ extension Setting {
         changesPace ? scenario.workload.pace.map(LiveChange.pace) : group.change(to: scenario)
     }
 
-    /// Returns true if this setting or its leader differs between the scenarios. A *leader* sets
-    /// other settings along with itself, as GossipSub's `d` sets `d-low`.
+    /// Returns true if this setting or its leading setting differs between the scenarios.
     fileprivate func isChanged(from old: Scenario, to new: Scenario) -> Bool {
         if value(new) != value(old) { return true }
         guard let leader = leadingSettingName else { return false }
@@ -98,8 +95,6 @@ extension Setting {
     /// For example, a latency map supersedes `latency`. Setting `latency` would remove the map,
     /// which a rebased change must not do.
     fileprivate func isSuperseded(in scenario: Scenario) -> Bool {
-        // `inactivity` says why the setting has no effect. Its `advice` is the text with which the
-        // command line refuses the setting.
         guard let inactivity = inactivity(scenario) else { return false }
         let isRefused = inactivity.advice != nil
         return !isRefused
@@ -108,7 +103,7 @@ extension Setting {
 
 extension Setting.Group {
     /// Returns the part of `scenario` that settings of this group change while a cluster runs; nil
-    /// if they need a restart. A `nemesis` causes faults at random.
+    /// if they need a restart.
     func change(to scenario: Scenario) -> LiveChange? {
         switch self {
         case .cluster: .overlay(scenario.overlay.withDefaultSeed)

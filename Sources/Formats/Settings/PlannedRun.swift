@@ -6,9 +6,6 @@ package import Engine
 /// A command can change a running cluster. If one switches to memberlist, for example, the run
 /// `hasProbes`, although its scenario starts without them. Commands come from two places: the
 /// script that is a part of the scenario, and the session in which the scenario runs.
-///
-/// A fault is scheduled in the scenario, or started by the command `.strike`, or caused at random
-/// by the *nemesis*, whose `families` are the kinds of faults that it may cause.
 package struct PlannedRun {
     let scenario: Scenario
     private let sessionCommands: [LiveCommand]
@@ -21,7 +18,6 @@ package struct PlannedRun {
         allCommands = scenario.scriptedCommands.map(\.command) + commands
     }
 
-    /// The scenario without its script.
     package var scenarioWithoutScript: Scenario {
         var unscripted = scenario
         unscripted.script = nil
@@ -80,7 +76,7 @@ package struct PlannedRun {
     }
 
     /// True if a node may be killed, and must then tell the others that it has restarted. Some
-    /// protocols rely on that if they have no anti-entropy (periodic exchanges between peers).
+    /// protocols rely on that if they have no anti-entropy.
     var needsRestartAnnouncements: Bool {
         let protocols = scenariosPerProtocol.map(\.broadcastProtocol)
         let reliesOnAnnouncements = protocols.contains {

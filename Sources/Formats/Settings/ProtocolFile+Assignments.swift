@@ -9,7 +9,7 @@ import Text
 /// `Setting` is `ProtocolFile.Setting`: a name, a value as text, and the kind of that value.
 extension ProtocolFile {
     /// Returns this file with the assignments of `other`, except those that this file rejects. It
-    /// also takes over `--legacy-copying`, which runs a file's code as version 0.8.0 did.
+    /// also takes over `--legacy-copying`.
     package func keepingSettings(of other: ProtocolFile) -> ProtocolFile {
         var file = self
         file.hasLegacyCopying = other.hasLegacyCopying

@@ -3,10 +3,6 @@ import Text
 
 /// A scenario as the command-line arguments that describe it, such as
 /// `--topology heap --rate 50 --seed 42`. `GivenSettings` goes in the opposite direction.
-///
-/// `Setting.all` is the table of all settings. Its first row is the *preset*, which chooses a
-/// complete scenario by name. A *challenge* is a predefined exercise that brings its own settings.
-/// A protocol's *rule* is its way of forwarding values, such as Plumtree.
 extension Scenario {
     /// All settings except the preset, with their names and values. A file, such as a graph or
     /// a latency map, appears only by its name.
@@ -47,13 +43,11 @@ extension Scenario {
         guard broadcastProtocol.traits.tuning.hasOwnDefaults else { return defaults }
 
         // This scenario's rule may have changed parameters, so take the unchanged rule of the same
-        // name. The rule of a *protocol file*, a user's own protocol, is not among the built-in
-        // rules, and is taken as it is.
+        // name. The rule of a protocol file is not among the built-in rules, and is taken as it is.
         let builtInRule = DisseminationRule.all.first { $0.name == broadcastProtocol.rule.name }
         defaults.broadcastProtocol.switchRule(builtInRule ?? broadcastProtocol.rule)
 
-        // The default recovery period, the time before the final reads, depends on the protocol
-        // too. A challenge keeps its own period.
+        // The default recovery period depends on the protocol too. A challenge keeps its own.
         if challenge == nil { defaults.recovery = defaultRecovery }
 
         // The flag `--legacy-copying` is stored in the rule of a protocol file, so `switchRule` may
@@ -72,8 +66,8 @@ extension Scenario {
             names.formUnion(["dissemination", Setting.protocolFile.name, Setting.assignments.name])
         }
 
-        // A *leading* setting also sets others: `--d 8` sets `--d-low` to 6. So in
-        // `--d 8 --d-low 5`, the second argument is needed, although 5 is the default.
+        // `--d 8` sets `--d-low` to 6. So in `--d 8 --d-low 5`, the second argument is needed,
+        // although 5 is the default.
         for setting in Setting.all {
             guard let leader = setting.leadingSettingName else { continue }
             if text(of: leader) != defaults.text(of: leader) { names.insert(setting.name) }
@@ -112,8 +106,7 @@ extension Scenario {
         return InlineFile(name: latencies.name, contents: latencies.text).argument
     }
 
-    /// True if the argument of `--topology` is the name or path of the topology (`overlay`), and
-    /// false if the argument carries the graph itself.
+    /// False if the argument of `--topology` carries the graph itself.
     private var isTopologyGivenByName: Bool { overlay.argument == overlay.name }
 
     private var latencyMapArgument: String? {
@@ -121,6 +114,31 @@ extension Scenario {
         let isFileUnreadable = InlineFile.isNeeded(for: map.name)
         guard isFileUnreadable else { return map.name }
         return InlineFile(name: map.name, contents: "\(map)").argument
+    }
+
+    // MARK: Faults
+
+    /// Returns the text of a fault with the names that the latency map gives to groups of nodes,
+    /// such as `pause asia` for `pause n17-n24`.
+    ///
+    /// The names are used only if the text is read back as the same fault. That fails for a group
+    /// called `one`, for example, because the word has another meaning in faults.
+    func text(of fault: ScheduledFault) -> String {
+        let textWithGroups = network.substitutingGroupNames("\(fault)")
+
+        var nodes = NodeResolver(nodeCount: nodeCount, groups: network.latencyMap?.namedGroups)
+        nodes.seed = seed
+        let readBack = try? FaultStatement(textWithGroups, nodes: nodes)
+        let keepsMeaning = readBack?.meaning == .fault(fault)
+
+        return disambiguatingNodeNames(keepsMeaning ? textWithGroups : "\(fault)")
+    }
+
+    /// Returns a fault or command with the nodes' names in place of their positions (`n0`, `n1` …),
+    /// if a position could be taken for a name. For nodes that are called `n1`, `n2` …, `kill n0`
+    /// becomes `kill n1`.
+    package func disambiguatingNodeNames(_ line: String) -> String {
+        NodeResolver(self).unambiguous(line)
     }
 }
 

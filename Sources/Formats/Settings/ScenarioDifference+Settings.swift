@@ -1,9 +1,7 @@
 package import Engine
 
 /// The settings in which the two sides of a comparison differ, such as `topology` and `tcp` after
-/// the command `:topology heap tcp`. The settings are the rows of the table `Setting.all`.
-///
-/// The two sides are the pair `scenarios`: the baseline, and the scenario after the change.
+/// the command `:topology heap tcp`.
 extension ScenarioDifference {
     /// All settings in which the two sides differ, in the order of the table.
     package var differingSettings: [Setting] {

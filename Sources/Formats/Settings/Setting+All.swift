@@ -1,22 +1,11 @@
 import Engine
 
 /// The table of all settings, and its rows for the cluster, the clients, the faults and the run.
-///
-/// A row defines an option such as `--node-count 25`. It gives the name, the group in the menu
-/// (such as `.run`), the help and the format of the value. Its labelled arguments are:
-///
-/// - `isLive: false` if a change restarts the run;
-/// - `steps`, the values that the menu steps through, or `[]` for none;
-/// - `hasCommas: true` if a value may contain commas, so that a list needs another separator;
-/// - `neutral`, a value that may be given even where the setting has no use;
-/// - `get` and `set`, which read and write the value in a `Scenario`;
-/// - `ifAbsent`, the reason why the setting has no use where `get` returns nil.
 extension Setting {
     /// The table, in the order of files. Given values are applied in this order too, so a
     /// setting may depend on those before it.
     ///
-    /// Brackets enclose single rows; the other names are lists of rows. Rows that this file does
-    /// not declare are in the other extensions of `Setting`.
+    /// Brackets enclose single rows; the other names are lists of rows.
     package static let all: [Setting] = [
         [preset], cluster, clients, [untilConverged], network, [roundTrip], bandwidth, faults,
         disseminationSettings, rounds, antiEntropySettings, gossipPeerSettings, run, [tcp],
@@ -114,8 +103,6 @@ extension Setting {
             set: { $0.workload.warmUp = $1 }),
     ]
 
-    /// The *nemesis* injects random faults of some *families* (kinds), such as `partition`. The
-    /// last row, `fault`, schedules a particular fault instead.
     static let faults = [
         Setting(
             "nemesis", .faults,
@@ -139,7 +126,6 @@ extension Setting {
         fault,
     ]
 
-    /// The names of the kinds of random faults.
     private static let familyNames = Nemesis.Family.allCases.map(\.rawValue)
 
     /// The format of `partition,kill` and `none`.

@@ -1,16 +1,6 @@
 import Engine
 
-/// The rows of the table `Setting.all` for *anti-entropy*, which repairs losses by periodic
-/// exchanges with random peers: `--gossip-mode push --gossip-interval 1s`.
-///
-/// Each `Setting` gives an option's name, its group in the menu (such as `.repair`), its help and
-/// the format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
-///
-/// - `steps` are the values that the menu offers.
-/// - `isFanout` means that the value may not exceed the number of other nodes.
-/// - `inactivity` returns the reason why the option has no effect (is *inactive*), or else nil.
-///   `ifAbsent` is the reason for the scenarios in which `get` returns nil.
-/// - `neutral` is a value that is accepted even where the option has no effect.
+/// The settings of anti-entropy: `--gossip-mode push --gossip-interval 1s`.
 extension Setting {
     static let antiEntropySettings = [
         Setting(

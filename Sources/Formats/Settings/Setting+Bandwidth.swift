@@ -3,8 +3,7 @@ import Engine
 
 /// The bandwidth limits of nodes and links, such as `--bandwidth 10Mbit`.
 ///
-/// A limit is in bits per second, and nil is no limit. `get` and `set` read and write the limit in
-/// a `Scenario`, and `steps` are the values that the menu offers.
+/// A limit is in bits per second, and nil is no limit.
 extension Setting {
     static let bandwidth = [
         bandwidthLimit(

@@ -3,11 +3,9 @@ import Text
 
 /// The names that `--protocol` takes besides the path of a protocol file.
 ///
-/// Most name a *rule* by which nodes forward new values, such as `plumtree`. The names of *textbook
-/// gossip*, `push`, `pull` and `push-pull`, stand for periodic exchanges with random peers
-/// (anti-entropy) instead.
+/// Most name a `DisseminationRule`, such as `plumtree`. The names of textbook gossip stand for
+/// several settings (see `BareWord.gossipOptions(called:)`).
 extension Setting {
-    /// The names of all built-in protocols, each with its description.
     static let builtInProtocols: [(name: String, summary: String)] = {
         var protocols = DisseminationRule.all.map { (name: $0.name, summary: summary(of: $0)) }
         for name in BareWord.textbookGossipNames {
@@ -38,8 +36,7 @@ extension Setting {
     /// Returns the choice of the built-in protocol called `name`, such as `plumtree` or
     /// `push-pull`; nil if there is none.
     ///
-    /// The choice is a value of the setting `dissemination`, with a closure that applies the
-    /// protocol to a scenario.
+    /// The choice is a value of the setting `dissemination`.
     static func builtInProtocol(_ name: String) -> GivenSetting? {
         if let rule = rule(called: name) {
             return GivenSetting(name: "dissemination", text: name) {
@@ -47,8 +44,6 @@ extension Setting {
             }
         }
 
-        // Textbook gossip is not a rule, but a combination of the settings of anti-entropy:
-        // `push` has the options `--dissemination none --gossip-mode push --gossip-fanout 1 …`.
         let key = name.normalizedName
         guard let mode = BareWord.textbookGossipNames.first(where: { $0.normalizedName == key }),
             let options = BareWord.gossipOptions(called: mode),

@@ -2,18 +2,6 @@ import Engine
 
 /// The settings of epidemic protocols: gossip in rounds, and among neighbours. For example,
 /// `--protocol rumor --rumor-counter 4 --gossip-peers neighbors --until-converged`.
-///
-/// *Anti-entropy* is the periodic exchange of values with random peers, which repairs losses.
-///
-/// Each `Setting` gives an option's name, its group in the menu (such as `.repair`), its help and
-/// the format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
-///
-/// - `isLive: false` means that a change restarts the run.
-/// - `steps` are the values that the menu offers; `[]` for none.
-/// - `inactivity` returns the reason why the option has no effect (is *inactive*), or else nil.
-///   `ifAbsent` is the reason for the scenarios in which `get` returns nil.
-/// - `neutral` is a value that is accepted even where the option has no effect.
-/// - An `Inactivity` with `advice` refuses the option with that text; without, it accepts it.
 extension Setting {
     /// The settings that logs and traces leave out while they have these default values. The log of
     /// a run that keeps the defaults thus reads as in releases that lacked the settings.

@@ -1,12 +1,6 @@
 import Engine
 
 /// The setting that schedules a fault: `--fault 'cut n3|* at 2s for 4s'`.
-///
-/// The `Setting` gives the option's name, its group in the menu (`.faults`), its help and the
-/// format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
-///
-/// - `isLive: false` means that a change restarts the run.
-/// - `hasCommas` means that a value may contain commas, so a list needs another separator.
 extension Setting {
     static let fault = Setting(
         "fault", .faults, isLive: false,
@@ -25,8 +19,6 @@ extension Setting {
             """,
         faultFormat, placeholder: "text", example: "cut n3|* at 2s", hasCommas: true,
         get: { scenario in
-            // A fault prints nodes by position, as `n3`. If the topology gives that name to another
-            // node, the nodes' names are written instead.
             scenario.faults.map { fault in scenario.disambiguatingNodeNames("\(fault)") }
         },
         // Nothing is set here. `GivenSettings` applies all faults together, after the other
@@ -42,8 +34,7 @@ extension Setting {
         },
         value: { .texts($0) })
 
-    /// The line of the help for each verb that `--fault` takes, such as `cut LINKS`. Commands that
-    /// are not about faults have no `faultArguments`.
+    /// The line of the help for each verb that `--fault` takes, such as `cut LINKS`.
     private static let faultForms = CommandSyntax.all.compactMap { verb in
         verb.faultArguments.map { "\(verb.name) \($0)" }
     }

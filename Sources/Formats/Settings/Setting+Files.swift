@@ -3,15 +3,10 @@ package import Engine
 import Files
 import Text
 
-/// The three options for a *protocol file*, which defines a protocol in Python: `--protocol`,
-/// `--set` and `--legacy-copying`. For example, `--protocol mine.py --set fanout=4`.
+/// The options for a protocol file, as in `--protocol mine.py --set fanout=4`.
 ///
-/// Each `Setting` gives an option's name, its group in the menu (such as `.run`), its help and
-/// the format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
-///
-/// - `isLive: false` means that a change restarts the run.
-/// - The `set` of `--protocol` and of `--set` does nothing, because `GivenSettings`, which collects
-///   the options of a command line, applies these two together.
+/// The `set` of `--protocol` and of `--set` does nothing, because `GivenSettings` applies these two
+/// together.
 extension Setting {
     /// The option `--protocol`. Its value is first tried as the name of a built-in protocol, such
     /// as `plumtree`, and is otherwise the path of a file.
@@ -70,16 +65,13 @@ extension Setting {
         },
         value: { .texts($0) })
 
-    /// The flag `--legacy-copying`.
     package static let legacyCopying = Setting(
         "legacy-copying", .run, isLive: false,
         """
         Copy the fields and timer arguments of a protocol file after each event, as version \
         0.8.0 did. (default: off)
         """, .flag,
-        // The menu offers no values.
         steps: [],
-        // Turning it off is allowed in any scenario.
         neutral: false,
         // While the flag is off, the scenario reports no value for it (nil), rather than `false`.
         get: { $0.hasLegacyCopying ? true : nil }, set: { $0.hasLegacyCopying = $1 })

@@ -5,16 +5,8 @@ import Engine
 /// A node forwards values to the peers in its *mesh*, which it *grafts* (adds) and *prunes*
 /// (removes) at each heartbeat. To other peers it only announces values, with IHAVE messages.
 ///
-/// Each `Setting` gives an option's name, its group in the menu (such as `.spreading`), its help
-/// and the format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
-///
-/// - `steps` are the values that the menu offers.
-/// - `inactivity` returns the reason why the option has no effect (is *inactive*), or else nil.
-///   `ifAbsent` is the reason for the scenarios in which `get` returns nil.
-/// - `withLeadingSetting("d")` records that a change of `--d` also sets this option.
-///
-/// Most settings are built from a *key* in `GossipSubKeys`, which has the option's name (`dLow` is
-/// `--d-low`) and finds its value in the protocol's rule. The helpers for that are at the end.
+/// Most settings are built from a key in `GossipSubKeys`, which has the option's name (`dLow` is
+/// `--d-low`) and finds its value in the protocol's rule.
 extension Setting {
     static let gossipSub = mesh + lazyGossip + forwarding
 
@@ -114,7 +106,6 @@ extension Setting {
             return nil
         }
 
-        // Without advice, the command line still accepts the option.
         return isOn ? nil : Inactivity(reason: "no flood publishing", advice: nil)
     }
 

@@ -5,13 +5,6 @@ import Files
 /// The setting that gives each link its own latency, from a column of the topology's file:
 ///
 ///     --topology net.csv --link-latency latency_ms
-///
-/// The `Setting` gives the option's name, its group in the menu (`.network`), its help and the
-/// format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
-///
-/// - `isLive: false` means that a change restarts the run.
-/// - `inactivity` returns the reason why the option has no effect (is *inactive*), or else nil.
-/// - `neutral` is a value that is accepted even where the option has no effect.
 extension Setting {
     /// The setting's `set` cannot throw. If the file lacks the column, it leaves no latencies, and
     /// `Scenario.checkLinkLatencies` reports the mistake once all settings are applied.
@@ -32,18 +25,15 @@ extension Setting {
         set: { scenario, name in
             let latencies = try? LinkLatencyReader(scenario.overlay)?.latencies(name)
             scenario.network.linkLatencies = latencies
-            // The links' latencies replace a latency map, which is for groups of nodes.
             if latencies != nil { scenario.network.latencyMap = nil }
         },
         inactivity: { scenario in
-            // `overlay` is the topology. A built-in topology has no given graph.
             let hasGraphFile = scenario.overlay.givenGraph != nil
             let hasLatencies = scenario.network.linkLatencies != nil
             return (hasGraphFile || hasLatencies) ? nil : noGraphFile
         }
     ).parsingFirst { text in
-        // A command that repeats a run may carry the latencies: `inline:NAME:CONTENTS`. For any
-        // other text, nil makes the setting parse it as the name of a column.
+        // A command that repeats a run may carry the latencies: `inline:NAME:CONTENTS`.
         guard let file = InlineFile(word: text) else { return nil }
         return GivenSetting(try LinkLatencies(file.contents, called: file.name))
     }

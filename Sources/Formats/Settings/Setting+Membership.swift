@@ -6,16 +6,6 @@ import Engine
 /// Nodes *probe* each other. A node that answers neither a direct nor an indirect probe becomes a
 /// *suspect*, and is declared dead unless it refutes the suspicion in time. *Legacy memberlist*
 /// is the simulation of version 0.6.0, which has no `--rejoin-interval` or `--dead-gossip-time`.
-///
-/// Each `Setting` gives an option's name, its group in the menu (such as `.run`), its help and
-/// the format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
-///
-/// - `isLive: false` means that a change restarts the run.
-/// - `steps` are the values that the menu offers; `[]` for none.
-/// - `hasCommas` means that a value may contain commas, so a list needs another separator.
-/// - `inactivity` returns the reason why the option has no effect (is *inactive*), or else nil.
-///   `ifAbsent` is the reason for the scenarios in which `get` returns nil.
-/// - `neutral` is a value that is accepted even where the option has no effect.
 extension Setting {
     static let membership = [
         Setting(

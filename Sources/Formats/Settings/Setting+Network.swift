@@ -2,23 +2,9 @@ import Engine
 
 /// The settings of the network between nodes, such as `--latency 50 --loss 0.05`.
 ///
-/// Latencies come from one of three sources: a mean for all messages (`--latency`), a *latency map*
-/// with a mean for each pair of groups of nodes (`--latency-map`), or the links in the topology's
-/// file (`--link-latency`).
-///
-/// Each `Setting` gives an option's name, its group in the menu (such as `.network`), its help and
-/// the format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
-///
-/// - `isLive: false` means that a change restarts the run.
-/// - `steps` are the values that the menu offers; `[]` for none.
-/// - `hasCommas` means that a value may contain commas, so a list needs another separator.
-/// - `inactivity` returns the reason why the option has no effect (is *inactive*), or else nil.
-///   `ifAbsent` is the reason for the scenarios in which `get` returns nil.
-/// - `neutral` is a value that is accepted even where the option has no effect.
-/// - An `Inactivity` with `advice` refuses the option with that text; without, it accepts it.
+/// Latencies come from one of three sources: a mean for all messages (`--latency`), a `LatencyMap`
+/// (`--latency-map`), or the links in the topology's file (`--link-latency`).
 extension Setting {
-    /// The network's rows of the table `Setting.all`, except for `roundTrip` and `tcp` below, which
-    /// the table lists separately.
     static let network = [
         Setting(
             "latency", .network,
@@ -58,7 +44,7 @@ extension Setting {
             get: { $0.network.delivery }, set: { $0.network.delivery = $1 }),
     ]
 
-    /// The option `--latency-map`. A map resets `--latency` to its default, which is then unused.
+    /// A map resets `--latency` to its default, which is then unused.
     static let latencyMap = Setting(
         "latency-map", .network, isLive: false,
         "A file with groups of nodes and the mean latency from group to group. (default: no map)",
@@ -74,8 +60,8 @@ extension Setting {
         hasCommas: true,
         get: { $0.network.latencyMap }, set: { $0.useLatencyMap($1) })
 
-    /// The flag `--round-trip`. It is stored in the latency map or in the links' latencies, so a
-    /// new map is not halved unless the flag is given again.
+    /// The flag is stored in the latency map or in the links' latencies, so a new map is not halved
+    /// unless the flag is given again.
     static let roundTrip = Setting(
         "round-trip", .network, isLive: false,
         """

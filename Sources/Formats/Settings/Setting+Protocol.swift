@@ -1,22 +1,9 @@
 import Engine
 
-/// The rows of the table `Setting.all` that choose and tune *dissemination*: the *rule* by which
-/// nodes forward new values, as in `--dissemination plumtree`. A protocol is either a built-in rule
-/// or a *protocol file* in Python. It sends each value at once (`.eager`), or in *batches*.
-///
-/// Each `Setting` gives an option's name, its group in the menu (such as `.spreading`), its help
-/// and the format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
-///
-/// - `steps` are the values that the menu offers; `[]` for none.
-/// - `isFanout` means that the value may not exceed the number of other nodes.
-/// - `inactivity` returns the reason why the option has no effect (is *inactive*), or else nil.
-///   `ifAbsent` is the reason for the scenarios in which `get` returns nil.
-/// - `neutral` is a value that is accepted even where the option has no effect.
-/// - An `Inactivity` with `advice` refuses the option with that text; without, it accepts it.
+/// The settings that choose and tune dissemination, as in `--dissemination plumtree`.
 extension Setting {
     static let disseminationSettings = [
-        // A value is first offered to the parser `builtInProtocol`, which also accepts names that
-        // stand for several settings, such as push-pull.
+        // `builtInProtocol` also accepts names that stand for several settings, such as push-pull.
         Setting(
             "dissemination", .spreading,
             "A built-in protocol, as for --protocol.",
@@ -174,7 +161,6 @@ extension Setting {
             )
         }
 
-        // Textbook gossip (push, pull or push-pull) sends only in periodic exchanges with peers.
         if let name = scenario.textbookGossipName {
             return Inactivity(
                 reason: "nodes send in rounds",

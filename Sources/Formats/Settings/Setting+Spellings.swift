@@ -22,8 +22,8 @@ extension Setting {
     /// `--nodes` for `--node-count`. Its help text is empty, because the help does not show it.
     private static let nodesAlias = requireNamed("node-count").alias("nodes", "")
 
-    /// The option `--fanout`, in the help's group `.spreading`. It reads and sets nothing itself:
-    /// `GivenSettings` passes its value to the setting of the protocol in use.
+    /// `--fanout` reads and sets nothing itself: `GivenSettings` passes its value to the setting of
+    /// the protocol in use.
     package static let fanout = Setting(
         "fanout", .spreading,
         """
@@ -33,8 +33,7 @@ extension Setting {
         .wholeNumber(1...999_999), example: "3",
         get: { _ in nil }, set: { _, _ in })
 
-    /// The option `--challenge`, which sets several settings for an exercise. It cannot be read
-    /// back from a scenario, and a change restarts the run (`isLive: false`).
+    /// `--challenge` sets several settings, and cannot be read back from a scenario.
     static let challenge = Setting(
         "challenge", .run, isLive: false,
         "The size, load and faults of a broadcast challenge: 3a, 3b, 3c, 3d or 3e.",
@@ -69,7 +68,6 @@ extension Setting {
 
     /// Returns the setting for which `--fanout` stands in `scenario`; nil if there is none.
     static func activeFanout(in scenario: Scenario) -> Setting? {
-        // `inactivity` returns a reason if the scenario's protocol has no use for the setting.
         fanoutCandidates.first { $0.inactivity(scenario) == nil }
     }
 
@@ -82,7 +80,6 @@ extension Setting {
     ///     nodes               node-count, its usual name
     ///     push-pull-interval  gossip-interval, our name for that option of memberlist
     package static func canonicalNames(for word: String, in scenario: Scenario? = nil) -> [String] {
-        // `Setting(word:)` finds the option `--word`, or the option of which `word` is a synonym.
         guard let name = Setting(word: word)?.name else { return [] }
 
         if name == fanout.name {
@@ -95,6 +92,62 @@ extension Setting {
         let isInTable = { (spelling: String) in named(spelling) != nil }
         guard let canonical = spellings.first(where: isInTable) else { return [] }
         return [canonical]
+    }
+
+    // MARK: Words of a command
+
+    // A *word* is a name without dashes, as in the command `rate 50 no-gossip-relay`.
+
+    /// Other names that commands accept. Completion and the help offer only the main names.
+    private static let synonyms = ["nodes": "node-count", "requests": "rate"]
+
+    /// The settings of all options, by their names without dashes.
+    private static let byOption = Dictionary(
+        uniqueKeysWithValues: zip(allOptions.map(\.name), allOptions))
+
+    /// Creates the setting of an option such as `--rate`; nil if there is none. `--no-tcp` has the
+    /// same setting as `--tcp`.
+    package init?(option: String) {
+        guard option.hasPrefix("--") else { return nil }
+        let name = option.dropFirst(2).trimmingPrefix("no-")
+        guard let setting = Self.byOption[String(name)] else { return nil }
+        self = setting
+    }
+
+    /// Creates the setting that a word of a command names; nil if there is none.
+    package init?(word: String) { self.init(option: Self.option(for: word)) }
+
+    private static func option(for word: String) -> String { "--\(synonyms[word] ?? word)" }
+
+    /// Returns true if `argument` is an option whose value is the next argument: `--rate`, but not
+    /// `--rate=50` or a flag such as `--tcp`. An unknown option is assumed to have a value.
+    package static func takesNextWord(_ argument: String) -> Bool {
+        guard argument.hasPrefix("-"), !argument.contains("=") else { return false }
+        guard let setting = Setting(option: argument) else { return true }
+        return !setting.isFlag
+    }
+
+    /// Returns `words` as command-line arguments, with the options in place of the names of
+    /// settings. Values are left as they are.
+    ///
+    /// For example, `nodes 9 no-gossip-relay` becomes `--node-count 9 --no-gossip-relay`.
+    package static func arguments(for words: [String]) -> [String] {
+        var arguments: [String] = []
+        var expectsValue = false
+        for word in words {
+            if expectsValue {
+                arguments.append(word)
+                expectsValue = false
+            } else if let setting = Setting(word: word) {
+                arguments.append(option(for: word))
+                expectsValue = !setting.isFlag
+            } else {
+                // The word may already be an option.
+                arguments.append(word)
+                if let setting = Setting(option: word) { expectsValue = !setting.isFlag }
+            }
+        }
+        return arguments
     }
 }
 

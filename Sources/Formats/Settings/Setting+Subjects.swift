@@ -1,8 +1,8 @@
 /// The order of the options in the help and in the manual, where they are listed by *subject*,
 /// under a title such as "Network" or "GossipSub".
 ///
-/// Each setting belongs to a `Group`, such as `.network`. A *general* subject shows one group. A
-/// *special* subject picks its options by name, and takes them out of the general subjects.
+/// A *general* subject shows one `Group`. A *special* subject picks its options by name, and takes
+/// them out of the general subjects.
 extension Setting {
     /// All options by subject: first the general subjects, and then the special ones.
     static let bySubject: [(title: String, settings: [Setting])] = {
@@ -29,8 +29,7 @@ extension Setting {
         ("Faults", .faults),
     ]
 
-    /// The special subjects, in the order in which they are shown. The arguments of `names(of:)`
-    /// are settings or lists of settings, such as `untilConverged` for `--until-converged`.
+    /// The special subjects, in the order in which they are shown.
     private static let specialSubjects: [(title: String, names: [String])] = [
         ("Gossip in rounds", names(of: [untilConverged] + rounds + gossipPeerSettings)),
         ("GossipSub", names(of: gossipSub)),

@@ -5,22 +5,14 @@ import Text
 
 /// The topology, and the setting that says how its file is read.
 ///
-/// A topology, an `Overlay` in the code, is built in (`--topology grid`) or is a graph in a file
-/// (`--topology net.txt --topology-format edge-list`). A `Setting` describes an option, and a
-/// `GivenSetting` is that option with the user's value.
+/// A topology is built in (`--topology grid`) or is a graph in a file (`--topology net.txt
+/// --topology-format edge-list`).
 ///
 /// Each option is parsed by itself, so a file is read in two steps:
 ///
 /// 1. `--topology` reads it in the format that its content suggests, and keeps any mistake.
 /// 2. Once all settings are known, `rereadingTopology(as:)` reads the file again if there is a
 ///    `--topology-format`, and otherwise throws that mistake.
-///
-/// Each `Setting` gives an option's name, its group in the menu (such as `.cluster`), its help and
-/// the format of its value. `get` and `set` read and write the value in a `Scenario`. Further:
-///
-/// - `isLive: false` means that a change restarts the run.
-/// - `steps` are the values that the menu offers; `[]` for none.
-/// - `inactivity` returns the reason why the option has no effect (is *inactive*), or else nil.
 extension Setting {
     static let topology = Setting(
         "topology", .cluster,
@@ -32,29 +24,7 @@ extension Setting {
         get: { $0.overlay }, set: { $0.useTopology($1) }
     ).deferringFileErrors()
 
-    /// Returns the same setting, which keeps a mistake in a graph file as `fileError` instead of
-    /// throwing it. A file that does not exist is reported at once.
-    private func deferringFileErrors() -> Setting {
-        var setting = self
-        setting.parse = { [parse, name] text in
-            do {
-                return try parse(text)
-            } catch let error as GraphFileError {
-                let isStandardInput = text == "-"
-                let isMistakeInContents =
-                    isStandardInput || (error.file.map(LineFile.exists) ?? false)
-                guard isMistakeInContents else {
-                    throw ValidationError("\(error)")
-                }
-
-                // There is no topology to apply until step 2 has read the file.
-                return GivenSetting(name: name, text: text, fileError: error, apply: { _ in })
-            }
-        }
-        return setting
-    }
-
-    /// The option `--topology-format`. Its `set` does nothing, because it takes effect in step 2.
+    /// Its `set` does nothing, because the format takes effect in step 2.
     static let topologyFormat = Setting(
         "topology-format", .cluster, isLive: false,
         """
@@ -113,7 +83,6 @@ extension GraphFormat {
 }
 
 extension GivenSetting {
-    /// Creates the setting `--topology` with `overlay`.
     init(_ overlay: Overlay) {
         self.init(name: Setting.topology.name, text: overlay.name) { $0.useTopology(overlay) }
     }

@@ -1,4 +1,6 @@
+import ArgumentParser
 package import Engine
+import Files
 
 /// A setting of a scenario: its name, help and values, and how it maps to a `Scenario`.
 ///
@@ -12,7 +14,11 @@ package import Engine
 ///
 /// `parse` turns the user's text into a `GivenSetting`, which can be applied to a scenario, and
 /// `value` reads the setting back. A setting is *inactive* in a scenario in which it has no effect,
-/// such as `--gossip-interval` without anti-entropy.
+/// such as `--gossip-interval` without anti-entropy. Giving an inactive setting is usually an
+/// error.
+///
+/// `Setting+All` has the table, and `Setting+Spellings` the other names of its settings. Most other
+/// extensions declare the rows of one subject.
 package struct Setting: Sendable {
     /// The part of the scenario to which a setting belongs, with its name in the menu.
     package enum Group: String, Sendable {
@@ -25,8 +31,8 @@ package struct Setting: Sendable {
         case run
     }
 
-    /// The reason why a setting is inactive in a scenario. The command line and the menu show it.
-    /// A sweep, which runs all combinations of some values, omits a setting where it is inactive.
+    /// The reason why a setting is inactive in a scenario. The command line and the menu show it. A
+    /// sweep omits a setting where it is inactive.
     struct Inactivity {
         /// The reason as the menu shows it, such as `no anti-entropy`.
         let reason: String
@@ -74,7 +80,7 @@ package struct Setting: Sendable {
     /// Returns the value in a scenario, which is `.absent` if the scenario has none.
     package let value: @Sendable (Scenario) -> SettingValue
     /// Parses a value, and returns the setting with it.
-    var parse: @Sendable (String) throws -> GivenSetting
+    private(set) var parse: @Sendable (String) throws -> GivenSetting
     /// Returns the reason why the setting is inactive in a scenario; nil if it is active.
     let inactivity: @Sendable (Scenario) -> Inactivity?
 
@@ -128,7 +134,6 @@ package struct Setting: Sendable {
 
     // MARK: Variants
 
-    /// Returns the same setting with `leader` as its `leadingSettingName`.
     func withLeadingSetting(_ leader: String) -> Setting {
         var setting = self
         setting.leadingSettingName = leader
@@ -155,6 +160,28 @@ package struct Setting: Sendable {
     func parsingFirst(_ special: @escaping @Sendable (String) throws -> GivenSetting?) -> Setting {
         var setting = self
         setting.parse = { [parse] text in try special(text) ?? parse(text) }
+        return setting
+    }
+
+    /// Returns the same setting, which keeps a mistake in a graph file as `fileError` instead of
+    /// throwing it. A file that does not exist is reported at once.
+    func deferringFileErrors() -> Setting {
+        var setting = self
+        setting.parse = { [parse, name] text in
+            do {
+                return try parse(text)
+            } catch let error as GraphFileError {
+                let isStandardInput = text == "-"
+                let isMistakeInContents =
+                    isStandardInput || (error.file.map(LineFile.exists) ?? false)
+                guard isMistakeInContents else {
+                    throw ValidationError("\(error)")
+                }
+
+                // There is no topology to apply until `rereadingTopology(as:)` has read the file.
+                return GivenSetting(name: name, text: text, fileError: error, apply: { _ in })
+            }
+        }
         return setting
     }
 

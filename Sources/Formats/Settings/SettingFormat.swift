@@ -10,13 +10,10 @@ import Text
 struct SettingFormat<Value: Sendable>: Sendable {
     /// Parses a value. Throws a `ValidationError` that says what is expected.
     let parse: @Sendable (String) throws -> Value
-    /// Converts a value into a `SettingValue`, the form in which settings are printed and compared.
     let value: @Sendable (Value) -> SettingValue
     /// The names of all values; empty for numbers.
     var choices: [String] = []
-    /// True if the setting is either on or off, and its option takes no value.
     var isFlag = false
-    /// The word that stands for a value in the help.
     var placeholder = "name"
     /// The unit in which a user's condition compares the values with a number; nil unless they are
     /// numeric. All times are compared in milliseconds, even if they are written in seconds.

@@ -2,10 +2,6 @@ import JSON
 
 /// Recognizes the form of a graph in JSON, and passes its parts to the reader for that form. Each
 /// branch below shows the JSON that it is for.
-///
-/// A *table* is an array of arrays. A subscript with several keys, as in `graph["links", "edges"]`,
-/// returns the first member that is present. `neighborKeys` are `neighbors`, `adjacency`, `peers`
-/// and the like.
 extension GraphJSONParser {
     /// The keys under which a graph has the number of its nodes.
     private static let countKeys = [
@@ -15,7 +11,6 @@ extension GraphJSONParser {
 
     /// Reads `graph` in the first form that matches it.
     mutating func readGraph(_ graph: Element) throws(GraphFileError) {
-        builder.isDeclaredDirected = declaredIsDirected ?? false
         let nodes = graph["nodes", "vertices"]
         let links = try findLinks(in: graph)
         // This key marks networkx's format, in which the y of the nodes' positions grows upwards.
@@ -62,8 +57,7 @@ extension GraphJSONParser {
 
         // If the graph has both keys, 'links' wins. Equal paths mean that there is only 'edges'.
         if let edges = graph["edges"], edges.path != links.path, edges.value != links.value {
-            builder.warnings.append(
-                makeError("'edges' differs from 'links', and is ignored: delete one", at: edges))
+            warn("'edges' differs from 'links', and is ignored: delete one", at: edges)
         }
         return links
     }

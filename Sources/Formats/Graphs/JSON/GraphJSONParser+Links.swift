@@ -4,8 +4,7 @@ import JSON
 ///
 ///     {"nodes": [{"id": "a"}, {"id": "b"}], "links": [{"source": "a", "target": "b"}]}
 ///
-/// The *ends* of a link are the two values that refer to its nodes, by name or by index. A
-/// subscript with several keys, as in `end["id", "name"]`, gives the first member that is present.
+/// The *ends* of a link are the two values that refer to its nodes, by name or by index.
 extension GraphJSONParser {
     private struct LinkEnds {
         let source: Element
@@ -22,11 +21,8 @@ extension GraphJSONParser {
     /// The usual keys that identify a link or its ends. They are not read as attributes.
     static let linkIdentityKeys = sourceKeys + targetKeys + ["id", "key", "u", "v"]
 
-    /// Reads nodes and the links between them.
-    ///
-    /// - Parameters:
-    ///   - nodeNames: The keys in `"nodes": {"a": {…}, "b": {…}}`; nil if the nodes are an array.
-    ///   - isYUpwards: True if the y of the nodes' positions grows upwards.
+    /// Reads nodes and the links between them. `nodeNames` are the keys in `"nodes": {"a": {…},
+    /// "b": {…}}`; nil if the nodes are an array.
     mutating func readNodeLinkGraph(
         nodes: [Element], nodeNames: [String]?, links: [Element], isYUpwards: Bool
     ) throws(GraphFileError) {
@@ -44,11 +40,10 @@ extension GraphJSONParser {
         for (index, link) in links.enumerated() {
             let source = endNodes[2 * index]
             let target = endNodes[2 * index + 1]
-            try builder.addLink(source, target, isDirected: isOneWay(link))
 
             // An array has its weight or its attributes after the ends: ["a", "b", 1.5].
             let attributes = link.isArray ? link.children.dropFirst(2).first : link
-            if let attributes { setLinkAttributes(from: attributes) }
+            try addLink(source, target, isDirected: isOneWay(link), attributes: attributes)
         }
     }
 
@@ -126,10 +121,9 @@ extension GraphJSONParser {
     /// 4. Only some ends name listed nodes, as in `["a", "c"]`: the rest are added, with a warning.
     private mutating func resolveEnds(_ ends: [Element]) throws(GraphFileError) -> [Int] {
         let listedCount = builder.nodeNames.count
-        // For each end, the listed node that has the end as its name; nil if there is none.
         let listedNodes = ends.map { $0.nodeName.flatMap(builder.existingNode) }
 
-        // Rule 1. `firstUnlisted` is the position of the first end that names no listed node.
+        // Rule 1.
         guard listedCount > 0, let firstUnlisted = listedNodes.firstIndex(of: nil) else {
             return try findOrAddNodes(namedBy: ends, listedNodes: listedNodes)
         }

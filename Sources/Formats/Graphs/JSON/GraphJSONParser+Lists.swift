@@ -7,11 +7,6 @@ import JSON
 ///     {"a": ["b"], "b": ["a"]}                                        lists
 ///     {"a": {"b": 1.5}, "b": {"a": 1.5}}                              lists with weights
 ///     [{"id": "a", "peers": ["b"]}, {"id": "b", "peers": ["a"]}]      records
-///
-/// An `Element` is a JSON value. Its `children` are the values in an array or an object, and its
-/// `keys` are nil unless it is an object. A subscript with an array of keys, as in `entry[idKeys]`,
-/// gives the first member that is present. `neighborKeys` are `neighbors`, `peers`, `adj` and the
-/// like. `isNode(name)` is true once a node of that name has been added.
 extension GraphJSONParser {
     /// One item in a list of neighbours.
     private struct Neighbor {
@@ -131,7 +126,6 @@ extension GraphJSONParser {
                         + Self.formatAdvice, at: entry)
             }
 
-            // A record may also give a label and a position.
             if areRecords { setNodeAttributes(node, from: entry, isYUpwards: false) }
             nodes.append(node)
         }
@@ -171,8 +165,7 @@ extension GraphJSONParser {
                 let isUnlisted = target >= listedCount
                 if isUnlisted && firstUnlisted == nil { firstUnlisted = neighbor.element }
 
-                try builder.addLink(source, target, isDirected: areListedLinksDirected)
-                if let attributes = neighbor.linkAttributes { setLinkAttributes(from: attributes) }
+                try addListedLink(source, target, attributes: neighbor.linkAttributes)
             }
         }
 

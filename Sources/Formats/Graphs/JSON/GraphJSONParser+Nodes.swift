@@ -5,15 +5,11 @@ import JSON
 ///     "nodes": [{"id": "a", "label": "Bern", "x": 1, "y": 2}, {"id": "b"}]
 ///
 /// Links refer to a node by its *id*, which becomes its name, or else by its index.
-/// A subscript with several keys, as in `entry["id", "key"]`, gives the first that is present.
-/// `nodeName` is a JSON value as a name, such as `7` or `a`; nil if the value cannot be a name.
 extension GraphJSONParser {
     // MARK: Identifying the nodes
 
     /// Finds out which `entries` of an array are nodes, and which key holds their ids, and then
     /// adds them. The evidence is in `ends`, the sources and targets of all links.
-    ///
-    /// `isYUpwards`, here and below, is true if the file's y grows upwards, as in networkx.
     mutating func identifyAndReadNodes(
         _ entries: [Element], referredToBy ends: [Element], isYUpwards: Bool
     ) throws(GraphFileError) {
@@ -36,8 +32,7 @@ extension GraphJSONParser {
 
         guard !frameIDs.isEmpty, let firstFrame = nodes.first(where: isFrame) else { return nodes }
         let realNodes = nodes.filter { !isFrame($0) }
-        builder.warnings.append(
-            .unlinkedGroups(nodes.count - realNodes.count, line: line(of: firstFrame)))
+        warnOfFrames(count: nodes.count - realNodes.count, at: firstFrame)
         return realNodes
     }
 
@@ -123,35 +118,6 @@ extension GraphJSONParser {
         }
     }
 
-    /// Sets the label and the position of a node from an entry such as
-    /// `{"label": "Bern", "location": {"latitude": 47, "longitude": 7}}` or `{"pos": [1, 2]}`.
-    mutating func setNodeAttributes(_ node: Int, from entry: Element, isYUpwards: Bool) {
-        guard entry.isObject else { return }
-        let attributeObject = entry.attributeObject
-
-        let labelKeys = ["label", "name", "hostname"]
-        if let label = entry[labelKeys]?.nodeName ?? attributeObject[labelKeys]?.nodeName {
-            builder.setLabel(label, of: node)
-        }
-
-        // `attributes` picks out the coordinates: x, y, latitude and so on. If several of these
-        // objects give the same coordinate, the last one counts.
-        var attributes = NodeAttributes()
-        let position = entry["pos", "position"]
-        for object in [attributeObject, entry, entry["location", "coordinates"], position] {
-            for member in object?.scalarMembers ?? [] {
-                attributes.set(member.key, to: member.text)
-            }
-        }
-
-        // In the finished graph, y grows upwards. A pair such as "pos": [1, 2] is taken as it is.
-        if !isYUpwards { attributes.y?.negate() }
-        if let position, position.isArray {
-            attributes.coordinates = position.children.prefix(2).compactMap(\.number)
-        }
-        attributes.applyPosition(node, in: &builder)
-    }
-
     /// Adds the nodes that a graph only counts, such as node 2 in `{"n": 3, "edges": [[0, 1]]}`.
     /// `count` is the value of `n`. The missing names are known only if the nodes are numbered from
     /// 0 or 1; otherwise nothing is added, with a warning.
@@ -165,21 +131,10 @@ extension GraphJSONParser {
             numbers.count == namedCount
             && numbers.allSatisfy { $0 >= firstNumber && $0 - firstNumber < total }
         guard areNumbered else {
-            let problem = "the graph has \(total) nodes, but only \(namedCount) are named"
-            builder.warnings.append(makeError(problem, at: count))
+            warn("the graph has \(total) nodes, but only \(namedCount) are named", at: count)
             return
         }
 
         for index in 0..<total { _ = try findOrAddNode("\(firstNumber + index)", at: count) }
-    }
-}
-
-extension JSONElement {
-    /// The object with a node's attributes: a member such as `data`, or else the entry itself.
-    fileprivate var attributeObject: JSONElement {
-        guard let nested = self["data", "attributes", "properties"], nested.isObject else {
-            return self
-        }
-        return nested
     }
 }

@@ -1,14 +1,12 @@
 import JSON
 
-/// Reads a *table*, which is an array of arrays. Its rows may have any of three formats, shown here
-/// for the same graph:
+/// Reads a table. Its rows may have any of three formats, shown here for the same graph:
 ///
 ///     [[0, 1], [1, 2]]                       an edge list: each row is a link
 ///     [[1], [0, 2], [1]]                     neighbour lists: row i has the neighbours of node i
 ///     [[0, 1, 0], [1, 0, 1], [0, 1, 0]]      an adjacency matrix
 ///
-/// `JSONTableEvidence` tells which formats fit a table. A link in a list or a matrix goes one way,
-/// unless the file declares the graph undirected: that is `areListedLinksDirected`.
+/// `JSONTableEvidence` tells which formats fit a table.
 extension GraphJSONParser {
     static let rowFormats: [GraphFormat] = [.edgeList, .neighborList, .matrix]
 
@@ -16,7 +14,7 @@ extension GraphJSONParser {
     /// to node i of `nodes`; without `nodes`, the nodes are numbered.
     ///
     /// In `{"nodes": ["a", "b"], "adjacency": [["b"], ["a"]]}`, the first member is `nodes`, and
-    /// the second is `table`. `isYUpwards` is true if the y of the nodes' positions grows upwards.
+    /// the second is `table`.
     mutating func readRows(
         _ table: Element, of nodes: Element?, as formats: [GraphFormat], isYUpwards: Bool = false
     ) throws(GraphFileError) {
@@ -49,9 +47,7 @@ extension GraphJSONParser {
         } else if hasNodeList, let lists = listsOfIndices(in: rows) {
             // The neighbours are positions in `nodes`: `[[1], [0]]`.
             for (source, targets) in lists.enumerated() {
-                for target in targets {
-                    try builder.addLink(source, target, isDirected: areListedLinksDirected)
-                }
+                for target in targets { try addListedLink(source, target, attributes: nil) }
             }
         } else {
             // The neighbours are names, as in `[["b"], ["a"]]`. A numbered node's name is its
@@ -114,8 +110,7 @@ extension GraphJSONParser {
                 guard cell.number != nil || cell.value == .bool(true) else {
                     throw makeError("expected a number, found \(cell.value.summary)", at: cell)
                 }
-                try builder.addLink(source, target, isDirected: areListedLinksDirected)
-                setLinkAttributes(from: cell)
+                try addListedLink(source, target, attributes: cell)
             }
         }
     }
@@ -151,8 +146,7 @@ extension GraphJSONParser {
             throw makeError(
                 "the rows can be read in more than one way: choose \(options)", at: table)
         }
-        let problem = "the rows are read as links, but fit another format too: choose \(options)"
-        builder.warnings.append(makeError(problem, at: table))
+        warn("the rows are read as links, but fit another format too: choose \(options)", at: table)
         return .edgeList
     }
 

@@ -6,11 +6,12 @@ import JSON
 ///     {"a": ["b"], "b": ["a"]}                                            lists of neighbours
 ///     [[0, 1], [1, 0]]                                                    rows
 ///
-/// This file finds the graph in the document, and has the steps that all forms share. The extension
-/// `+Forms` recognizes the form, and `+Links`, `+Lists` and `+Rows` each read one family.
+/// This file finds the graph in the document, and has the steps that change the `builder`. The
+/// extension `+Forms` recognizes the form, `+Nodes` reads the nodes, and `+Links`, `+Lists` and
+/// `+Rows` each read one family.
 ///
-/// A subscript with several keys, as in `graph["links", "edges"]`, returns the first member that
-/// is present.
+/// A *table* is an array of arrays. `isYUpwards` is true if the y of the nodes' positions grows
+/// upwards in the file, as in networkx.
 struct GraphJSONParser {
     typealias Element = JSONElement
 
@@ -21,19 +22,16 @@ struct GraphJSONParser {
     ]
 
     /// The keys under which a document often has its graph.
-    static let wrapperKeys = ["body", "topology", "elements", "graph", "graphs", "network"]
+    private static let wrapperKeys = ["body", "topology", "elements", "graph", "graphs", "network"]
 
     private let bytes: [UInt8]
     /// The offset of the JSON value that is being read. A file may contain several.
     private var documentStart: Int
     /// The format that the user has given with `--topology-format`, if it is a format of rows.
     let rowFormat: GraphFormat?
-    var builder = GraphBuilder()
+    private(set) var builder = GraphBuilder()
     /// True or false if the file says whether the graph is directed; nil if it does not say.
     private(set) var declaredIsDirected: Bool?
-
-    /// True if a link in a list of neighbours or in a matrix goes one way, which is the default.
-    var areListedLinksDirected: Bool { declaredIsDirected ?? true }
 
     /// Parses the JSON in `bytes`, which may begin with comments.
     static func parse(
@@ -47,8 +45,8 @@ struct GraphJSONParser {
         var parser = GraphJSONParser(bytes: bytes, start: scanner.position, rowFormat: rowFormat)
         let document = try parser.readDocument()
         let graph = parser.findGraph(in: document)
+        parser.builder.isDeclaredDirected = parser.declaredIsDirected ?? false
         if areKeysNodes(in: graph) {
-            parser.builder.isDeclaredDirected = parser.declaredIsDirected ?? false
             try parser.readNeighborLists(graph)
         } else {
             try parser.readGraph(graph)
@@ -65,7 +63,7 @@ struct GraphJSONParser {
     // MARK: Finding the graph
 
     /// Returns the only value of the file, or else the first of several values that is a topology
-    /// message of the test tool Maelstrom, like the second value here:
+    /// message of Maelstrom, like the second value here:
     ///
     ///     {"body": {"type": "init"}} {"body": {"topology": {"n0": ["n1"], "n1": ["n0"]}}}
     private mutating func readDocument() throws(GraphFileError) -> Element {
@@ -168,14 +166,32 @@ struct GraphJSONParser {
         return isLink(first)
     }
 
-    // MARK: Steps that all forms share
+    // MARK: Errors and warnings
 
-    func line(of element: Element) -> Int { element.line(in: bytes, from: documentStart) }
+    private func line(of element: Element) -> Int { element.line(in: bytes, from: documentStart) }
 
     /// Returns an error in the line where `element` begins.
     func makeError(_ problem: String, at element: Element) -> GraphFileError {
         GraphFileError(problem, line: line(of: element))
     }
+
+    mutating func warn(_ problem: String, at element: Element) {
+        builder.warnings.append(makeError(problem, at: element))
+    }
+
+    /// Warns that links name more nodes than the `listedCount` that the file lists. `firstEnd` is
+    /// the first value in a link that names an unlisted node.
+    mutating func warnOfUnlistedNodes(after listedCount: Int, at firstEnd: Element) {
+        let names = Array(builder.nodeNames[listedCount...])
+        builder.warnings.append(.unlistedNodes(names, line: line(of: firstEnd)))
+    }
+
+    /// Warns that `count` frames around groups of nodes are left out.
+    mutating func warnOfFrames(count: Int, at firstFrame: Element) {
+        builder.warnings.append(.unlinkedGroups(count, line: line(of: firstFrame)))
+    }
+
+    // MARK: Adding nodes
 
     /// Returns true if a node called `name` has been added.
     func isNode(_ name: String?) -> Bool {
@@ -199,28 +215,124 @@ struct GraphJSONParser {
         }
     }
 
-    /// Warns that links name more nodes than the `listedCount` that the file lists. `firstEnd` is
-    /// the first value in a link that names an unlisted node.
-    mutating func warnOfUnlistedNodes(after listedCount: Int, at firstEnd: Element) {
-        let names = Array(builder.nodeNames[listedCount...])
-        builder.warnings.append(.unlistedNodes(names, line: line(of: firstEnd)))
+    /// Sets the label and the position of a node from an entry such as
+    /// `{"label": "Bern", "location": {"latitude": 47, "longitude": 7}}` or `{"pos": [1, 2]}`.
+    mutating func setNodeAttributes(_ node: Int, from entry: Element, isYUpwards: Bool) {
+        guard entry.isObject else { return }
+        let attributeObject = entry.attributeObject
+
+        let labelKeys = ["label", "name", "hostname"]
+        if let label = entry[labelKeys]?.nodeName ?? attributeObject[labelKeys]?.nodeName {
+            builder.setLabel(label, of: node)
+        }
+
+        // If several of these objects give the same coordinate, the last one counts.
+        var attributes = NodeAttributes()
+        let position = entry["pos", "position"]
+        for object in [attributeObject, entry, entry["location", "coordinates"], position] {
+            for member in object?.scalarMembers ?? [] {
+                attributes.set(member.key, to: member.text)
+            }
+        }
+
+        // In the finished graph, y grows upwards. A pair such as "pos": [1, 2] is taken as it is.
+        if !isYUpwards { attributes.y?.negate() }
+        if let position, position.isArray {
+            attributes.coordinates = position.children.prefix(2).compactMap(\.number)
+        }
+        attributes.applyPosition(node, in: &builder)
+    }
+
+    // MARK: Adding links
+
+    mutating func addLink(
+        _ source: Int, _ target: Int, isDirected: Bool, attributes: Element?
+    ) throws(GraphFileError) {
+        try builder.addLink(source, target, isDirected: isDirected)
+        if let attributes { setLinkAttributes(from: attributes) }
+    }
+
+    /// Adds a link from a list of neighbours or a matrix. It goes one way, unless the file declares
+    /// the graph undirected.
+    mutating func addListedLink(
+        _ source: Int, _ target: Int, attributes: Element?
+    ) throws(GraphFileError) {
+        try addLink(source, target, isDirected: declaredIsDirected ?? true, attributes: attributes)
     }
 
     /// Gives the link that was added last a weight, such as `1.5`, or attributes, such as
     /// `{"rtt": 12.5}` or `{"data": {"rtt": 12.5}}`.
-    mutating func setLinkAttributes(from element: Element) {
+    private mutating func setLinkAttributes(from element: Element) {
         if let weight = element.scalarText { builder.setLinkAttribute("weight", to: weight) }
 
         let nested = element["data", "attributes", "properties", "metadata", "value"]
         for member in element.scalarMembers + (nested?.scalarMembers ?? []) {
-            // Keys such as 'source' and 'id' are not attributes.
             if Self.linkIdentityKeys.contains(where: member.key.equalsASCII) { continue }
             builder.setLinkAttribute(member.key, to: member.text)
         }
+    }
+
+    // MARK: Nodes that are named like keywords
+
+    /// The keys by which a wrapper or the form of a graph is recognized.
+    private static let keywords =
+        wrapperKeys + neighborKeys + [
+            "nodes", "vertices", "links", "edges", "arcs", "matrix", "options",
+        ]
+
+    /// Tells a node from a part of a graph that has the same name, such as `peers` or `network`.
+    ///
+    /// Returns true if `object` has a keyword among its keys, but its content shows that all keys
+    /// are nodes. Each member must be a list of neighbours, and either the lists name only keys, or
+    /// two of them name each other:
+    ///
+    ///     {"peers": {"a": {}}, "a": {}}                        true
+    ///     {"links": ["a", "z"], "a": ["links"]}                true
+    ///     {"peers": {"a": ["b"], "b": ["a"]}, "meta": {}}      false
+    private static func areKeysNodes(in object: Element) -> Bool {
+        guard object[keywords] != nil, let keys = object.keys, keys.count > 1 else { return false }
+
+        // Names are compared as bytes, because `==` is slow with many combining marks.
+        var neighborsByKey: [[UInt8]: Set<[UInt8]>] = [:]
+        for member in object.members {
+            guard let names = neighborNames(in: member.element) else { return false }
+            neighborsByKey[Array(member.key.utf8)] = Set(names.map { Array($0.utf8) })
+        }
+
+        let neighbors = neighborsByKey.values.joined()
+        if !neighbors.isEmpty && neighbors.allSatisfy(neighborsByKey.keys.contains) { return true }
+        return neighborsByKey.contains { key, neighbors in
+            neighbors.contains { $0 != key && neighborsByKey[$0]?.contains(key) == true }
+        }
+    }
+
+    /// Returns the names in a node's entry, such as `["b"]`, `[["b", 2]]`, `{"b": {"ms": 2}}` or
+    /// `{"peers": ["b"]}`; nil for any other value.
+    private static func neighborNames(in entry: Element) -> [String]? {
+        if entry.isNull { return [] }
+        if let list = neighborList(in: entry), list.isArray { return neighborNames(in: list) }
+        if let keys = entry.keys { return entry.children.contains(where: \.isArray) ? nil : keys }
+        guard entry.isArray else { return nil }
+
+        var names: [String] = []
+        for item in entry.children {
+            let name = item.isArray ? item.children.first : item["id", "node", "name"] ?? item
+            guard let text = name?.scalarText else { return nil }
+            names.append(text)
+        }
+        return names
     }
 }
 
 extension JSONElement {
     /// True if the value has an array or an object in it.
     var hasNestedContainer: Bool { children.contains(where: \.isContainer) }
+
+    /// The object with a node's attributes: a member such as `data`, or else the entry itself.
+    var attributeObject: JSONElement {
+        guard let nested = self["data", "attributes", "properties"], nested.isObject else {
+            return self
+        }
+        return nested
+    }
 }

@@ -6,7 +6,6 @@ import JSON
 /// the path through the text. In `{"nodes": [], "links": [["a", "b"]]}`, the path of `"b"` is
 /// `[1, 0, 1]`: the second member, its first link, and that link's second element.
 struct JSONElement {
-    /// A key of an object, with its value.
     struct Member {
         let key: String
         let element: JSONElement
@@ -40,7 +39,7 @@ struct JSONElement {
         return values.indices.map { JSONElement(value: values[$0], path: path + [$0]) }
     }
 
-    /// The keys of an object; nil for any other value.
+    /// Nil unless the value is an object.
     var keys: [String]? {
         if case .object(let object) = value { object.members.map(\.key) } else { nil }
     }

@@ -1,5 +1,5 @@
-/// Reads the text in one cell of a matrix as a number. People write a link as `1`, as a weight or
-/// as `x`, and a missing link as `0`, `-` or `inf`.
+/// Reads the fields of a table as entries. People write a link as `1`, as a weight or as `x`, and a
+/// missing link as `0`, `-` or `inf`.
 extension AdjacencyMatrix {
     /// The most bytes in an entry.
     private static var maximumEntryLength: Int { 40 }
@@ -31,5 +31,64 @@ extension AdjacencyMatrix {
 
         let quotient = numbers.count == 2 ? numbers[0] / numbers[1] : numbers[0]
         return quotient.isFinite ? quotient : nil
+    }
+
+    // MARK: One entry per field
+
+    /// Returns the rows without empty columns on the left, and with *packed* entries split:
+    /// the two fields `a 010` become the four fields `a 0 1 0`.
+    static func withOneEntryPerField(_ rows: [TableRow]) -> [TableRow] {
+        let margin = rows.map { $0.fields.prefix(while: \.isEmpty).count }.min() ?? 0
+        let arePacked = areEntriesPacked(in: rows, margin: margin)
+
+        return rows.map { row in
+            var row = row
+            row.fields.removeFirst(margin)
+            if arePacked, let bits = row.fields.last, isBitString(bits) {
+                row.fields = row.fields.dropLast() + bits.utf8.map { $0.ascii == "0" ? "0" : "1" }
+            }
+            return row
+        }
+    }
+
+    /// Removes a row such as `unit,s,s` or `,s,s` below the header, and returns its units; nil if
+    /// there is no such row.
+    static func removeRowOfUnits(from rows: inout [TableRow]) -> UnitMention? {
+        for index in rows.indices.dropFirst().prefix(RowFileParser.maximumTitleRowCount + 1) {
+            let cells = rows[index].fields.map { $0[...] }
+            guard let label = cells.first, label.isEmpty || UnitMention.isUnitLabel(label),
+                let mention = UnitMention(rowOfUnits: cells, line: rows[index].line),
+                mention.names.allSatisfy(UnitMention.isUnitName)
+            else { continue }
+
+            // Below a title, `,us,s` may be the header of two nodes.
+            let namesNode = rows.contains { mention.names.contains($0[0][...]) }
+            guard !namesNode else { return nil }
+            rows.remove(at: index)
+
+            // `,us,,` may name the region of the first column.
+            let isComplete = mention.names.count >= rows.count - index
+            return isComplete || !label.isEmpty ? mention : mention.doubtful
+        }
+        return nil
+    }
+
+    /// Returns true if the rows are bit strings of one length, each after an optional label, as in
+    /// `a 010`, `b 101`, `c 010`. `margin` is the number of empty columns on the left.
+    private static func areEntriesPacked(in rows: [TableRow], margin: Int) -> Bool {
+        // The last rows decide, because the first ones may be titles.
+        let bitCount = rows.last?.fields.last?.utf8.count
+        return rows.suffix(3).allSatisfy { row in
+            guard row.fields.count - margin <= 2, let last = row.fields.last else { return false }
+            guard isBitString(last), last.utf8.count == bitCount else { return false }
+
+            // Two bit strings, as in `010 011`, may be the names of two linked nodes.
+            return row.fields.count(where: isBitString) == 1
+        }
+    }
+
+    /// Returns true for three or more zeros and ones, such as `010`.
+    private static func isBitString(_ text: String) -> Bool {
+        text.utf8.count > 2 && text.utf8.allSatisfy { $0.ascii == "0" || $0.ascii == "1" }
     }
 }

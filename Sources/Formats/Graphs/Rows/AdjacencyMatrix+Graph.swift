@@ -5,9 +5,6 @@ import Text
 /// An entry of 0 is a missing link. Routing exercises also write a missing link as -1, or as a
 /// large cost that stands for infinity. With the row `0 5 999 1`, the first node has links to the
 /// second and the fourth node.
-///
-/// `values[i][j]` is the entry for the link from node i to node j as a number, and `rows[i][j]` is
-/// the same entry as the file spells it.
 extension AdjacencyMatrix {
     /// The size from which an entry that stands out is never taken for a weight.
     private static var certainInfinity: Double { 1e9 }

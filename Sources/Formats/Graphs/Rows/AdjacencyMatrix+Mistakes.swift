@@ -4,10 +4,6 @@ import Text
 ///
 /// Almost any table is a valid edge list. Without these checks, a matrix with a missing entry could
 /// be read as links between the nodes `0` and `1`.
-///
-/// An *entry* is a field that `entryValue` can read as a number, such as `1`, `8ms` or `yes`. A
-/// *label* is a node's name at the start of its row. `row[i]` is field i, or empty if the row is
-/// shorter.
 extension AdjacencyMatrix {
     /// The text that NumPy prints in place of the middle of a large matrix.
     private static var ellipsis: String { "..." }

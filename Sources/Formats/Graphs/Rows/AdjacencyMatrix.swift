@@ -8,15 +8,15 @@
 ///     b 1 0 1
 ///     c 0 1 0
 ///
-/// An *entry* is a field for which `entryValue` has a number, such as `1`, `8ms` or `yes`.
-/// A *title* is a row above the matrix, such as `network 1`. `row[i]` is field i of a row, or empty
-/// if the row is shorter.
+/// An *entry* is a field for which `entryValue` has a number, such as `1`, `8ms` or `yes`. A
+/// *title* is a row above the matrix, such as `network 1`.
 ///
 /// Three weighted links such as `0 1 4` are a square table too. So a matrix that was found is only
 /// one possible reading of a file, unless it `isUnambiguous`.
 ///
-/// This file finds the layout. `AdjacencyMatrix+Entries` reads a single entry, and
-/// `AdjacencyMatrix+Evidence` looks for the patterns of a matrix, such as `isBinary`.
+/// This file finds the layout, and weighs the evidence. `AdjacencyMatrix+Entries` reads the fields,
+/// `AdjacencyMatrix+Graph` makes links of them, and `AdjacencyMatrix+Mistakes` explains a table
+/// that is almost a matrix.
 struct AdjacencyMatrix {
     /// The most rows that are tried as a matrix, with a margin for titles. A larger matrix, written
     /// in full, would exceed the size limit of a graph file.
@@ -43,13 +43,13 @@ struct AdjacencyMatrix {
     private(set) var names: [String]
     /// The entries as text, n rows of n. The columns are in the order of the rows.
     private(set) var rows: [TableRow]
-    /// The same entries as numbers, with 0 for an empty one.
+    /// The same entries as numbers, with 0 for an empty one or a missing link.
     private(set) var values: [[Double]] = []
     /// True if the labels or the entries show that the table is a matrix, and not an edge list.
     private(set) var isUnambiguous = false
 
     /// True if the table has a header or labels.
-    let hasNames: Bool
+    private let hasNames: Bool
     /// True if the header repeats the labels and does not begin with a number, as `,a,b` does above
     /// `a,0,1` and `b,1,0`. That alone shows that the table is a matrix.
     private var hasConclusiveLabels = false
@@ -62,7 +62,6 @@ struct AdjacencyMatrix {
     /// first that is unambiguous. If none is, it takes the first.
     init?(in rows: [TableRow]) {
         guard rows.count <= Self.rowLimit else { return nil }
-        // For example, the two fields `a 010` become the four fields `a 0 1 0`.
         var rows = Self.withOneEntryPerField(rows)
         let rowOfUnits = Self.removeRowOfUnits(from: &rows)
 
@@ -134,7 +133,6 @@ struct AdjacencyMatrix {
     /// Returns true if `row` gives the number of nodes, as `3` or `3 3` does above three rows, or
     /// if at most half of its fields are entries, as in `network 1`.
     private func isPossibleTitle(_ row: TableRow) -> Bool {
-        // `declaredCounts` are the row's numbers, if it has nothing but whole numbers.
         let givesSize = row.fields.count <= 2 && row.declaredCounts?.first == nodeCount
         if givesSize { return true }
 
@@ -276,5 +274,77 @@ struct AdjacencyMatrix {
             guard values[index].count == columns.count else { return false }
         }
         return true
+    }
+
+    // MARK: Evidence
+
+    var isBinary: Bool {
+        values.allSatisfy { row in row.allSatisfy { $0 == 0 || $0 == 1 } }
+    }
+
+    /// True if the first two columns could be the ends of links: pairs of whole numbers from 0
+    /// upwards, without a self-loop or a repeated pair.
+    var couldBeEdgeList: Bool {
+        // With a header or labels, `values` is only a part of the table, so it rules out nothing.
+        if hasNames { return true }
+
+        let links = values.map { [$0[0], $0[1]] }
+        guard Set(links).count == links.count else { return false }
+        return links.allSatisfy { ends in
+            ends[0] != ends[1] && ends.allSatisfy { $0 >= 0 && $0.rounded() == $0 }
+        }
+    }
+
+    /// True if the entries have a pattern that is typical of a matrix. A small edge list may have a
+    /// pattern by chance, so the smaller the table is, the fewer patterns count.
+    private var hasTypicalEntries: Bool {
+        // At any size: shares that sum to 1, as in the rows `0.5 0.5` and `0.25 0.75`.
+        let hasFractions = values.contains { $0.contains(where: Self.isFraction) }
+        if hasFractions && isStochastic { return true }
+        guard nodeCount > 2 else { return false }
+
+        // From three rows on: a row that begins with a fraction, since no node is called 0.25.
+        if !hasNames && values.contains(where: { Self.isFraction($0[0]) }) { return true }
+
+        // From three rows on: only zeros and ones, or zeros on the diagonal.
+        let hasZeroDiagonal = values.indices.allSatisfy { values[$0][$0] == 0 }
+        if isBinary || hasZeroDiagonal { return true }
+
+        // From four rows on, symmetry is enough. Three rows such as `1 2 3`, `2 4 5` and `3 5 6`
+        // are symmetric, but may well be links.
+        if nodeCount > 3 { return hasSymmetricZeros || isSymmetric }
+        return isSymmetric && !couldBeEdgeList
+    }
+
+    private static func isFraction(_ value: Double) -> Bool { value > 0 && value < 1 }
+
+    /// True if all rows or all columns sum to about 1, as the shares in gossip averaging do.
+    private var isStochastic: Bool {
+        func isAboutOne(_ sum: Double) -> Bool { abs(sum - 1) < 0.05 }
+
+        if values.allSatisfy({ isAboutOne($0.reduce(0, +)) }) { return true }
+        return values.indices.allSatisfy { column in
+            isAboutOne(values.reduce(0) { sum, row in sum + row[column] })
+        }
+    }
+
+    private var isSymmetric: Bool {
+        values.indices.allSatisfy { row in
+            (0..<row).allSatisfy { column in values[row][column] == values[column][row] }
+        }
+    }
+
+    /// True if several pairs of nodes have no link, and no pair has a link in one direction only.
+    private var hasSymmetricZeros: Bool {
+        var unlinkedPairCount = 0
+        for row in values.indices {
+            for column in 0..<row {
+                let isZero = values[row][column] == 0
+                let isMirrorZero = values[column][row] == 0
+                if isZero != isMirrorZero { return false }
+                if isZero { unlinkedPairCount += 1 }
+            }
+        }
+        return unlinkedPairCount > 1
     }
 }

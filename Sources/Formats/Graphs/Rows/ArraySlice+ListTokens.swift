@@ -1,8 +1,6 @@
 /// Finds values and attributes among the tokens that `ListScanner` has made of one line.
 ///
-/// In `graph = {0: [1]}`, the value is the *literal* between the braces. A token's `depth` is the
-/// number of brackets around it. Only `[]` and `{}` are brackets. A *relation symbol* is a colon,
-/// `=` or an arrow.
+/// In `graph = {0: [1]}`, the value is the *literal* between the braces.
 extension ArraySlice<ListScanner.Token> {
     /// The tokens between the brackets if the line is one value, as in `[…]`, `graph = {…}` or
     /// `array([…])`; nil otherwise, as for `[0] [1]`.

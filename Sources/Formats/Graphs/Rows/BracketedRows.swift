@@ -3,8 +3,7 @@
 ///
 /// This reader only removes the notation. `RowFileParser` decides what the rows mean.
 ///
-/// A *title* is a line without brackets above the rows. A token's `depth` is the number of brackets
-/// around it. Parentheses are no brackets: the tuple `(0, 1)` is a single word.
+/// A *title* is a line without brackets above the rows.
 enum BracketedRows {
     private typealias Token = ListScanner.Token
 
@@ -14,7 +13,6 @@ enum BracketedRows {
         var titles: [TableRow] = []
         var lists: [ArraySlice<Token>] = []
         while let line = scanner.nextLine() {
-            // A line with one value in brackets, such as `[…]`, `graph = […]` or `array([…])`.
             if let list = line[...].collectionLiteralContents {
                 guard !beginsWithBracketedName(line), !hasRelations(list) else { return nil }
                 lists.append(list)

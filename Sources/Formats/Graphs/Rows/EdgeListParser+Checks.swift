@@ -1,11 +1,8 @@
 /// The checks for rows that split into two nodes, but were probably not meant as those links.
 ///
 /// Almost any table is a valid edge list: `New York Boston` would link `New` with `York`. Clear
-/// cases are errors, and doubtful ones get a warning. `row[i]` is field i, or empty if the row is
-/// shorter. A *neighbour list* is another format, with a node and all its neighbours in one row.
-///
-/// `refuseOtherTables` and `checkLinkRows` run only if the user has not named the format. A field
-/// `looksLikeNumber` if it begins like one: `5` and `8ms`, but also `2-3`.
+/// cases are errors, and doubtful ones get a warning. `refuseOtherTables` and `checkLinkRows` run
+/// only if the user has not named the format.
 extension EdgeListParser {
     /// The number of rows on which a warning about the format is based.
     private static var sampleRowCount: Int { 1_000 }
@@ -97,7 +94,6 @@ extension EdgeListParser {
     // MARK: Further columns
 
     /// Checks the rows that remain without titles and header, and returns the warnings about them.
-    /// `columns` has the header, if any, and the positions of the `source` and `target` of a link.
     func checkLinkRows(_ columns: EdgeListColumns) throws(GraphFileError) -> [GraphFileError] {
         var warnings: [GraphFileError] = []
         if isSplitAtSpaces {

@@ -5,7 +5,7 @@
 ///
 /// The parser first rewrites unusual notations, such as `a->b`, into one field per node. `ArrowRow`
 /// then divides a row with arrows, and `EdgeListColumns` finds the nodes in any other file.
-/// `row[i]` is field i of a row, or empty if the row is shorter.
+/// `EdgeListParser+Checks` looks for rows that were probably not meant as links.
 struct EdgeListParser {
     /// The way in which a link goes between the nodes to the left and to the right of an arrow.
     enum ArrowDirection { case forward, backward, bothWays }
@@ -19,10 +19,10 @@ struct EdgeListParser {
     ]
 
     /// The rows of the file. The steps of `read()` remove those that are no links.
-    var rows: [TableRow]
-    var builder: GraphBuilder
+    private(set) var rows: [TableRow]
+    private var builder: GraphBuilder
     /// True if the user has said that the rows are an edge list, whatever they look like.
-    let isFormatGiven: Bool
+    private let isFormatGiven: Bool
     /// The character between the fields; nil for white space.
     private let separator: Unicode.Scalar?
 
@@ -40,7 +40,6 @@ struct EdgeListParser {
     }
 
     private mutating func read() throws(GraphFileError) {
-        // `a->b` becomes `a -> b`, and SciPy's `(0, 1)  2.5` becomes `0 1 2.5`.
         splitSingleFields()
         splitCoordinates()
 
@@ -49,11 +48,9 @@ struct EdgeListParser {
             return
         }
 
-        // `link a b` becomes `a b`.
         try removeKeywords()
         if !isFormatGiven { try refuseOtherTables() }
 
-        // Find the columns of the nodes, and drop the titles and the header.
         let columns = EdgeListColumns(of: rows)
         try removeRowsWithoutLinks(columns)
         if !isFormatGiven { builder.warnings += try checkLinkRows(columns) }
@@ -126,8 +123,277 @@ struct EdgeListParser {
     }
 
     /// Returns an error such as `a link needs two nodes, as in 'a,b'`.
-    func missingNodeError(in row: TableRow) -> GraphFileError {
+    private func missingNodeError(in row: TableRow) -> GraphFileError {
         let between = String(separator ?? " ")
         return GraphFileError("a link needs two nodes, as in 'a\(between)b'", line: row.line)
+    }
+
+    // MARK: Unusual notations
+
+    // Each step leaves the rows of any other notation as they are.
+
+    /// The symbols that may divide a single field, in the order in which they are tried. `-->` must
+    /// come before `->`, which it contains.
+    private static let dividers = ["<->", "-->", "->", "--", "→", ";", ",", "\t", "-", "–"]
+    /// The words that may stand before the two nodes of a link.
+    private static let linkKeywords = ["link", "edge", "connect"]
+
+    /// Splits the rows if each is one field with a link in it: `a->b`, `a-b`, `(a, b)`, or a whole
+    /// line of CSV that a spreadsheet has kept in one cell. An arrow becomes a field of its own.
+    private mutating func splitSingleFields() {
+        guard rows.allSatisfy({ $0.fields.count == 1 }) else { return }
+        let commonDivider = Self.dividers.first { divider in
+            rows.allSatisfy { $0[0].contains(divider) }
+        }
+        guard let divider = commonDivider else { return }
+        let isArrow = Self.arrows[divider] != nil
+        let parts = rows.map { $0[0].split(separator: divider, omittingEmptySubsequences: false) }
+
+        // With several hyphens in a row, some may belong to the names: `eu-west-us-east`.
+        if divider == "-" && parts.contains(where: { $0.count != 2 }) { return }
+        // Commas are removed below, which would turn the list in `0->1,2` into the name `12`.
+        if isArrow && parts.joined().contains(where: { $0.split(separator: ",").count > 1 }) {
+            return
+        }
+
+        for index in rows.indices {
+            var fields: [String] = []
+            fields.reserveCapacity(2 * parts[index].count)
+            for part in parts[index] {
+                if isArrow && !fields.isEmpty { fields.append(divider) }
+                // `(a, b)` was cut into `(a` and ` b)`, so remove the punctuation and the padding.
+                fields.append(part.filter { !"(),\"".contains($0) }.withSingleSpaces)
+            }
+            rows[index].fields = fields
+        }
+    }
+
+    /// Splits rows such as `(0, 1)  2.5`, in which SciPy prints a sparse matrix, into `0`, `1` and
+    /// `2.5`. Headings may stand above these rows, so it begins with the last row, and stops at the
+    /// first row of another form.
+    private mutating func splitCoordinates() {
+        for index in rows.indices.reversed() {
+            let row = rows[index]
+            guard row.fields.count == 2, let tuple = row[0].tupleComponents, tuple.prefix.isEmpty,
+                tuple.parts.count == 2, Double(row[1]) != nil
+            else { return }
+            rows[index].fields = tuple.parts + [row[1]]
+        }
+    }
+
+    /// Removes the word before the nodes in rows such as `link a b`. If two or more rows have such
+    /// a keyword, all rows must have one.
+    private mutating func removeKeywords() throws(GraphFileError) {
+        func hasKeyword(_ row: TableRow) -> Bool {
+            row.fields.count > 2 && Self.linkKeywords.contains(row[0].lowercased())
+        }
+        guard rows.count(where: hasKeyword) > 1, let first = rows.first(where: hasKeyword) else {
+            return
+        }
+
+        // `edge core 5` is a link from the node `edge` if another row is `access edge 3`.
+        let isKeywordANode = rows.contains { $0[1] == first[0] }
+        if isKeywordANode { return }
+
+        if let row = rows.first(where: { !hasKeyword($0) }) {
+            throw GraphFileError(
+                "the links begin with a keyword, but this line is no link: keep only the links",
+                line: row.line)
+        }
+        for index in rows.indices { rows[index].fields.removeFirst() }
+    }
+
+    // MARK: Arrows
+
+    /// True if one of the first three rows has an arrow as its second field: `a -> b`.
+    private var hasArrows: Bool {
+        func hasArrow(_ row: TableRow) -> Bool { Self.arrows[row[1]] != nil }
+
+        let beginsWithArrows = rows.prefix(3).contains { $0.fields.count > 2 && hasArrow($0) }
+        guard beginsWithArrows, let last = rows.last else { return false }
+        if isSplitAtSpaces { return true }
+
+        // With a separator, as in `a,->,b`, the last row needs an arrow too. If `a,-,5` is followed
+        // by a last row `b,c,7`, the file is read as columns.
+        return hasArrow(last)
+    }
+
+    /// True for rows such as `Node 1 -> Node 2`, whose names have several words.
+    ///
+    /// An arrow that is not the second field could also be a column, as in `a b - 5`, or follow
+    /// other text, as in `INFO a -> b`. So each of the first rows needs an arrow, and at least one
+    /// target must be recognizable as a name of several words.
+    private var hasArrowsBetweenLongNames: Bool {
+        guard isSplitAtSpaces else { return false }
+
+        // A source is the words before an arrow, and a target is the words after it.
+        let sampleRowCount = 100
+        var sources: [ArraySlice<String>] = []
+        var targets: [ArraySlice<String>] = []
+        for row in rows.prefix(sampleRowCount) {
+            let names = row.fields.split { Self.arrows[$0] != nil }
+            guard names.count > 1 else { return false }
+            sources.append(names[0])
+            targets.append(names[1])
+        }
+
+        // A target that begins with a whole source may be several neighbours, as in
+        // `Node 1 -> Node 2 Node 3` above `Node 2 -> Node 1`. Such rows are no single links.
+        let mayBeLists = targets.contains { target in
+            !sources.contains(target)
+                && sources.contains { $0.count > 1 && target.starts(with: $0) }
+        }
+        if mayBeLists { return false }
+
+        return zip(sources, targets).contains { source, target in
+            guard target.count > 1, let word = target.first, !word.looksLikeNumber else {
+                return false
+            }
+
+            // The target has the first word and the word count of its source (`Node 1 -> Node 2`),
+            // or is a source itself (`New York -> Los Angeles` and `Los Angeles -> Boston`).
+            let isLikeSource = word == source.first && target.count == source.count
+            return isLikeSource || sources.contains(target)
+        }
+    }
+
+    /// Reads rows such as `a -> b -> c`, with an optional weight at the end.
+    private mutating func readArrowRows() throws(GraphFileError) {
+        for row in rows {
+            builder.line = row.line
+            let path = try ArrowRow(row)
+
+            var nodes: [Int] = []
+            for index in 0..<path.nodeCount {
+                nodes.append(try builder.findOrAddNode(path.name(ofNode: index)))
+            }
+
+            let attributes = path.attributes
+            for (index, arrow) in path.arrows.enumerated() {
+                let left = nodes[index]
+                let right = nodes[index + 1]
+                switch arrow {
+                case .forward: try builder.addLink(left, right, isDirected: true)
+                case .backward: try builder.addLink(right, left, isDirected: true)
+                case .bothWays: try builder.addLink(left, right, isDirected: false)
+                }
+                for (name, text) in attributes { builder.setLinkAttribute(name, to: text) }
+            }
+        }
+    }
+
+    // MARK: Titles, headers and counts
+
+    /// Removes the titles above the links, such as `Backbone`. Then removes the header with all its
+    /// repetitions or, in a file without a header, a line with counts. Notes the units that these
+    /// rows name.
+    private mutating func removeRowsWithoutLinks(
+        _ columns: EdgeListColumns
+    ) throws(GraphFileError) {
+        if let header = columns.header {
+            let titles = rows.prefix(columns.firstLinkRowIndex - 1)
+            for title in titles { builder.units.add(UnitMention(title: title)) }
+
+            rows.removeFirst(columns.firstLinkRowIndex)
+            rows.removeAll { $0.fields == header.fields }
+            removeRowsOfUnits(columns)
+            noteUnit(atEndOf: header)
+        } else {
+            try removeTitles(count: columns.firstLinkRowIndex)
+            try removeCounts()
+        }
+    }
+
+    private mutating func removeRowsOfUnits(_ columns: EdgeListColumns) {
+        let unitRows = rows.prefix(while: columns.isRowOfUnits)
+        for row in unitRows {
+            for column in row.nonEmptyIndices {
+                builder.units.add(
+                    EdgeListColumns.unit(inColumn: column, of: row),
+                    toColumn: columns.name(ofColumn: column))
+            }
+        }
+        rows.removeFirst(unitRows.count)
+    }
+
+    /// Notes the unit in `source target latency (s)`, where a space has split it from its heading.
+    private mutating func noteUnit(atEndOf header: TableRow) {
+        guard isSplitAtSpaces, let first = rows.first, header.fields.count > first.fields.count
+        else { return }
+        builder.units.add(UnitMention(inCells: header.fields.map { $0[...] }, line: header.line))
+    }
+
+    /// Removes the first `count` rows, each of which fills only one field.
+    private mutating func removeTitles(count: Int) throws(GraphFileError) {
+        guard count > 0 else { return }
+        let nodes = Set(rows[count...].flatMap { $0.fields.prefix(2) })
+        let linkCount = rows.count - count
+
+        for row in rows[..<count] {
+            let title = row.fields.joined()
+
+            // The number of nodes or of links needs no warning.
+            if title == "\(nodes.count)" || title == "\(linkCount)" { continue }
+
+            // A row with only a node is half of a link.
+            if nodes.contains(title) { throw missingNodeError(in: row) }
+            builder.skipTitle(row)
+        }
+        rows.removeFirst(count)
+    }
+
+    /// Removes a first line with the numbers of nodes and links, as in programming contests: `4 3`
+    /// above three links among four nodes.
+    ///
+    /// The line could also be a link. It is considered only if its second number is the number of
+    /// links below it. The first rule that applies then decides.
+    private mutating func removeCounts() throws(GraphFileError) {
+        let links = rows.dropFirst()
+        guard let first = rows.first, first.fields.count == 2, let nodeCount = Int(first[0]),
+            Int(first[1]) == links.count, links.count > 1
+        else { return }
+        let takenForCounts = "the line is taken for the numbers of nodes and links, not for a link"
+
+        // 1. Counts, if three or more links have exactly `nodeCount` names: `4 3` above `a b`,
+        // `b c` and `c d`.
+        let names = Set(links.flatMap { $0.fields.prefix(2) })
+        let isNumberOfNames = names.count == nodeCount
+        if isNumberOfNames && links.count > 2 {
+            rows.removeFirst()
+            warn(takenForCounts, about: first)
+            return
+        }
+
+        // 2. Counts, if the names are numbers for that many nodes, from 0 or from 1, and each link
+        // has a further field, which the line lacks: `5 2` above `1 2 0.5` and `2 4 1.5`.
+        let numbers = names.compactMap { Int($0) }
+        let firstNumber = numbers.contains(0) ? 0 : 1
+        let areNamesInRange =
+            numbers.count == names.count && nodeCount <= GraphBuilder.maximumNodeCount
+            && numbers.allSatisfy { $0 >= firstNumber && $0 - firstNumber < nodeCount }
+        if areNamesInRange && links.allSatisfy({ $0.fields.count > 2 }) {
+            rows.removeFirst()
+            warn(takenForCounts, about: first)
+
+            let hasUnlinkedNodes = names.count < nodeCount
+            if hasUnlinkedNodes { try addNodes(numbered: firstNumber..<(firstNumber + nodeCount)) }
+            return
+        }
+
+        // 3. A link. It gets a warning if the names fit the counts, as with `5 2` above `1 2` and
+        // `2 4`, unless the user has said that the file is an edge list.
+        if (isNumberOfNames || areNamesInRange) && !isFormatGiven {
+            warn(
+                "the line is taken for a link: delete it if it has the numbers of nodes and "
+                    + "links", about: first)
+        }
+    }
+
+    private mutating func addNodes(numbered numbers: Range<Int>) throws(GraphFileError) {
+        for number in numbers { _ = try builder.findOrAddNode("\(number)") }
+    }
+
+    private mutating func warn(_ problem: String, about row: TableRow) {
+        builder.warnings.append(GraphFileError(problem, line: row.line))
     }
 }

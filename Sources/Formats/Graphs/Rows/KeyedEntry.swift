@@ -2,9 +2,8 @@
 ///
 /// In `a: b, c`, the *key* is `a`, the *sign* is the colon, and the *items* are the three tokens
 /// after it: `b`, the comma and `c`. `KeyedLists` later divides the items into neighbours. A sign
-/// may also be `=` or an arrow; the scanner calls all of them relation symbols. A token's `depth`
-/// is the number of brackets around it. While a bracket is open, a *line* continues across line
-/// breaks.
+/// may also be `=` or an arrow, or be missing before a bracket: `a [b, c]`. While a bracket is
+/// open, a *line* continues across line breaks.
 ///
 /// A *block* is a line such as `a:` with its items on indented lines below it, as in YAML. A
 /// *title* is a line above the first node, such as `Adjacency list:`.
@@ -96,7 +95,6 @@ struct KeyedEntry {
 
     /// Returns the members of a line such as `{0: [1, 2], 1: [0]}`; nil if it is no dictionary.
     private static func members(ofDictionary line: ArraySlice<Token>) -> [KeyedEntry]? {
-        // Take the tokens within the outer brackets, which may follow a name: `graph = {…}`.
         guard let tokens = line.collectionLiteralContents else { return nil }
 
         // Each sign directly within the brackets must be a *member sign*: `:`, `=` or `=>`. The

@@ -1,13 +1,9 @@
 /// Neighbour lists such as `a: b c`, `a -> b, c`, `a [b, c]`, YAML, or a dictionary as Python, Java
 /// and Go print it.
 ///
-/// `KeyedEntry` divides `a: b, c` into the *key* `a`, which is the node, the *sign* `:`, and the
-/// *items*, which are the tokens after the sign. A sign is a colon, `=` or an arrow; the scanner
-/// calls it a relation symbol. Dashes count as arrows in both directions: `a -- b`, `a - b`. A
-/// token's `depth` is the number of brackets around it.
-///
-/// This type turns the items into neighbours. The same lines could be links (`a -> b`) or settings
-/// (`port: 80`), so it also notes the evidence with which `RowFileParser` decides.
+/// This type turns the items of each `KeyedEntry` into neighbours. Dashes count as arrows in both
+/// directions: `a -- b`, `a - b`. The same lines could be links (`a -> b`) or settings (`port:
+/// 80`), so it also notes the evidence with which `RowFileParser` decides.
 struct KeyedLists {
     private typealias Token = ListScanner.Token
 
@@ -19,7 +15,8 @@ struct KeyedLists {
     private(set) var lists: [NeighborList] = []
     /// The values in the titles above the first list, such as the `5` of `nodes: 5`.
     private(set) var titleRows: [TableRow] = []
-    /// True if a line has several arrows: `0 -> 1 -> 2` may be a path, or the neighbours of 0.
+    /// True if a line has a further arrow, as in `a: b -> c`. The line `0 -> 1 -> 2` may be a path,
+    /// or the neighbours of 0.
     private(set) var hasChainedArrows = false
     /// True if some neighbour has a value, as `b` has in `a: {b: 3}`. That may be a link with its
     /// weight, or a nested setting.
@@ -56,7 +53,6 @@ struct KeyedLists {
         guard var lineEntries = try KeyedEntry.entries(in: bytes) else { return nil }
         titleRows = Self.removeTitles(from: &lineEntries)
 
-        // A list may take several lines, as `a:` above `- b` and `- c` does. Make one entry of it.
         guard let entries = KeyedEntry.joiningBlocks(in: lineEntries), let first = entries.first
         else { return nil }
 
@@ -75,7 +71,6 @@ struct KeyedLists {
                 NeighborList(node: entry.key ?? "", neighbors: neighbors, line: entry.line))
         }
 
-        // Give each node the same name as a key and as a neighbour: `Node A` and `A(3)` become `A`.
         Self.matchNeighbors(in: &lists, toKeys: keys, of: entries)
     }
 
@@ -193,5 +188,127 @@ struct KeyedLists {
         }
         guard isKey, let weight = rest.popFirst() else { return [] }
         return [("weight", weight.text)]
+    }
+
+    // MARK: Matching neighbours to keys
+
+    /// Gives each node the same name as a neighbour and as a key, in three steps:
+    ///
+    /// 1. Keys lose the words that neighbours lack: `Node 0` becomes `0`.
+    /// 2. Neighbours lose the weights that are attached to their names: `b(3)` becomes `b`.
+    /// 3. A neighbour that is several nodes is split: `(1, 2)` becomes `1` and `2`.
+    ///
+    /// Each list was read from one of `entries`. `keys` are the keys of all lists, as the file
+    /// spells them.
+    private static func matchNeighbors(
+        in lists: inout [NeighborList], toKeys keys: Set<String>, of entries: [KeyedEntry]
+    ) {
+        shortenKeys(keys, in: &lists)
+
+        if let weighted = lists.withAttachedWeights {
+            // `(1, 2)` may be the neighbour 1 with the weight 2, or the neighbours 1 and 2:
+            //
+            //     0: (1, 2), (3, 4)    weights, because some list has several tuples
+            //     0: (1, 2)            neighbours, if every list is one tuple or empty
+            let areTuplesWholeLists = entries.allSatisfy(isEmptyOrOneTuple)
+            if !areTuplesWholeLists { lists = weighted }
+        }
+
+        splitGroups(in: &lists)
+    }
+
+    private static func isEmptyOrOneTuple(_ entry: KeyedEntry) -> Bool {
+        let items = entry.items.filter { $0.kind != .comma }
+        return items.isEmpty || (items.count == 1 && items[0].text.hasPrefix("("))
+    }
+
+    /// Shortens keys such as `Node 0` or `Neighbours of A` if the lists have only `0` or `A`.
+    private static func shortenKeys(_ keys: Set<String>, in lists: inout [NeighborList]) {
+        // A single key has no words in common with another. And if some neighbour is spelled like
+        // a key, the names match already.
+        guard keys.count > 1, !hasNeighbor(among: keys, in: lists) else { return }
+
+        let shortKeys = withoutCommonEnds(lists.map(\.node))
+        let shortKeySet = Set(shortKeys)
+
+        // Use the short keys only if one of them appears as a neighbour. The neighbours may still
+        // have their weights here, as in `Node A: B(5)`, so look without the weights too.
+        let isShortKeyNeighbor =
+            hasNeighbor(among: shortKeySet, in: lists)
+            || hasNeighbor(among: shortKeySet, in: lists.withAttachedWeights ?? [])
+        guard isShortKeyNeighbor else { return }
+
+        for index in lists.indices { lists[index].node = shortKeys[index] }
+    }
+
+    private static func hasNeighbor(among names: Set<String>, in lists: [NeighborList]) -> Bool {
+        lists.contains { list in
+            list.neighbors.contains {
+                // Text that is too long for a name is not even hashed.
+                $0.name.utf8.count <= GraphBuilder.maximumNameLength && names.contains($0.name)
+            }
+        }
+    }
+
+    /// Returns the keys without the start and the end that all of them share: `A` and `B` for
+    /// `Node A has` and `Node B has`.
+    private static func withoutCommonEnds(_ keys: [String]) -> [String] {
+        let scalars = keys.map { Array($0.unicodeScalars) }
+        let prefixLength = commonPrefixLength(of: scalars)
+        let remainders = scalars.map { Array($0.dropFirst(prefixLength)) }
+        // The common end is the common start of the reversed texts.
+        let suffixLength = commonPrefixLength(of: remainders.map { $0.reversed() })
+        return remainders.map { String(String.UnicodeScalarView($0.dropLast(suffixLength))) }
+    }
+
+    /// Returns the length of the start that all `texts` share. That start never includes a digit,
+    /// so numbers stay whole: `Node 10` and `Node 11` share only `Node `. It never includes the
+    /// last character of a text either, so no key becomes empty.
+    private static func commonPrefixLength(of texts: [[Unicode.Scalar]]) -> Int {
+        let lengths = texts.map { text in
+            let shared = zip(text.dropLast(), texts[0]).prefix { own, other in
+                own == other && !("0"..."9").contains(own)
+            }
+            return shared.count
+        }
+        return lengths.min() ?? 0
+    }
+
+    /// Splits each neighbour that is several nodes, as in `0: (1, 2)`. A tuple stays whole if the
+    /// keys are tuples too, as in `(0, 0): (0, 1), (1, 0)`.
+    private static func splitGroups(in lists: inout [NeighborList]) {
+        // Collect the keys again, because `shortenKeys` may have changed them.
+        let keys = Set(lists.map(\.node))
+        let areKeysTuples = lists.first?.node.tupleComponents != nil
+        for index in lists.indices {
+            lists[index].neighbors = lists[index].neighbors.flatMap { neighbor in
+                let members = Self.members(
+                    of: neighbor.name, keys: keys, splitsTuples: !areKeysTuples)
+                return members?.map { NeighborList.Neighbor($0) } ?? [neighbor]
+            }
+        }
+    }
+
+    /// Returns the nodes in a group such as `(b, c)` or `b c`; nil if `name` is one node.
+    private static func members(
+        of name: String, keys: Set<String>, splitsTuples: Bool
+    ) -> [String]? {
+        // Text that is too long for a name in parentheses is left whole.
+        let maximumLength = GraphBuilder.maximumNameLength + "()".utf8.count
+        guard name.utf8.count <= maximumLength else { return nil }
+
+        // A group has a space or a parenthesis. A name with a list of its own is always one node.
+        let hasSpaceOrParenthesis = name.utf8.contains(where: " (".utf8.contains)
+        guard hasSpaceOrParenthesis, !keys.contains(name) else { return nil }
+
+        // `(b, c)` is split, but not `f(b, c)`.
+        if splitsTuples, let tuple = name.tupleComponents, tuple.prefix.isEmpty {
+            return tuple.parts
+        }
+
+        // `b c` is split if each word is a key or a number. Otherwise it is a name like `New York`.
+        let words = name.split(separator: " ").map(String.init)
+        let areNodes = words.allSatisfy { keys.contains($0) || $0.looksLikeNumber }
+        return areNodes ? words : nil
     }
 }

@@ -21,7 +21,6 @@ struct NeighborList {
 
     var node: String
     var neighbors: [Neighbor]
-    /// The number of the list's line in the file.
     let line: Int
 
     init(node: String, neighbors: [Neighbor], line: Int) {

@@ -108,7 +108,6 @@ struct NeighborListGraph {
 
     // MARK: Evidence
 
-    /// True if every neighbour has a list of its own.
     var hasListForEveryNode: Bool { listOwnerCount == nodeNames.count }
 
     /// True if each link is listed at both of its ends, which hardly happens by chance.
@@ -126,7 +125,6 @@ struct NeighborListGraph {
         }
     }
 
-    /// The length of the longest list.
     var maximumDegree: Int { lists.lazy.map(\.neighbors.count).max() ?? 0 }
 
     /// True if the graph is in one piece, ignoring directions.

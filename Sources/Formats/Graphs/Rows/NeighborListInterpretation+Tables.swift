@@ -7,12 +7,11 @@
 ///     c,a
 ///
 /// Two things are unknown: how many of the first rows are titles, and whether one cell holds
-/// several neighbours. Each possibility gives a *reading*: a `graph`, and the `evidence` that the
-/// rows are lists rather than one link each (an edge list). The reading with the best evidence
-/// wins. Evidence ranges from `.none` to `.conclusive`, which ends the search.
+/// several neighbours. Each possibility gives a *reading*. The reading with the best evidence wins,
+/// and conclusive evidence ends the search.
 ///
 /// Here, `My graph` is a *title*, and `node,neighbors` is the *header*, which has a *heading* for
-/// each column. `row[i]` is the cell in column i, or "" beyond the end of the row.
+/// each column.
 extension NeighborListInterpretation {
     /// A way to split a cell into names, in the order in which they are tried.
     private enum CellSplitting: CaseIterable {
@@ -97,8 +96,6 @@ extension NeighborListInterpretation {
             let lists = zip(splitCells, rows).map { names, row in
                 NeighborList(names, line: row.line)
             }
-            // `bestLayout` decides which names are neighbours, and rates the evidence. The row
-            // `0 1 2` may be node 0 with two neighbours, or three neighbours of an unnamed node.
             var reading = bestLayout(of: lists)
 
             // Two marks make any evidence conclusive, if the rows begin with their nodes:
@@ -218,8 +215,8 @@ extension NeighborListInterpretation {
         let headings = row.fields.dropFirst(isSplitAtWhiteSpace ? 1 : 0)
         guard row.fields.count > 1, headings.contains(where: isListHeading) else { return false }
 
-        // `linkColumns` are the columns whose headings name the two ends of a link. They show an
-        // edge list, as in `source,target,neighbors`, unless the target's heading names a list.
+        // Headings for the two ends of a link show an edge list, as in `source,target,neighbors`,
+        // unless the target's heading names a list.
         guard let linkColumns = row.linkColumns else { return true }
         return isListHeading(row[linkColumns.target])
     }

@@ -12,8 +12,7 @@
 /// fields for its neighbours. `init(keyed:)` chooses among the first three layouts.
 /// `bestLayout(of:)` builds on it, and also tries the last two.
 ///
-/// `RowFileParser` then uses `evidence` to choose between the lists and an *edge list*, which has
-/// one link in each row: `0 1`, or `0 1 7` with a weight.
+/// `RowFileParser` then uses `evidence` to choose between the lists and an edge list.
 struct NeighborListInterpretation {
     /// The strength of the evidence that the rows are lists, and not an edge list; weakest first.
     enum Evidence: Comparable {
@@ -32,9 +31,8 @@ struct NeighborListInterpretation {
     /// The rows above the first list, except for a header such as `node,neighbors`.
     var titleRows: [TableRow] = []
     /// True if a symbol follows each node, as the colon does in `a: b c`.
-    var hasSeparatorAfterNodes = false
-    /// The rule that decides if a link that only one end lists goes one way or both ways.
-    var direction = NeighborListGraph.Direction.inferredFromConnectivity
+    private(set) var hasSeparatorAfterNodes = false
+    private(set) var direction = NeighborListGraph.Direction.inferredFromConnectivity
     /// The number of the first row's node, 0 or 1, if the rows have only neighbours; otherwise nil.
     let firstImplicitNodeNumber: Int?
 
@@ -44,11 +42,19 @@ struct NeighborListInterpretation {
         firstImplicitNodeNumber = firstNumber
     }
 
+    /// Creates the best reading of lines such as `a: b, c`.
+    init(of keyed: KeyedLists) {
+        self.init(keyed: keyed.lists)
+        titleRows = keyed.titleRows
+        hasSeparatorAfterNodes = true
+        direction = keyed.direction
+    }
+
     /// Creates the best reading of lists that begin with their nodes.
     ///
-    /// The *plain* layout takes the lists as they are; the others see degrees or weights in them.
-    /// A layout is ruled out by *repetitions*: a node with two lists, or twice in one list.
-    init(keyed lists: [NeighborList]) {
+    /// The *plain* layout takes the lists as they are; the others see degrees or weights in them. A
+    /// layout that `hasRepetitions` is ruled out.
+    private init(keyed lists: [NeighborList]) {
         let plain = NeighborListGraph(lists)
         // If the neighbours have their weights already, as from `1:7`, no other layout is tried.
         let hasWeights = lists.contains { list in
@@ -56,15 +62,14 @@ struct NeighborListInterpretation {
         }
         let others = hasWeights ? [] : Self.graphsOfOtherLayouts(lists)
 
-        // 1. Best is a symmetric layout, which lists each link at both ends: `0 1 2`, `1 0`, `2 0`.
+        // 1. Best is a symmetric layout: `0 1 2`, `1 0`, `2 0`.
         let symmetric = ([plain] + others).first { $0.isSymmetric && !$0.hasRepetitions }
         if let symmetric {
             self.init(symmetric, .conclusive)
             return
         }
 
-        // 2. Next is the first layout with plausible nodes: each node has a list, or their names
-        // are consecutive, such as `0` to `9`.
+        // 2. Next is the first layout with plausible nodes.
         //
         // The plain layout is tried first, unless the rows differ in length and each has its
         // degree, like `a 2 b c` and `b 1 c`. That is hardly chance, so it is then tried last.

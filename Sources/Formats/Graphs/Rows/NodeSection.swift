@@ -9,8 +9,6 @@
 ///
 /// Here, the first row declares three nodes and two links. Without such counts, the nodes must be
 /// single names, be numbered consecutively, or stand between the headings `Nodes` and `Edges`.
-///
-/// `row[i]` is the field in column i, or "" beyond the end of the row.
 struct NodeSection {
     /// The strength of the evidence that the rows are nodes, and not links.
     enum Evidence {
@@ -25,7 +23,6 @@ struct NodeSection {
     /// The fewest nodes that are taken for a section.
     private static var minimumNodeCount: Int { 3 }
 
-    /// The rows with a node each.
     let nodeRows: [TableRow]
     /// The rows below the nodes.
     let remainingRows: [TableRow]
@@ -56,7 +53,6 @@ struct NodeSection {
     /// two rows `3` and `2`, or no row. A row of numbers may be a node instead, so the longest
     /// possible header is tried first, and then the shorter ones.
     private static func belowAnyCounts(in rows: [TableRow]) -> NodeSection? {
-        // `declaredCounts` are the numbers of a row with one to three whole numbers; otherwise nil.
         let countRows = rows.prefix(2).prefix { $0.declaredCounts != nil }
         for headerLength in (0...countRows.count).reversed() {
             let counts = countRows.prefix(headerLength).flatMap { $0.declaredCounts ?? [] }

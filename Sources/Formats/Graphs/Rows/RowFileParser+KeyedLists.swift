@@ -2,12 +2,8 @@ import JSON
 
 /// The rules that tell neighbour lists such as `a: b, c` from similar text.
 ///
-/// In `a: b, c`, the node `a` is the *key*, and `b` and `c` are its neighbours. The *sign* after
-/// the key may also be `=` or an arrow, or be missing before a bracket: `a [b, c]`. A *chained
-/// arrow* is a further arrow in the line, as in `a -> b -> c` or `a: b -> c`.
-///
-/// `KeyedLists` reads such lines. But the notation also fits the setting `port: 80`, the single
-/// link `a -> b`, and JSON.
+/// The notation that `KeyedLists` reads also fits the setting `port: 80`, the single link `a -> b`,
+/// and JSON.
 extension RowFileParser {
     /// Returns true if `bytes`, which begin like JSON, are lists in the notation of a programming
     /// language, such as `{0: [1], 1: [0]}` or `[(0, 1), (1, 2)]`. Returns false for valid JSON,
@@ -41,8 +37,7 @@ extension RowFileParser {
     /// as a table, such as one link per row. Throws if it is neither. `graph` is the graph that the
     /// lines give as lists.
     ///
-    /// The first rule that applies decides. In the examples, a slash stands for a line break. A
-    /// *repetition* is a node with two lists, or twice in one list.
+    /// The first rule that applies decides. In the examples, a slash stands for a line break.
     static func areNeighborLists(
         _ keyed: KeyedLists, graph: NeighborListGraph
     ) throws(GraphFileError) -> Bool {
@@ -95,7 +90,6 @@ extension RowFileParser {
         let areNamesAlike = graph.lists.allSatisfy { list in
             list.neighbors.allSatisfy { $0.name.looksLikeNumber == list.node.looksLikeNumber }
         }
-        // A nested key is a neighbour with a value of its own, like `b` in `a: {b: 3}`.
         let isPlain = !keyed.hasNestedKeys && !keyed.hasChainedArrows && !graph.hasRepetitions
         return areNamesAlike && isPlain && graph.isWeaklyConnected
     }

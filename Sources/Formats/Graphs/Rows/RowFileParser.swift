@@ -14,9 +14,8 @@
 /// Without evidence for another format, the rows are an edge list. Almost any table is a valid edge
 /// list, whereas lists that agree at both ends of every link hardly arise by chance.
 ///
-/// A *reading* of the rows as lists is a `NeighborListInterpretation`. Its `evidence` is `.none`,
-/// `.possible`, `.likely` or `.conclusive`. Lists usually begin with their nodes, but the nodes may
-/// be *implicit*: row i then has only the neighbours of node i, counted from 0 or from 1.
+/// A *reading* of the rows as lists is a `NeighborListInterpretation`. `RowFileParser+KeyedLists`
+/// has the rules for lines such as `a: b, c`, and `RowFileParser+Matrices` those for matrices.
 ///
 /// If two formats remain possible, a warning names both, and `--topology-format` silences it. That
 /// is not an error, because small edge lists with small weights often fit two formats, and must
@@ -28,8 +27,7 @@ struct RowFileParser {
     let bytes: [UInt8]
     /// The format that the user has named; nil to recognize it.
     let givenFormat: GraphFormat?
-    /// The graph that has been read so far, with its warnings.
-    var builder = GraphBuilder()
+    private var builder = GraphBuilder()
     /// The rows of a table that was read as an edge list; otherwise empty.
     private var linkRows: [TableRow] = []
 
@@ -58,7 +56,7 @@ struct RowFileParser {
         self.givenFormat = givenFormat
     }
 
-    var isGuessing: Bool { givenFormat == nil }
+    private var isGuessing: Bool { givenFormat == nil }
 
     func allows(_ format: GraphFormat) -> Bool { isGuessing || givenFormat == format }
 
@@ -78,7 +76,7 @@ struct RowFileParser {
             if let matrix = evidentMatrix(in: keyed.titleRows + keyed.lists.map(\.row)) {
                 return try add(matrix)
             }
-            let lists = Self.listReading(of: keyed)
+            let lists = NeighborListInterpretation(of: keyed)
             if let format = try addKeyedLinesIfEvident(keyed, lists: lists) { return format }
 
             // 'a -> b c' has one arrow, and no comma or bracket that shows a list. So 'c' may be a
@@ -206,15 +204,36 @@ struct RowFileParser {
         return .edgeList
     }
 
-    // MARK: Neighbour lists
+    // MARK: Matrices
 
-    private static func listReading(of keyed: KeyedLists) -> NeighborListInterpretation {
-        var reading = NeighborListInterpretation(keyed: keyed.lists)
-        reading.titleRows = keyed.titleRows
-        reading.hasSeparatorAfterNodes = true
-        reading.direction = keyed.direction
-        return reading
+    /// Returns the matrix above a few short rows of notes, and warns that they are ignored.
+    private mutating func evidentMatrix(aboveNotes rows: [TableRow]) -> AdjacencyMatrix? {
+        // A note has at most two fields, and there may be as many notes as titles above a matrix.
+        let lastRows = rows.suffix(Self.maximumTitleRowCount)
+        let notesFromEnd = lastRows.reversed().prefix { $0.fields.count <= 2 }
+        guard let firstNote = notesFromEnd.last,
+            let matrix = evidentMatrix(in: rows.dropLast(notesFromEnd.count)),
+            Self.isMoreThanSmallEdgeList(matrix)
+        else { return nil }
+
+        builder.warnings.append(
+            GraphFileError("the text below the matrix is ignored", line: firstNote.line))
+        return matrix
     }
+
+    private mutating func add(_ matrix: AdjacencyMatrix) throws(GraphFileError) -> GraphFormat {
+        let (graph, entryWarning) = matrix.graph(isFormatGiven: !isGuessing)
+        builder.units.mayNumbersEndInUnits = false
+        for mention in matrix.unitMentions { builder.units.add(mention) }
+        warn(about: matrix.titleRows, above: graph)
+
+        let directionWarning = try graph.add(to: &builder, direction: .bothWaysIfTriangular)
+        if let entryWarning { builder.warnings.append(entryWarning) }
+        if let directionWarning, isGuessing { builder.warnings.append(directionWarning) }
+        return .matrix
+    }
+
+    // MARK: Neighbour lists
 
     /// Returns the best reading of a table as neighbour lists; nil if they are ruled out.
     private func listReading(of rows: [TableRow]) -> NeighborListInterpretation? {
@@ -260,7 +279,6 @@ struct RowFileParser {
 
         if try addWeightedLinks(keyed, evidenceForLists: lists.evidence) { return .edgeList }
 
-        // This tells lists from single links ('a -> b'), and throws for settings ('port: 80').
         if try Self.areNeighborLists(keyed, graph: lists.graph) { return try add(lists) }
         return nil
     }
@@ -277,9 +295,8 @@ struct RowFileParser {
         // Only an arrow states a direction. After a colon, as in 'a: b', it has to be inferred.
         let hasArrowAfterNodes = keyed.direction != .inferredFromConnectivity
 
-        // Each line must be a node, an arrow, and a list of one name and one number. The list needs
-        // a comma or brackets (`hasListNotation`). `withAlternatingWeights` makes the number the
-        // weight of the name before it.
+        // Each line must be a node, an arrow, and a list of one name and one number, with a comma
+        // or brackets.
         guard hasArrowAfterNodes, keyed.hasListNotation,
             keyed.lists.allSatisfy({ $0.neighbors.count == 2 }),
             let weightedLists = keyed.lists.withAlternatingWeights
@@ -318,7 +335,6 @@ struct RowFileParser {
                     + "on: if they begin with their node, put a colon after it")
         }
 
-        // Links that only one end lists may cause a warning about their direction.
         let directionWarning = try graph.add(to: &builder, direction: lists.direction)
 
         // networkx lists each link once, at the node that comes first (`isTriangular`), and writes
@@ -367,7 +383,7 @@ struct RowFileParser {
 
     /// Warns about each title that it is ignored. There is no warning for a caption such as
     /// `Adjacency list:`, nor for `5 4` if `graph` has 5 nodes and 4 links.
-    mutating func warn(about titles: [TableRow], above graph: NeighborListGraph) {
+    private mutating func warn(about titles: [TableRow], above graph: NeighborListGraph) {
         for row in titles where !graph.matchesCounts(row) {
             let isCaption = row.fields.last?.hasSuffix(":") ?? false
             if isCaption {

@@ -9,8 +9,6 @@
 ///
 /// We find the links first. The names at their ends (the *linked names*) then show what the other
 /// rows are: nodes, further links, or titles.
-///
-/// `row[i]` is the field in column i, or "" beyond the end of the row.
 struct StackedTables {
     /// The number of columns of a table of nodes in which we look for the linked names.
     private static var searchedColumnCount: Int { 20 }
@@ -94,7 +92,6 @@ struct StackedTables {
             builder.line = row.line
             let node = try builder.findOrAddNode(row[nameColumn])
 
-            // `NodeAttributes` picks out the headings that it knows, such as `lat` or `label`.
             var attributes = NodeAttributes()
             for (heading, text) in zip(nodeHeader.fields, row.fields) {
                 attributes.set(heading, to: text)
@@ -261,7 +258,6 @@ struct StackedTables {
 
     /// Returns true for a row such as `id,x,y` or `node,region`.
     private static func isNodeHeader(_ row: TableRow) -> Bool {
-        // A node heading is one word for a node, such as `id`, `node` or `host`.
         let hasNodeHeading = row.fields.prefix(2).contains(where: EdgeListColumns.isNodeHeading)
         guard hasNodeHeading || hasPositionOrLabelHeadings(row) else { return false }
 

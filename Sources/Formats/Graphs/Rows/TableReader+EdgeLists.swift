@@ -1,11 +1,7 @@
 /// The splitting of a graph file into rows, with the separator that it seems to use: `a,b,5`,
 /// `a;b;5`, `a|b|5`, tabs, or white space as in `a b 5`.
 ///
-/// A *mark* is a character that may be the separator. A `separator` of nil stands for white space.
-/// `row[i]` is the field in column i, or "" beyond the end of the row.
-///
-/// `detectSeparator` splits the first rows with each of the dialect's marks in turn, and chooses
-/// a mark with which at least half of them pass a given test.
+/// A *mark* is a character that may be the separator.
 extension TableReader {
     /// CSV with comments, and with fields as Python prints them: `a b {'weight': 5}  # note`.
     private static let edgeList = TableDialect(

@@ -3,9 +3,6 @@ import Text
 
 /// The warnings that are printed before a run, most of which are about the topology:
 /// `'~n0-n24' has no effect on grid of 25 nodes: n0 has links only to n1 n5`.
-///
-/// `overlay` is the topology. An *edit* is a change that follows its name: in `grid~n0-n1+n0-n24`,
-/// `~n0-n1` removes a link, and `+n0-n24` adds one.
 extension Scenario {
     /// Returns `text` with the names of groups and nodes in place of `n0`, `n1` ….
     package func substitutingNames(_ text: String) -> String {
@@ -25,9 +22,8 @@ extension Scenario {
             warnings.append(adjustment)
         }
 
-        // A cut of the links `n0-n9|*` isolates each of the ten nodes, although the user may have
-        // meant a partition into two sides. The note advises `partition n0-n9`. It is left out for
-        // a cut such as `20%|*`; `partition` takes no percentage.
+        // The note advises `partition n0-n9` for the cut `n0-n9|*`. It is left out for a cut such
+        // as `20%|*`; `partition` takes no percentage.
         let faultsWithoutPercentage = faults.filter { $0.share == nil }
         warnings += faultsWithoutPercentage.compactMap { $0.fault.isolationNote(in: self) }
 
@@ -105,7 +101,6 @@ extension Scenario {
         let isUsersGraph = overlay.givenGraph != nil
         let fitsSeveralSizes = overlay.requiredNodeCount == nil
 
-        // `name` is the value on the command line, and `title` the name that reports show.
         let unedited = overlay.base
         var phrase = isUsersGraph ? unedited.title : unedited.name
         if fitsSeveralSizes { phrase += " of \(nodeCount.groupedWithNoun("node"))" }
@@ -113,5 +108,70 @@ extension Scenario {
     }
 
     /// The words after the name of a random topology, such as ` with seed 42`; otherwise empty.
-    var seedSuffixIfRandom: String { overlay.isRandom ? " with seed \(seed)" : "" }
+    private var seedSuffixIfRandom: String { overlay.isRandom ? " with seed \(seed)" : "" }
+
+    // MARK: Connectivity
+
+    /// A warning if the links do not lead from every node to every other, such as `… has 2 parts
+    /// that are not connected`; otherwise nil. O(links).
+    package var connectivityWarning: String? {
+        // A topology with a regular shape, such as a grid, is checked only if it has edits.
+        let isUsersGraph = overlay.givenGraph != nil
+        let mayBeDisconnected = overlay.isRandom || isUsersGraph || !overlay.edits.isEmpty
+        guard mayBeDisconnected else { return nil }
+
+        let outgoing = overlay.neighbors(nodeCount: nodeCount)
+        let incoming = overlay.isUndirected ? outgoing : Self.reversingLinks(outgoing)
+        let name = overlay.title + seedSuffixIfRandom
+
+        // A search that follows links in both directions visits one whole part of the graph.
+        let partCount = Self.searchCount(along: [outgoing, incoming])
+        if partCount > 1 { return "\(name) has \(partCount) parts that are not connected" }
+        if overlay.isUndirected { return nil }
+
+        // Every node reaches every other if the first node reaches all, and all reach the first.
+        let isStronglyConnected =
+            Self.searchCount(along: [outgoing]) <= 1 && Self.searchCount(along: [incoming]) <= 1
+        if isStronglyConnected { return nil }
+        return "the one-way links of \(name) do not lead from every node to every other"
+    }
+
+    /// The `connectivityWarning`, if the protocol sends values along the links or draws its random
+    /// peers from a node's neighbours; otherwise nil.
+    package var unreachableNodesWarning: String? {
+        let followsLinks =
+            broadcastProtocol.routing == .scenarioTopology || broadcastProtocol.gossipsWithNeighbors
+        return followsLinks ? connectivityWarning : nil
+    }
+
+    /// Returns for each node the nodes that have a link to it.
+    private static func reversingLinks(_ outgoing: [[NodeID]]) -> [[NodeID]] {
+        var incoming = [[NodeID]](repeating: [], count: outgoing.count)
+        for (source, targets) in outgoing.enumerated() {
+            for target in targets { incoming[target.index].append(NodeID(source)) }
+        }
+        return incoming
+    }
+
+    /// Returns the number of depth-first searches that it takes to visit all nodes. A search may
+    /// follow the links of any of `graphs`, each of which has a list of neighbours per node.
+    private static func searchCount(along graphs: [[[NodeID]]]) -> Int {
+        var isVisited = [Bool](repeating: false, count: graphs[0].count)
+        var count = 0
+        for start in isVisited.indices where !isVisited[start] {
+            count += 1
+
+            isVisited[start] = true
+            var stack = [start]
+            while let node = stack.popLast() {
+                for graph in graphs {
+                    for next in graph[node] where !isVisited[next.index] {
+                        isVisited[next.index] = true
+                        stack.append(next.index)
+                    }
+                }
+            }
+        }
+        return count
+    }
 }

@@ -1,6 +1,7 @@
 package import Engine
+import Text
 
-/// The protocol of a scenario under the name that users type.
+/// The protocol of a scenario as users type it: its name, its defaults and its fan-out.
 ///
 /// Most names stand for a dissemination rule, such as `plumtree`. The names of *textbook gossip*,
 /// `push`, `pull` and `push-pull`, stand for several settings: no dissemination, and anti-entropy
@@ -77,4 +78,81 @@ extension Scenario {
         }
         return before + protocolArguments + after
     }
+
+    // MARK: Defaults
+
+    /// The settings of the protocol that have their defaults, in the order of the table.
+    ///
+    /// A default may follow from the protocol's name, and from earlier rows. For example,
+    /// `gossip-mode push` implies an interval of 5 s, and `d 8` implies `d-low 6`.
+    package var protocolSettingsAtDefault: [Setting] {
+        // `implied` starts with the default protocol, and receives each value that is no default.
+        // At each row, it thus has the default that follows from the rows above.
+        var implied = self
+        implied.broadcastProtocol = Scenario().broadcastProtocol
+        if let name = textbookGossipName { implied = implied.adoptingProtocol(called: name) }
+
+        var settingsAtDefault: [Setting] = []
+        let settingsAfterPreset = Setting.all.dropFirst()
+        for setting in settingsAfterPreset where setting.dependsOnProtocol {
+            let value = setting.value(self)
+            var defaultValue = setting.value(implied)
+            // A small cluster lowers a default fan-out to the number of other nodes.
+            if setting.isFanout, case .integer(let fanout) = defaultValue {
+                defaultValue = .integer(min(fanout, UInt64(highestFanout)))
+            }
+
+            if value == defaultValue {
+                settingsAtDefault.append(setting)
+            } else if let settingWithValue = setting.givenSetting(value) {
+                settingWithValue.apply(&implied)
+            }
+        }
+        return settingsAtDefault
+    }
+
+    /// The largest fan-out that the cluster has nodes for.
+    package var highestFanout: Int { max(1, nodeCount - 1) }
+
+    // MARK: Fan-out
+
+    /// Returns the setting that `--fanout` with the value `text` stands for; nil if there is none.
+    ///
+    /// Under GossipSub, `--fanout 8` is `--d 8`. If a protocol file has a setting `fanout`, then
+    /// `--fanout 4` is `--set fanout=4`.
+    func fanoutSetting(_ text: String) throws -> GivenSetting? {
+        let fileSettings = protocolFile?.declarations?.settings ?? []
+        if let fileFanout = fileSettings.first(where: { $0.name.normalizedName == "fanout" }) {
+            return try Setting.assignments.parse("\(fileFanout.name)=\(text)")
+        }
+
+        // Messages should name `--fanout`, which the user has typed, and not the setting behind it.
+        var given = try Setting.activeFanout(in: self)?.parse(text)
+        given?.typedOptionName = Setting.fanout.name
+        return given
+    }
+
+    /// Returns the advice for `--fanout` with this `text`, if the protocol has no fan-out. It ends
+    /// the error "'--fanout' has no use, because flood has no fan-out: …".
+    func adviceInPlaceOfFanout(_ text: String) -> String {
+        if protocolFile != nil { return "add 'fanout = 3' to its class" }
+
+        let isRumor = Setting.requireNamed("rumor-counter").inactivity(self) == nil
+        if isRumor { return "to spread a rumor further, raise '--rumor-counter'" }
+
+        let topologyName = overlay.name
+        if topologyName.hasPrefix("tree") {
+            return "for that many children per node, choose the topology 'tree\(text)'"
+        }
+
+        let choice = "choose '--protocol push-pull' or '--protocol infect-and-die'"
+        let hasDefaultTopology = topologyName == Scenario().overlay.name
+        if hasDefaultTopology { return choice }
+        return "\(choice), and '--gossip-peers neighbors' to keep to the topology"
+    }
+}
+
+extension Setting {
+    /// True if the protocol decides whether the setting has an effect, and what its default is.
+    package var dependsOnProtocol: Bool { [.spreading, .repair, .run].contains(group) }
 }

@@ -1,0 +1,230 @@
+import ArgumentParser
+package import Engine
+import Text
+
+/// The checks for settings that are valid one by one, but contradict each other, exceed a limit, or
+/// have no use. A `ValidationError` names the option and says what to change.
+extension GivenSettings {
+    // MARK: Contradictions
+
+    /// Rejects two options that set the same thing.
+    func checkExclusiveOptions() throws {
+        for name in ["latency", "link-latency"] where contains(name) && contains("latency-map") {
+            throw ValidationError(
+                "'--\(name)' and '--latency-map' both set the latency of messages: leave one out.")
+        }
+        if contains("rest") && contains("value-interval") {
+            throw ValidationError(
+                "'--rest' and '--value-interval' both set the times of values: leave one out.")
+        }
+    }
+
+    /// Rejects the contradictions that show in `scenario`, to which the settings have been applied.
+    func checkConsistency(of scenario: Scenario, skipsInactive: Bool) throws {
+        try checkNodeCount(of: scenario, skipsInactive: skipsInactive)
+        try checkProtocol(of: scenario)
+        try checkWarmUp(of: scenario)
+        try checkLatencyMap(of: scenario)
+        try scenario.checkLinkLatencies(given: settingsByName[Setting.linkLatency.name])
+        try checkVectors(of: scenario, skipsInactive: skipsInactive)
+    }
+
+    /// Rejects a `--node-count` that contradicts a topology of a fixed size.
+    private func checkNodeCount(of scenario: Scenario, skipsInactive: Bool) throws {
+        guard let required = scenario.overlay.requiredNodeCount else { return }
+
+        // Applying the topology has overwritten the given count, so it is applied once more. With
+        // `skipsInactive`, that count is ignored instead, as a setting for which there is no use.
+        var wanted = scenario
+        if !skipsInactive { settingsByName["node-count"]?.apply(&wanted) }
+
+        guard wanted.nodeCount != required else { return }
+        throw ValidationError(
+            "'--topology \(scenario.overlay.name)' has \(required) nodes, not \(wanted.nodeCount): "
+                + "leave '--node-count' out, or choose another topology.")
+    }
+
+    /// Rejects a contradiction that the protocol finds among its own settings.
+    private func checkProtocol(of scenario: Scenario) throws {
+        let rule = scenario.broadcastProtocol.rule
+        if let problem = rule.traits.wording.contradiction?(rule) { throw ValidationError(problem) }
+    }
+
+    /// Rejects a warm-up that lasts until the time limit. Clients send no requests during it.
+    private func checkWarmUp(of scenario: Scenario) throws {
+        let warmUp = scenario.workload.warmUp
+        guard let limit = scenario.workload.timeLimit, warmUp > .zero, warmUp >= limit else {
+            return
+        }
+        throw ValidationError(
+            "'--warm-up \(warmUp)' leaves no time for requests: it must be shorter than "
+                + "'--time-limit \(limit.inSeconds.compactText)'.")
+    }
+
+    /// Rejects a latency map for another number of nodes.
+    private func checkLatencyMap(of scenario: Scenario) throws {
+        guard let map = scenario.network.latencyMap, map.nodeCount != scenario.nodeCount else {
+            return
+        }
+        throw ValidationError(
+            "'--latency-map \(map.name)' has n0 to n\(map.nodeCount - 1) in its groups, the "
+                + "cluster n0 to n\(scenario.nodeCount - 1): give "
+                + "'--node-count \(map.nodeCount)', or change the groups.")
+    }
+
+    /// Rejects gossip of version vectors if the protocol's messages do not name the origins.
+    private func checkVectors(of scenario: Scenario, skipsInactive: Bool) throws {
+        guard scenario.lacksOriginsForVectors, !skipsInactive else { return }
+        throw ValidationError(
+            "'--gossip-mode vectors' needs messages that name the origin of each value: choose "
+                + "'--protocol direct' or '--protocol hub', or take 'push-pull-digest'.")
+    }
+
+    // MARK: Size limits
+
+    private static var maxNodesWithVectors: Int { 4_000 }
+    private static var maxOperations: Int { 1_000_000_000 }
+    /// The limit on the number of values times the number of nodes, each of which holds them all.
+    private static var maxHeldValues: Int { 1_000_000_000 }
+
+    func checkSizeLimits(of scenario: Scenario, knowsNodeCount: Bool) throws {
+        try checkTopologySize(of: scenario)
+        if knowsNodeCount { try checkVectorSize(of: scenario) }
+        try checkValueSize(of: scenario)
+        try checkWorkloadSize(of: scenario)
+    }
+
+    /// Rejects a cluster that is too small or too large for its topology.
+    private func checkTopologySize(of scenario: Scenario) throws {
+        let overlay = scenario.overlay
+        let nodeCount = scenario.nodeCount
+        let allowed = overlay.nodeCounts
+        guard nodeCount >= allowed.lowerBound else {
+            throw ValidationError(
+                "'--topology \(overlay.name)' needs '--node-count' \(allowed.lowerBound) "
+                    + "or more, not \(nodeCount).")
+        }
+
+        if overlay.isImplicitCompleteGraph(nodeCount: nodeCount) {
+            try scenario.checkLargeCompleteGraph()
+        } else if nodeCount > allowed.upperBound {
+            throw ValidationError(
+                "'--topology \(overlay.name)' has too many links: '--node-count' is at "
+                    + "most \(allowed.upperBound), not \(nodeCount).")
+        }
+    }
+
+    /// Limits the cluster size with version vectors: each node keeps an entry for each other node,
+    /// so memory is quadratic.
+    private func checkVectorSize(of scenario: Scenario) throws {
+        let broadcastProtocol = scenario.broadcastProtocol
+        guard broadcastProtocol.keepsVersionVectors, scenario.nodeCount > Self.maxNodesWithVectors
+        else { return }
+
+        let isForAntiEntropy = broadcastProtocol.antiEntropy?.usesVectors ?? false
+        let option =
+            isForAntiEntropy ? "--gossip-mode vectors" : "--protocol \(broadcastProtocol.rule.name)"
+        throw ValidationError(
+            "with '\(option)', '--node-count' is at most \(Self.maxNodesWithVectors), not "
+                + "\(scenario.nodeCount): each version vector has an entry per node.")
+    }
+
+    /// Rejects values that do not fit into a packet, because the nodes would never send them.
+    private func checkValueSize(of scenario: Scenario) throws {
+        let traits = scenario.broadcastProtocol.traits
+        guard let limit = traits.messages.valueSizeLimit else { return }
+
+        // With `--tcp`, each message has a connection of its own; otherwise it is a datagram.
+        let isStreamed = scenario.network.opensConnections
+        let largest = isStreamed ? limit.inStream : limit.inDatagram
+        guard scenario.workload.valueSize > largest else { return }
+
+        let packetSize =
+            isStreamed ? "10 MiB" : "1400 bytes, or of 10 MiB with '--tcp', as in Mimir and Loki"
+        throw ValidationError(
+            "with '--protocol \(traits.name)', '--value-size' is at most \(largest), not "
+                + "\(scenario.workload.valueSize): a value must fit into a packet of \(packetSize)."
+        )
+    }
+
+    /// Rejects a workload with too many operations, or with more values than fit into memory.
+    private func checkWorkloadSize(of scenario: Scenario) throws {
+        // A run that ends at convergence spreads a single value, whatever its rate.
+        if scenario.endsAtConvergence { return }
+
+        // Half of the operations broadcast a value, and the other half are reads.
+        let seconds = scenario.workload.timeLimit?.inSeconds ?? 0
+        let operations = 2 * scenario.workload.valueRate * seconds
+        guard operations <= Double(Self.maxOperations) else {
+            throw ValidationError(
+                "'--rate' times '--time-limit' is at most \(Self.maxOperations) operations, "
+                    + "not \(Int(operations)).")
+        }
+
+        let values = operations / 2
+        let heldValues = values * Double(scenario.nodeCount)
+        guard heldValues <= Double(Self.maxHeldValues) else {
+            // The message doubles both numbers, because `--rate` also counts the reads.
+            throw ValidationError(
+                "\(Int(values)) values at \(scenario.nodeCount) nodes do not fit into memory: lower "
+                    + "'--node-count', '--rate' or '--time-limit' until their product is at most "
+                    + "\(2 * Self.maxHeldValues), not \(Int(2 * heldValues)).")
+        }
+    }
+
+    // MARK: Settings without a use
+
+    /// Returns the settings that are refused because they have no use in `scenario`, such as
+    /// `--gossip-interval` without anti-entropy.
+    package func refusedSettings(in scenario: Scenario) -> [GivenSetting] {
+        var refused: [GivenSetting] = []
+        for setting in Setting.all {
+            guard let given = settingsByName[setting.name] else { continue }
+            let isRefused = setting.refusalAdvice(of: given, in: scenario) != nil
+            if isRefused { refused.append(given) }
+        }
+
+        // `--fanout` is not in the table `Setting.all`. It stands for the protocol's own setting,
+        // such as `--d` for GossipSub, and is refused if the protocol has none.
+        if let fanout = settingsByName[Setting.fanout.name] {
+            let ownSetting = try? scenario.fanoutSetting(fanout.text)
+            if ownSetting == nil { refused.append(fanout) }
+        }
+        if let mode = settingsByName["gossip-mode"], scenario.lacksOriginsForVectors {
+            refused.append(mode)
+        }
+        return refused
+    }
+}
+
+extension Scenario {
+    /// Throws a `ValidationError` with advice unless the scenario can run on its complete graph, as
+    /// in `--topology total --node-count 10000`. Its links are *implicit*: there are too many to
+    /// store them. Nodes can still pick a few random neighbours, but cannot send over all links.
+    fileprivate func checkLargeCompleteGraph() throws {
+        let problem = "'--topology \(overlay.name)' has too many links: '--node-count' is at most"
+
+        let usesAllLinks = broadcastProtocol.traits.routing == .scenarioTopology
+        if usesAllLinks {
+            throw ValidationError(
+                "\(problem) \(overlay.nodeCounts.upperBound), not \(nodeCount). Gossip with random "
+                    + "neighbours uses few of them, and runs with up to "
+                    + "\(Overlay.maxImplicitNodeCount) nodes: take '--preset epidemic', alone or "
+                    + "with '--protocol rumor' or 'push-sum'.")
+        }
+
+        guard nodeCount <= Overlay.maxImplicitNodeCount else {
+            throw ValidationError(
+                "\(problem) \(Overlay.maxImplicitNodeCount), not \(nodeCount). For the same gossip "
+                    + "at any size, leave '--topology' out, and draw peers from all nodes with "
+                    + "'--gossip-peers all'.")
+        }
+    }
+
+    /// True if anti-entropy is to compare version vectors, but the messages do not name the origin
+    /// of each value.
+    fileprivate var lacksOriginsForVectors: Bool {
+        let usesVectors = broadcastProtocol.antiEntropyMode?.usesVectors ?? false
+        return usesVectors && !broadcastProtocol.traits.recovery.carriesOrigins
+    }
+}
