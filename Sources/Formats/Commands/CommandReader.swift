@@ -26,7 +26,6 @@ struct CommandReader {
 
     private static let maxWordsPerValue = 8
 
-    /// The words that have not been read yet.
     private(set) var remainingWords: ArraySlice<CommandWord>
 
     // The next two flags only choose the advice for words that are left over.
@@ -49,7 +48,6 @@ struct CommandReader {
 
     private var nextWord: String? { remainingWords.first?.text }
 
-    /// Returns true if `word` is among the remaining words.
     func contains(_ word: String) -> Bool { remainingWords.contains { $0.text == word } }
 
     /// Reads the next word; nil at the end.

@@ -7,8 +7,7 @@ package import Engine
 /// The parser, its errors, the help and completion all use the table `all`. A line that begins with
 /// no verb changes settings, whose table is `Setting.all`.
 ///
-/// In the examples, `n3|n7` is the links between two nodes in both directions, `n1>n2` is one
-/// direction, `n0-n4` is a range of nodes, and `*` is all nodes.
+/// `NodeReference` and `LinkReference` explain the notation of the examples.
 package struct CommandSyntax: Sendable {
     package let name: String
     /// The arguments as the help of `--fault` shows them, such as `SHARE LINKS`; nil for a verb
@@ -32,7 +31,6 @@ package struct CommandSyntax: Sendable {
         self.read = read
     }
 
-    /// Returns the verb called `name`; nil if there is none.
     package static func named(_ name: String) -> CommandSyntax? { all.first { $0.name == name } }
 
     /// A whole command with this verb, such as `cut n3|n7`.
@@ -70,8 +68,7 @@ package struct CommandSyntax: Sendable {
 // MARK: - The grammar
 
 extension CommandSyntax {
-    /// All verbs. In each row, `fault:` gives the `faultArguments`, and the closure or `read:`
-    /// parses the words after the verb.
+    /// All verbs.
     package static let all: [CommandSyntax] = [
         // Beginning a fault.
         CommandSyntax("cut", fault: "LINKS", examples: "n3|n7, n0-n4|n5-n24, n1>n2") { reader in

@@ -8,7 +8,6 @@ package struct CommandWord: Hashable, Sendable {
 
     /// The word as it was written, with its quotes.
     package fileprivate(set) var text: String
-    /// True if whitespace comes before the word.
     let isAfterSpace: Bool
 
     /// Splits `text` at whitespace. Each character of `punctuation` is a word of its own, with or

@@ -16,7 +16,6 @@ extension Fault {
         guard let nodes = nodesCutFromEveryone, nodes.count > 1, nodes.count < scenario.nodeCount
         else { return nil }
 
-        // The command is written with the nodes' names if `n0-n9` would be mistaken for names.
         let partition = scenario.disambiguatingNodeNames("partition \(NodeGroup.nodes(nodes))")
         let isShort = partition.count <= Self.maxQuotedLength
         let advice = isShort ? "write '\(partition)'" : "give the list to 'partition'"
@@ -37,7 +36,6 @@ extension Fault {
 extension [LiveCommand] {
     /// Returns the `isolationNote` of the first command that has one.
     package func isolationNote(in scenario: Scenario) -> String? {
-        // A `strike` is a command that begins a fault.
         for case .strike(let fault) in self {
             if let note = fault.isolationNote(in: scenario) { return note }
         }

@@ -16,10 +16,6 @@ import Text
 /// unless the name is in quotes. If a name looks like the position of another node, positions are
 /// not accepted.
 ///
-/// A `NodeReference` is one such word as the user wrote it, with any quotes. A `NodeGroup` is
-/// either `.everyone` or a set of nodes, and a `LinkGroup` is the links from one `NodeGroup` to
-/// another: `n1|n2` in both directions (`isMutual`), or `n1>n2` in one.
-///
 /// If a word stands for no node, the methods throw a `ValidationError` that suggests valid words.
 package struct NodeResolver: Sendable {
     private static let randomTargets: [NodeTarget] = [
@@ -33,47 +29,45 @@ package struct NodeResolver: Sendable {
     private let nodeCount: Int
     private let groups: NamedGroups?
     /// The unique names of the nodes; empty if they are called `n0`, `n1` ….
-    let names: [String]
+    private let names: [String]
     /// The names on the screen; as many as `names`. A node's unique label, such as `Bern` for the
     /// node `17`, takes the place of its name here.
     private let displayNames: [String]
     /// True if a name looks like the position of another node, as when the first node is `n1`.
-    let hasMisleadingName: Bool
-    /// True if names take precedence over reserved words. That is so for *real nodes*, which are
-    /// running programs and not simulated.
+    private let hasMisleadingName: Bool
+    /// True for real nodes, whose names take precedence over reserved words.
     private var prefersNames = false
     /// The seed that chooses the nodes of a share.
-    var seed = Scenario().seed
+    private let seed: UInt64
 
     /// Creates the resolver for the topology and the latency map of `scenario`.
     package init(_ scenario: Scenario) {
-        // The overlay is the graph of the nodes and their links.
         let names = scenario.overlay.names
         let displayNames = scenario.overlay.nodeNames.list
         // If a graph has labels but no names, its display names serve as both.
         self.init(
             nodeCount: scenario.nodeCount, groups: scenario.network.latencyMap?.namedGroups,
-            names: names.isEmpty ? displayNames : names, displayNames: displayNames)
-        seed = scenario.seed
+            names: names.isEmpty ? displayNames : names, displayNames: displayNames,
+            seed: scenario.seed)
     }
 
-    /// Creates the resolver for real nodes, which have their own `names`, in a run of `scenario`.
+    /// Creates the resolver for real nodes with their own `names`, in a run of `scenario`.
     package init(_ scenario: Scenario, realNodes names: NodeNames) {
         self.init(
             nodeCount: scenario.nodeCount, groups: scenario.network.latencyMap?.namedGroups,
-            names: names.list, displayNames: names.list)
+            names: names.list, displayNames: names.list, seed: scenario.seed)
         prefersNames = true
-        seed = scenario.seed
     }
 
     init(
         nodeCount: Int, groups: NamedGroups? = nil, names: [String] = [],
-        displayNames: [String] = []
+        displayNames: [String] = [], seed: UInt64 = Scenario().seed
     ) {
         self.nodeCount = nodeCount
         self.groups = groups
         self.names = names
         self.displayNames = displayNames
+        self.seed = seed
         hasMisleadingName = names.indices.contains { index in
             Self.isMisleading(names[index], forNodeAt: index)
                 || Self.isMisleading(displayNames[index], forNodeAt: index)
@@ -128,7 +122,6 @@ package struct NodeResolver: Sendable {
     /// The nodes of a list such as `n1,n3-n5,eu`.
     private struct NodeList {
         let nodes: NodeGroup
-        /// True if the list names a group.
         let hasGroup: Bool
     }
 
@@ -226,7 +219,6 @@ package struct NodeResolver: Sendable {
         var isEveryone = false
         var hasGroup = false
         for reference in references {
-            // A single node is a range whose first and last node are the same.
             if let ends = lookUpEnds(reference), let first = ends.first, let last = ends.last {
                 guard first <= last else {
                     let forwards = nodeNames.naming("\(last)-\(first)")
@@ -253,8 +245,7 @@ package struct NodeResolver: Sendable {
         // The text still has its quotes, so `all` is reserved, but `"all"` is not.
         if !prefersNames, isReserved(reference.text) { return nil }
 
-        // A quotation is percent-encoded, including its first character: `"n1-a"` becomes
-        // `%6E1%2Da`. It then cannot be taken for a range or a position.
+        // `"n1-a"` becomes `%6E1%2Da`, which cannot be taken for a range or a position.
         let word = reference.text.withQuotationsPercentEncoded[...]
 
         // 1. A name: `Bern`.
@@ -275,8 +266,7 @@ package struct NodeResolver: Sendable {
         return positions.map(NodeID.init)
     }
 
-    /// Returns true if `word` is a keyword or the name of a group.
-    func isReserved(_ word: String) -> Bool {
+    private func isReserved(_ word: String) -> Bool {
         if Self.keywords.contains(word) { return true }
         return groups?.names.contains(word) ?? false
     }
@@ -301,13 +291,13 @@ package struct NodeResolver: Sendable {
     }
 
     /// Returns true for words such as `n3` and `n0-n4`.
-    static func isPositionOrRange(_ word: Substring) -> Bool {
+    private static func isPositionOrRange(_ word: Substring) -> Bool {
         let ends = word.split(separator: "-", omittingEmptySubsequences: false)
         return ends.count <= 2 && ends.allSatisfy { position($0) != nil }
     }
 
     /// Returns 3 for `n3`; nil for any other spelling, such as `n03`.
-    static func position(_ word: Substring) -> Int? {
+    private static func position(_ word: Substring) -> Int? {
         guard let index = Int(digits: word.dropFirst()), word == "n\(index)" else { return nil }
         return index
     }
@@ -326,7 +316,6 @@ package struct NodeResolver: Sendable {
                 "'\(escapedName)' is a keyword or a group: for the node, write \"\(escapedName)\"")
         }
 
-        // Suggest a similar word or, if there is none, describe the valid words.
         let advice = name.didYouMeanSuffix(
             among: suggestions(for: name, inList: inList),
             or: describeValidWords(insteadOf: name, inList: inList))
@@ -365,5 +354,42 @@ package struct NodeResolver: Sendable {
         let isNumber = Double(name) != nil
         if isNumber { text += "; a share of them is written like 20%" }
         return text
+    }
+
+    // MARK: Writing
+
+    /// Returns `line` with names in place of its positions if any name is misleading. Otherwise
+    /// positions stay, so that a stored command works for all graphs. If the nodes are called `n1`,
+    /// `n2` …, then `kill n0`, for the first node, becomes `kill n1`.
+    func unambiguous(_ line: String) -> String {
+        guard hasMisleadingName else { return line }
+
+        return line.replacing(#/[^\s|>,]+/#) { match in
+            let word = match.output
+            return Self.isPositionOrRange(word) ? replacingPositions(in: word) : String(word)
+        }
+    }
+
+    /// Returns a position (`n3`) or a range (`n0-n4`) with encoded names in place of the positions.
+    private func replacingPositions(in word: Substring) -> String {
+        let indices = word.split(separator: "-").compactMap(Self.position)
+        // A position beyond the last node has no name, and stays as it is.
+        let endNames = indices.map { names.indices.contains($0) ? names[$0] : "n\($0)" }
+
+        // The line should stay readable for release 0.7.0. That release refuses the range between
+        // nodes called `n3` and `n2` as descending, but accepts it as literals: `%6E3-%6E2`.
+        let looksDescending = Self.looksLikeDescendingRange(endNames)
+
+        let encodedNames = endNames.map { name in
+            let needsLiteral = looksDescending || isReserved(name)
+            return needsLiteral ? name.percentEncodedAsLiteral : name.percentEncoded()
+        }
+        return encodedNames.joined(separator: "-")
+    }
+
+    /// Returns true if both names look like positions, and the first is higher: `["n3", "n2"]`.
+    private static func looksLikeDescendingRange(_ endNames: [String]) -> Bool {
+        let apparentIndices = endNames.compactMap { position($0[...]) }
+        return apparentIndices.count == 2 && apparentIndices[0] > apparentIndices[1]
     }
 }

@@ -17,7 +17,6 @@ package struct TimedCommandText: Hashable, Sendable {
         package let text: String
     }
 
-    /// The command without its time.
     package let command: String
     /// The time; nil if the text has none.
     package let time: Time?

@@ -4,11 +4,6 @@ package import Engine
 /// Lets a sweep that an earlier release has begun continue as it began, so that its old and new
 /// runs are comparable.
 ///
-/// A *sweep* runs each *combination* of settings with several seeds, and stores the runs in a file.
-/// A *model* is one way in which earlier releases ran a scenario differently. Most have a *flag*
-/// that selects them today, such as `--legacy-memberlist`. A model is *flawed* if that behaviour
-/// was a mistake: with this flag, values reach nodes that were declared dead.
-///
 /// A new sweep has no models. One that continues a file uses these steps:
 ///
 /// 1. `candidates` finds the models of a stored run, which the sweep then adopts.
@@ -27,8 +22,7 @@ extension LegacyModel {
     ) -> [LegacyModel] {
         let hasOneProtocol = Set(combinations.map(\.broadcastProtocol.rule.name)).count == 1
         return all.filter { model in
-            // The model `noAntiEntropy` runs the hub protocol without the periodic repair that was
-            // asked for. Earlier releases did that only in sweeps over several protocols.
+            // Earlier releases left out the anti-entropy only in sweeps over several protocols.
             if case .noAntiEntropy = model.effect, hasOneProtocol { return false }
 
             // Even in a run of a later release, a flawed model is taken to show that an old sweep
@@ -37,7 +31,6 @@ extension LegacyModel {
             let isEarlyEnough = release <= model.lastImplyingRelease
             guard isFlawed || isEarlyEnough else { return false }
 
-            // `isSelected` is true if the run shows the model's effect.
             return model.isSelected(in: PlannedRun(stored))
         }
     }
@@ -105,8 +98,8 @@ extension GivenSettings {
         let base: Scenario = commands == nil ? Scenario() : .dashboardBase
         var run = try scenario(base: base, skipsInactive: skipsInactive)
 
-        // 2. Add the commands, as the scenario's *script*. The seed decides which nodes a
-        // percentage in them stands for. `commonSeed` is nil unless a model fixes that seed.
+        // 2. Add the commands, as the scenario's script. The seed decides which nodes a percentage
+        // in them stands for.
         let commonSeed = models.seedOfCommands(firstSeed: seed)
         run.seed = commonSeed ?? seed
         if let commands {

@@ -1,4 +1,5 @@
-import Engine
+package import Engine
+package import JSON
 
 /// A way in which earlier releases ran a scenario. Their files and their *lines* keep that
 /// behaviour, so that they still give the same run. A line is the value of `--do`, a list of timed
@@ -8,11 +9,9 @@ import Engine
 /// the flag `--legacy-memberlist` selects that *model*, and a file of 0.6.0 *implies* it: the file
 /// is read as if it had the flag. Most models are such a flag; `Effect` lists the other kinds.
 ///
-/// A `PlannedRun` is a scenario with its commands. Some commands are part of the scenario, and
-/// are its *script*; the others come from the session in which the scenario runs. A *sweep* runs
-/// several scenarios, each with a series of seeds.
-///
-/// `all` is the only list of models. A correction that changes runs is one more row there.
+/// `all` is the only list of models. A correction that changes runs is one more row there. This
+/// file tells which models a file or a line needs, `LegacyModel+Sweeps` does so for a sweep, and
+/// `Scenario+LegacyModels` applies them.
 package struct LegacyModel: Sendable, Equatable {
     /// The difference from today's run.
     enum Effect {
@@ -22,7 +21,7 @@ package struct LegacyModel: Sendable, Equatable {
         /// that node is about to crash.
         case firstBroadcastInTheMiddle
         /// In a sweep over several protocols, a protocol that repairs all losses itself, such as
-        /// the hub, gets no anti-entropy (periodic exchanges that repair losses).
+        /// the hub, gets no anti-entropy.
         case noAntiEntropy
         /// In a sweep, a command such as `kill 30%@1` picks the same nodes in every run. They are
         /// picked with the given seed or, if it is nil, with the sweep's first seed.
@@ -31,30 +30,29 @@ package struct LegacyModel: Sendable, Equatable {
 
     /// The part of the simulation that differs, as a noun phrase.
     package let subject: String
-    var effect: Effect
+    private(set) var effect: Effect
     /// The last release that behaved in this way.
     package let lastRelease: ReleaseNumber
     /// The last release whose files can imply the model. For memberlist, that is 0.10.0: up to
     /// then, a run with probes gets the model unless its file states `legacy-memberlist`, as on or
     /// as off. A later file gets the model only if the flag is on.
-    var lastImplyingRelease = ReleaseNumber(0, 10)
+    private(set) var lastImplyingRelease = ReleaseNumber(0, 10)
     /// True if the model may be assumed for a line that names no release. To prevent that, later
     /// releases put a mark such as `version=0.8.0` on the lines that the model would affect.
-    var mayBeAssumedWithoutVersion = false
+    fileprivate var mayBeAssumedWithoutVersion = false
     /// The settings, besides the flag, that rule the model out if the user gives them.
-    var overrulingSettingNames: [String] = []
-    /// The mistake in this behaviour, as a clause for a report's warning; nil if the behaviour is
-    /// different from today's, but not wrong.
-    package var flaw: String?
+    private var overrulingSettingNames: [String] = []
+    /// The mistake in this behaviour, which makes the model *flawed*, as a clause for a report's
+    /// warning; nil if the behaviour is different from today's, but not wrong.
+    package private(set) var flaw: String?
     /// Returns true if the model would make a difference to the run, whether or not the run already
     /// has the model's effect.
     let affects: @Sendable (PlannedRun) -> Bool
     /// A narrower test than `affects`, for deciding if a file implies the model; nil if `affects`
     /// decides that too.
-    var affectsStoredRun: (@Sendable (PlannedRun) -> Bool)?
+    private var affectsStoredRun: (@Sendable (PlannedRun) -> Bool)?
 
-    /// All models, sorted by `lastRelease`. *Probes* are the pings with which memberlist detects
-    /// failed nodes. A run that `endsAtConvergence` stops as soon as the gossip has converged.
+    /// All models, sorted by `lastRelease`.
     package static let all = [
         LegacyModel(
             subject: "the failure detector", effect: .flag(.requireNamed("probes"), false),
@@ -166,6 +164,69 @@ package struct LegacyModel: Sendable, Equatable {
         case .firstBroadcastInTheMiddle, .commandsOfOneSeed: break
         }
     }
+
+    // MARK: Files
+
+    // A new file states each flag that matters to its run, whereas an earlier file may imply a flag
+    // by lacking it.
+
+    /// Returns the models for reading the commands of the session in `file`: all behaviours that
+    /// the file's release still had.
+    static func models(forCommandsIn file: JSONValue) -> [LegacyModel] {
+        let release = ReleaseNumber(of: file)
+        return all.filter { release <= $0.lastRelease }
+    }
+
+    /// Returns the models that `file` implies for `run`, which was read from it: the file is old
+    /// enough to leave out the model's flag, does so, and the model matters to the run.
+    static func implied(by file: JSONValue, for run: PlannedRun) -> [LegacyModel] {
+        let release = ReleaseNumber(of: file)
+        return all.filter { model in
+            guard let flag = model.flag else { return false }
+
+            let isOldEnough = release <= model.lastImplyingRelease
+            guard isOldEnough else { return false }
+
+            let statesFlag = file.value(at: "scenario", flag.setting.name) != nil
+            guard !statesFlag else { return false }
+
+            let matters = model.affectsStoredRun ?? model.affects
+            return matters(run)
+        }
+    }
+
+    /// Puts the flags that matter to `run` into `object`, its scenario as JSON.
+    static func writeFlags(to object: inout JSONObject, for run: PlannedRun) {
+        for model in all {
+            guard let setting = model.flag?.setting, model.affects(run) else { continue }
+
+            // Write the flag even if it is off, so that its absence cannot imply the model.
+            guard case .flag(let isSet) = setting.value(run.scenario) else { continue }
+            object[setting.name] = .bool(isSet)
+        }
+    }
+
+    // MARK: Lines
+
+    // A line that begins with a mark such as `version=0.7.0` gets the models of that release. For
+    // an *unmarked* line, `LegacyLineDetector` guesses whether an earlier release has printed it.
+
+    /// Returns the models that a line needs in order to give the same run as it did in `release`.
+    /// `run` is the line's scenario with its commands.
+    ///
+    /// A model is needed if all of these hold:
+    ///
+    /// 1. It applies to lines: a flag such as `--legacy-memberlist` selects it, or it may be
+    ///    assumed for an unmarked line. The other models are only about sweeps.
+    /// 2. `release` still behaved in that way.
+    /// 3. It would make a difference to this run.
+    static func modelsForLine(from release: ReleaseNumber, in run: PlannedRun) -> [LegacyModel] {
+        all.filter { model in
+            let appliesToLines = model.flag != nil || model.mayBeAssumedWithoutVersion
+            let wasStillUncorrected = release <= model.lastRelease
+            return appliesToLines && wasStillUncorrected && model.affects(run)
+        }
+    }
 }
 
 extension Scenario {
@@ -176,5 +237,32 @@ extension Scenario {
         // The script has that form if writing out its nodes changes nothing.
         let explicit = try? session(scriptText: script.text).scenarioWithExplicitNodes()
         return explicit?.script == script
+    }
+}
+
+extension Scenario {
+    /// Creates the scenario of a stored run, report, trace or session, with the models that the
+    /// file implies. Throws the errors of `init(_:allowsNoTimeLimit:)`.
+    package init(storedIn file: JSONValue, allowsNoTimeLimit: Bool = false) throws {
+        let json = file.value(at: "scenario") ?? .null
+        let asWritten = try Scenario(json, allowsNoTimeLimit: allowsNoTimeLimit)
+        self = try asWritten.adoptingModels(impliedBy: file)
+    }
+
+    /// Returns the scenario with the models that `file`, from which it was read, implies.
+    /// `commands` are those of the file's session. Only the settings are changed: the commands of
+    /// the scenario's script stay as the file has them.
+    package func adoptingModels(impliedBy file: JSONValue, commands: [LiveCommand] = []) throws
+        -> Scenario
+    {
+        let models = LegacyModel.implied(by: file, for: PlannedRun(self, commands: commands))
+        return try adopting(models, keepsCommands: true)
+    }
+}
+
+extension PlannedRun {
+    /// The models that may be assumed for an unmarked line of this run, and would change the run.
+    var modelsAssumedWithoutVersion: [LegacyModel] {
+        LegacyModel.all.filter { $0.mayBeAssumedWithoutVersion && $0.affects(self) }
     }
 }

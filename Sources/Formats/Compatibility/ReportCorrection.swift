@@ -6,9 +6,6 @@ import Text
 ///
 /// A replay compares the stored JSON report with a new one, and skips the members that a correction
 /// names. For example, 0.8.0 computed `duplicates-per-node` in another way if nodes were down.
-///
-/// A report's *verdict* says whether the run was valid. A run *converges* when all live nodes have
-/// the values. Its *script* is its timed commands, which may end it early, as `end@9` does.
 package struct ReportCorrection: Sendable {
     /// The releases that reported the other figures.
     private let releases: ClosedRange<ReleaseNumber>
@@ -50,7 +47,7 @@ package struct ReportCorrection: Sendable {
         // has stopped it instead, these releases reported that it had ended at the time limit.
         if scenario.endsAtConvergence { return end < timeLimit && endedAtLimit(stored) }
 
-        // Any other run is complete only after its recovery period, the quiet time after the limit.
+        // Any other run is complete only after its recovery period.
         return end < timeLimit + scenario.recovery
     }
 
@@ -91,9 +88,9 @@ package struct ReportCorrection: Sendable {
         return areAllNodesUp ? [] : ["duplicates-per-node"]
     }
 
-    /// Release 0.9 took the metrics of a *protocol file*, a protocol that a user has written, from
-    /// another set of nodes. It sometimes skipped the file's handler `on_stop`, and counted nodes
-    /// that had restarted in the last instant.
+    /// Release 0.9 took the metrics of a protocol file from another set of nodes. It sometimes
+    /// skipped the file's handler `on_stop`, and counted nodes that had restarted in the last
+    /// instant.
     ///
     /// These metrics stand under the file's name. `estimate.mean` is a statistic of a number that
     /// the nodes *record*, and `estimate.count` says how many have recorded it. `mark.L` is the

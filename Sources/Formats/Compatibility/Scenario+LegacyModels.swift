@@ -2,16 +2,8 @@ package import Engine
 
 /// Runs a scenario as an earlier release did, so that old files still give the same run.
 ///
-/// A `LegacyModel` is one difference from today's behaviour. Most models are a value of a *flag*,
-/// a setting that is on or off. For example, memberlist as in 0.6.0 is `--legacy-memberlist`, and
-/// the failure detector as in 0.5.0 is `--no-probes`. A run *selects* a model if it has the model's
-/// effect, such as that value of the flag.
-///
-/// A model is *flawed* if it has a known mistake, as memberlist had up to 0.6.0. Reports warn of
-/// such models, and offer the same run without them.
-///
-/// A scenario's *script* is its timed commands, such as `kill n3@2`. A `PlannedRun` is a scenario
-/// together with all its commands.
+/// A run *selects* a `LegacyModel` if it has the model's effect, such as the value of its flag.
+/// Reports warn of flawed models, and offer the same run without them.
 extension Scenario {
     /// A phrase for the oldest flawed model that the settings select, such as `model of 0.6.0`; nil
     /// if there is none.
@@ -49,8 +41,7 @@ extension Scenario {
 }
 
 extension PlannedRun {
-    /// The flawed models that the run selects and that make a difference to it (`affects`). The
-    /// run's report warns of them.
+    /// The flawed models that the run selects and that make a difference to it.
     package var flawedLegacyModels: [LegacyModel] {
         LegacyModel.all.filter { $0.flaw != nil && $0.affects(self) && $0.isSelected(in: self) }
     }
@@ -96,7 +87,6 @@ extension [LegacyModel] {
         }
         guard beginsInTheMiddle else { return nil }
 
-        // `broadcastAtMiddleNode` is a command; it is nil if the run begins with no broadcast.
         guard case .broadcast(let middleNode)? = scenario.broadcastAtMiddleNode else { return nil }
         return middleNode
     }

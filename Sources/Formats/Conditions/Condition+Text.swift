@@ -6,16 +6,8 @@ import Text
 ///
 ///     p99 <= 1s and 1.5 < max / median < 3
 ///
-/// This text has three conditions. It is split at each `and`, then at each relation, and the sides
-/// are parsed last. The code relies on these words:
-///
-/// - A *relation* is a comparison operator, such as `<=`, or `~` for "within a tenth".
-/// - A *metric* is a number that describes a simulated run, such as `max` or `reached`.
-/// - `scenes` are the names of the clusters that a lesson runs side by side, such as `pull`. The
-///   default, `[""]`, is a single cluster without a name.
-/// - A *quantity* is a metric with its cluster and time, as in `reached of pull at 1.5`, or
-///   arithmetic on metrics, as in `max / median`. `Readings` has the values of quantities.
-/// - A *term* is any parsed side: a quantity, or a constant such as `2 * 3`.
+/// This text has three conditions. It is split at each `and`, then at each relation, and each side
+/// is parsed last, as a `Term`. `Quantity+Text` explains `scenes`.
 extension Condition {
     /// The spellings of relations besides the usual `<=`, `>=`, `<`, `>`, `=` and `~`.
     private static let relationSynonyms: [String: Relation] = [

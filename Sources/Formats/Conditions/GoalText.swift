@@ -4,10 +4,6 @@ import Text
 
 /// The conditions after `--goal`, such as `p99 <= 1s`: how they are parsed, and how reports put
 /// them into words.
-///
-/// A goal has a *quantity* on the left, a relation, and a *bound* on the right. A quantity is a
-/// *metric*, a number that describes a run such as `p99`, perhaps at a time: `reached at 1.5`.
-/// A bound is a number or another quantity. The *values* are the data that the nodes spread.
 package enum GoalText {
     /// An explanation for the help. It leaves out the metrics that count the moves in a puzzle.
     package static let help = """
@@ -77,7 +73,6 @@ package enum GoalText {
             return words
         }
 
-        // `distinctFrom` adds digits where needed, so that a limit of 4.001 is not shown as 4.
         let bound =
             switch goal.bound {
             case .number(let number): goal.metric.text(of: number, distinctFrom: number.rounded())

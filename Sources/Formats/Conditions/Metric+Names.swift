@@ -4,8 +4,7 @@ import Text
 
 /// Finds a metric by the name that a user has written, such as `p99` in the goal `p99 <= 800ms`.
 ///
-/// A *metric* is a number that describes a simulated run. A *setting* is an option of the run's
-/// scenario. One with a numeric value, such as `loss` or `--latency`, can serve as a metric too.
+/// A setting with a numeric value, such as `loss` or `--latency`, can serve as a metric too.
 extension Metric {
     private static let byName = Dictionary(zip(all.map(\.name), all)) { first, _ in first }
 
@@ -15,7 +14,6 @@ extension Metric {
         let word = name.lowercased()
         // `p50` is an alias of `median`, also within a longer name.
         if let metric = byName[word.replacing("p50", with: "median")] { return metric }
-        // `.latency(q)` is the quantile q of the latencies, so 1 gives their maximum.
         if word == "latency-max" { return .latency(1) }
         return numericSetting(called: word)
     }
@@ -36,7 +34,6 @@ extension Metric {
         let isAlsoMetric = byName[option] != nil
         let metricName = isAlsoMetric ? word : option
 
-        // The closure gives the metric's value in a scenario.
         return .setting(metricName, unit) { scenario in
             // The alias `fanout` stands for different settings in different scenarios.
             let activeName = Setting.canonicalNames(for: option, in: scenario)[0]
@@ -50,7 +47,7 @@ extension Metric {
         }
     }
 
-    /// Like `find`, but also knows the numbers that a user's own protocol file records, such as
+    /// Like `find`, but also knows the numbers that a protocol file records, such as
     /// `estimate.mean`. Throws a `ValidationError` that suggests a name, or lists all metrics.
     static func named(_ name: String) throws -> Metric {
         if let metric = find(name) { return metric }

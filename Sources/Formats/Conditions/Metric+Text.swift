@@ -72,7 +72,6 @@ extension Metric {
         guard unit != .real, abs(value) < 1e14 else { return value.significant() }
 
         let isWhole = isTime || unit == .bytes || unit == .count
-        // `displayFactor` is 100 for a share, and otherwise 1.
         return (value * displayFactor).fixed(isWhole ? 0 : 2)
     }
 }

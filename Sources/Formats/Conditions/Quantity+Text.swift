@@ -4,9 +4,6 @@ import Text
 
 /// Quantities as people write them: `max`, `reached of pull at 1.5`, `max / median`.
 ///
-/// A *metric* is a number that describes a run, such as `max`. A *quantity* is a metric with its
-/// cluster and time, or arithmetic on such metrics.
-///
 /// A lesson may run several clusters side by side, and `scenes` are their names. A metric must then
 /// say which cluster it means, as in `of pull`. With a single cluster, it must not. The default,
 /// `[""]`, is a single cluster without a name.

@@ -4,12 +4,8 @@ import Platform
 
 /// One side of a condition: a number, a quantity, or arithmetic on them, such as `2 * median`.
 ///
-/// A *metric* is a number that describes a simulated run, such as `median`, and a *quantity* is a
-/// metric of one cluster at one time. `TermParser` builds a term from smaller terms. Each step
-/// checks the units at once, whereas the value is computed later, from the `Readings` of a run,
-/// which are the values of its quantities.
-///
-/// The unit `.share` is a fraction that is shown as a percentage, and `.decimal` a plain number.
+/// `TermParser` builds a term from smaller terms. Each step checks the units at once, whereas the
+/// value is computed later, from the `Readings` of a run.
 struct Term: Sendable {
     let unit: MetricUnit
     /// The quantities in the term; empty for a constant.
@@ -21,7 +17,6 @@ struct Term: Sendable {
 
     var isTime: Bool { unit == .milliseconds }
 
-    /// True if the term contains no quantity.
     var isConstant: Bool { operands.isEmpty }
 
     /// The value of a constant; nil if the term has a quantity, or is undefined.

@@ -10,9 +10,8 @@ import Text
 ///     factor    -factor, operand, or operand ^ factor
 ///     operand   (sum), a value, function(sum), or a quantity
 ///
-/// A *value* is a literal such as `800ms`, and a *metric* is the name of a number that describes a
-/// run, such as `rounds`. A *quantity* is a metric with an optional cluster and time:
-/// `reached of pull at 1.5`. The result, a `Term`, has a unit; `.decimal` is a plain number.
+/// A *value* is a literal such as `800ms`, and a `Quantity` is a metric with an optional cluster
+/// and time: `reached of pull at 1.5`.
 ///
 /// Names may contain the characters of operators. A hyphen before a letter belongs to the name, as
 /// do the slash of `msgs/op` and the whole name of a cluster, such as `push-pull`.
@@ -77,7 +76,6 @@ struct TermParser {
         return true
     }
 
-    /// Reads the next operator if it is among `operators`.
     private mutating func readOperator(among operators: Term.Operator...) -> Term.Operator? {
         for candidate in operators {
             if read(candidate.rawValue) { return candidate }

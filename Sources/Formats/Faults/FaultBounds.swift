@@ -7,9 +7,6 @@ import Text
 ///
 ///     --fault 'kill n9 at 2s' names n9, which does not exist: with '--node-count 5' nodes are n0
 ///     to n4.
-///
-/// A fault affects either nodes, as `kill n9` does, or the links between two sets of nodes, as
-/// `cut n1|n2` does. An *end* is a command that undoes faults: `heal`, `restart` or `resume`.
 struct FaultBounds {
     /// The number of nodes in the cluster; 1 or more.
     let nodeCount: Int
@@ -53,7 +50,6 @@ struct FaultBounds {
 
     private func check(_ scheduled: ScheduledFault) throws {
         var bounds = self
-        // A fault's `share` is the percentage that chooses its nodes, if it has one.
         bounds.hasPercentageEnd = scheduled.share != nil
         try bounds.check(scheduled.fault)
 

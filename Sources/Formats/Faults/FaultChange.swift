@@ -6,17 +6,14 @@ import Engine
 /// A `FaultCommand` has the nodes as the user wrote them, by name, group or percentage. A change
 /// has them *resolved*, that is, looked up in the cluster by a `NodeResolver`.
 ///
-/// A `FaultShare` is a percentage of the nodes, as in `kill 20%`. The change has only the nodes
-/// that one random seed has drawn for it, so the share is passed beside the change.
+/// For a `FaultShare`, as in `kill 20%`, the change has only the nodes that one seed has drawn, so
+/// the share is passed beside the change.
 enum FaultChange: Hashable {
     case begin(Fault)
     case end(FaultEnd)
 
-    /// Returns the command with which a script, given by `--do`, makes the change. `share` is the
-    /// percentage that has chosen its nodes; nil if they were named.
-    ///
-    /// A `.fixed` command is the same in every run. A command with a share draws its nodes again
-    /// with each run's seed. To *strike* is to begin a fault.
+    /// Returns the command with which a script makes the change. `share` is the percentage that has
+    /// chosen its nodes; nil if they were named.
     ///
     /// Throws a `ValidationError` for a `restart` or `resume` whose target is a word such as
     /// `minority`, and not nodes or a percentage.
@@ -46,7 +43,6 @@ enum FaultChange: Hashable {
 }
 
 extension FaultCommand {
-    /// True if the command ends faults.
     var endsFaults: Bool {
         switch self {
         case .heal, .restart, .resume: true
@@ -55,18 +51,16 @@ extension FaultCommand {
     }
 
     /// Returns the percentage among the command's nodes, as in `kill 20%` or `cut n3>20%`; nil if
-    /// it has none. `isDestination` is true if the percentage is on the receiving side of links.
+    /// it has none.
     func faultShare(_ resolver: NodeResolver) throws -> FaultShare? {
         switch self {
         case .kill(let target), .pause(let target), .restart(let target?), .resume(let target?):
             return try resolver.nodeShare(target).map { FaultShare($0, isDestination: false) }
         case .cut(let links), .loss(let links, _), .duplicate(let links, _), .clog(let links, _),
             .heal(let links?):
-            // `cut 20%>n3`
             if let sources = try resolver.nodeShare(links.sources) {
                 return FaultShare(sources, isDestination: false)
             }
-            // `cut n3>20%`
             guard let destinations = try resolver.nodeShare(links.destinations) else { return nil }
             return FaultShare(destinations, isDestination: true)
         case .partition, .partitionNodes, .heal(nil), .restart(nil), .resume(nil): return nil
@@ -89,7 +83,6 @@ extension FaultCommand {
 
         var bounds = FaultBounds(
             nodeCount: nodeCount, timeLimit: nil, nodeNames: resolver.nodeNames)
-        // In `cut 4%|n3`, one side is drawn at random, so it may be empty or equal to the other.
         bounds.hasPercentageEnd = nodeShare != nil
         try bounds.check(change, of: line)
         return try change.scriptCommand(share: nodeShare)
@@ -99,10 +92,8 @@ extension FaultCommand {
     func resolvedChange(_ resolver: NodeResolver) throws -> FaultChange {
         switch self {
         case .cut(let links): .begin(.cut(try resolver.links(links)))
-        // `partition n3,n4` cuts the links between these nodes and all others.
         case .partitionNodes(let side): .begin(.cut(try resolver.links(around: side)))
         case .partition(let kind): .begin(.partition(kind))
-        // Here, `share` is the fraction of the messages that are lost or duplicated.
         case .loss(let links, let messageShare):
             .begin(.loss(try resolver.links(links), share: messageShare))
         case .duplicate(let links, let messageShare):

@@ -3,8 +3,8 @@ import Engine
 /// A command that ends faults which were given no duration. In `--fault`, one with a target, such
 /// as `restart n3`, ends the faults with exactly that target; any other, all that its verb undoes.
 enum FaultEnd: Hashable {
-    /// Undoes cuts, losses, duplication and clogs (delays) of exactly these links; nil for all
-    /// links, partitions included.
+    /// Undoes cuts, losses, duplication and clogs of exactly these links; nil for all links,
+    /// partitions included.
     case heal(LinkGroup?)
     /// Undoes the kills that have exactly this target; nil for all kills.
     case restart(NodeTarget?)
@@ -22,7 +22,6 @@ enum FaultEnd: Hashable {
         }
     }
 
-    /// Returns true if this end undoes `fault`.
     func undoes(_ fault: Fault) -> Bool {
         let exactEnd = FaultEnd(of: fault)
         return switch (self, exactEnd) {

@@ -5,13 +5,12 @@ import Text
 /// The faults that several `--fault` options describe together, each with its end.
 ///
 /// For example, `kill n3 at 2s` and `restart at 6s` become one fault that lasts from 2 s to 6 s. A
-/// fault is *open* while it has begun and has no end yet. A *statement* is one `--fault` option.
+/// fault is *open* while it has begun and has no end yet.
 struct FaultSchedule {
     /// A statement that ends faults, such as `restart at 6s`.
     private struct TimedEnd {
         let end: FaultEnd
         let time: TimeSpan
-        /// The statement as an option, for errors.
         let optionText: String
     }
 

@@ -6,7 +6,6 @@ import Engine
 ///
 /// The first word, such as `cut`, is the *verb*. `FaultSchedule` combines several statements.
 struct FaultStatement: Hashable {
-    /// The effect of a statement.
     enum Meaning: Hashable {
         /// Begins a fault, which may have an end of its own.
         case fault(ScheduledFault)
@@ -16,7 +15,6 @@ struct FaultStatement: Hashable {
 
     /// The statement as the user wrote it.
     let text: String
-    /// The effect on the run.
     let meaning: Meaning
 
     /// The statement as a command-line option, for error messages.
@@ -34,7 +32,6 @@ extension FaultStatement {
         switch try command.resolvedChange(nodes) {
         case .begin(let fault):
             var scheduled = ScheduledFault(fault, from: time.start, to: time.end)
-            // The percentage in a fault such as `kill 30%`, whose nodes depend on the seed.
             scheduled.share = try command.faultShare(nodes)
             self.init(text: text, meaning: .fault(scheduled))
         case .end(let end): self.init(text: text, meaning: .end(end, at: time.start))
@@ -48,7 +45,6 @@ extension FaultStatement {
     /// Throws a `ValidationError` unless `text` begins or ends a fault at a given time.
     static func parse(_ text: String) throws -> (command: FaultCommand, time: TimedCommandText.Time)
     {
-        // Split the text into the command, `loss 0.3 n0>n1`, and its time, `at 2s until 9s`.
         let timed = try TimedCommandText(text)
         var reader = CommandReader(timed.command)
         let verb = try faultVerb(called: reader.readWord())
@@ -76,7 +72,6 @@ extension FaultStatement {
     /// Returns the syntax of the fault that begins with `name`, such as `cut`. Throws a
     /// `ValidationError` that lists the verbs if there is none.
     private static func faultVerb(called name: String?) throws -> CommandSyntax {
-        // Only the verbs that `--fault` takes have `faultArguments`.
         let verbs = CommandSyntax.all.filter { $0.faultArguments != nil }
         if let verb = verbs.first(where: { $0.name == name }) { return verb }
 

@@ -21,6 +21,56 @@ package struct GraphFileError: Error, Equatable, CustomStringConvertible {
         guard let file else { return line > 0 ? "line \(line): \(problem)" : problem }
         return line > 0 ? "\(file):\(line): \(problem)" : "\(file): \(problem)"
     }
+
+    // MARK: Warnings
+
+    // The file is read despite these, which several formats share.
+
+    /// Returns the warning about nodes that occur in links but not in the list of nodes, such as
+    /// `a link names 'c', which is not among the nodes: it is added`. `names` must not be empty.
+    static func unlistedNodes(_ names: [String], line: Int) -> GraphFileError {
+        let problem =
+            names.count == 1
+            ? "a link names \(names[0].quotedExcerpt), which is not among the nodes: it is added"
+            : "links name \(names.count.grouped) nodes that are not listed, such as "
+                + "\(names[0].quotedExcerpt): they are added"
+        return GraphFileError(problem, line: line)
+    }
+
+    /// Returns a warning such as `2 groups have no links: only the members are nodes`.
+    ///
+    /// A *group* is a frame that a graph editor draws around some nodes, its members. The file
+    /// lists the group as a node too.
+    static func unlinkedGroups(_ count: Int, line: Int) -> GraphFileError {
+        let groups = count.groupedWithNoun("group has", plural: "groups have")
+        return GraphFileError("\(groups) no links: only the members are nodes", line: line)
+    }
+
+    /// Returns the warning about a second graph, which begins in `line`.
+    static func secondGraph(line: Int) -> GraphFileError {
+        GraphFileError("only the first graph of the file is read", line: line)
+    }
+
+    /// Returns a warning such as `2 self-loops are ignored`.
+    static func ignoredSelfLoops(_ count: Int) -> GraphFileError {
+        let loops = count.groupedWithNoun("self-loop is", plural: "self-loops are")
+        return GraphFileError("\(loops) ignored")
+    }
+
+    /// Returns a warning such as
+    /// `the graph has 2 parts that are not connected: no value gets from 'a' to 'c'`.
+    ///
+    /// `partCount` is the number of connected components, ignoring the directions of the links.
+    static func missingPath(
+        from source: String, to destination: String, partCount: Int
+    ) -> GraphFileError {
+        let cause =
+            partCount > 1
+            ? "the graph has \(partCount.grouped) parts that are not connected"
+            : "the graph is directed, and not strongly connected"
+        return GraphFileError(
+            "\(cause): no value gets from \(source.quotedExcerpt) to \(destination.quotedExcerpt)")
+    }
 }
 
 extension String {

@@ -72,8 +72,8 @@ enum InlineGraph {
 
     // MARK: Reading
 
-    /// Parses a word such as `graph:path:a/b/c:0-1/1-2`, and returns the graph as the topology
-    /// (`Overlay`) of a cluster. Throws a `ValidationError` that says what is expected.
+    /// Parses a word such as `graph:path:a/b/c:0-1/1-2`. Throws a `ValidationError` that says what
+    /// is expected.
     static func overlay(in text: Substring) throws -> Overlay {
         let parts = text.pieces(between: ":")
         guard parts.count == 4 else {

@@ -7,12 +7,11 @@ import Text
 ///
 /// For example, `net.csv:arcs:8000-8000:1=8000/0=8000` has two nodes that are 8 ms apart.
 ///
-/// NODES has an entry for each node, with `/` between them. KIND names the *basis*, the data from
-/// which the latencies follow:
+/// NODES has an entry for each node, with `/` between them. KIND names the `Basis`:
 ///
-/// * `arcs`: An *arc* is one direction of a link. The entry `1=8000,2=160000` says that the node
-///   has an arc of 8 ms to node 1, and an arc of 160 ms to node 2.
-/// * `places`: An entry is the node's place on the Earth, as `X,Y,Z` in metres from the centre.
+/// - `arcs`: The entry `1=8000,2=160000` says that the node has an arc of 8 ms to node 1, and an
+///   arc of 160 ms to node 2.
+/// - `places`: An entry is the node's place on the Earth, as `X,Y,Z` in metres from the centre.
 extension LinkLatencies {
     // MARK: Writing
 

@@ -3,8 +3,7 @@ import Text
 
 /// Warns if a run may not use the numbers in a graph's file as their author meant them.
 ///
-/// For example, the file has a column `latency_ms`, but `--link-latency` was not given. A *column*
-/// is also an attribute of the links, in formats such as DOT.
+/// For example, the file has a column `latency_ms`, but `--link-latency` was not given.
 extension LinkLatencyReader {
     /// Returns the warnings about the latencies that `network` takes from the file, or else about a
     /// column that it does not use. Each is a *remark* with the name of the file before it.
@@ -31,10 +30,8 @@ extension LinkLatencyReader {
 
         switch latencies.basis {
         case .places:
-            // The latencies follow from the distances between the nodes on the Earth.
             return [nodesWithoutLocation()]
         case .arcs(let arcs):
-            // An arc is one direction of a link for which the file gives a latency.
             return [
                 linksWithoutValue(among: arcs, columnName: latencies.name, in: network),
                 Self.roundTripTakenAsOneWay(latencies),

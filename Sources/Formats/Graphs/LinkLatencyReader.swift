@@ -1,5 +1,6 @@
 import ArgumentParser
 import Engine
+import Platform
 import Text
 
 /// Derives the latencies of links from a graph's file, as `--link-latency` asks:
@@ -10,10 +11,8 @@ import Text
 ///   fibre.
 ///
 /// An *arc* is one direction of a link, with its latency. A *location* is a longitude and a
-/// latitude from the file, and a *place* is the point on the Earth that a node gets.
-///
-/// `LinkLatencyReader+Units` reads the cells of a column, and `LinkLatencyReader+Places` locates
-/// the nodes.
+/// latitude, which the file may give for only some nodes. A *place* is a point in metres from the
+/// Earth's centre, and every node gets one.
 struct LinkLatencyReader {
     private typealias Arc = LinkLatencies.Arc
 
@@ -27,12 +26,10 @@ struct LinkLatencyReader {
     let file: String
     /// The topology as it was read, without later edits.
     private let overlay: Overlay
-    /// The facts from the file besides the graph, such as its columns and locations.
     var metadata: GraphMetadata { overlay.metadata }
 
-    /// Creates the reader; nil unless `overlay`, the cluster's topology, was read from a file.
+    /// Creates the reader; nil unless `overlay` was read from a file.
     init?(_ overlay: Overlay) {
-        // A built-in or generated topology has no given graph.
         guard let given = overlay.givenGraph else { return nil }
         // A graph can also be given as a word on the command line. It then has no file format.
         let wasReadFromFile = overlay.metadata.format != nil
@@ -124,9 +121,7 @@ struct LinkLatencyReader {
     /// Returns the arcs from each node that have a value in `column`. Each direction has the
     /// fastest value that is listed for it, or else that of the opposite direction.
     private func arcs(in column: GraphMetadata.LinkAttribute) throws -> [[Arc]] {
-        // The scale is the number of microseconds that a 1 without a unit stands for.
         let scale = Self.scale(of: column) ?? LatencyUnit.defaultScale
-        // Ignore the links from a node to itself.
         let values = column.values.filter { $0.source != $0.target }
         let numbers = values.map { Self.number(in: $0.text[...], scale: scale) }
 
@@ -173,5 +168,114 @@ struct LinkLatencyReader {
         return ValidationError(
             "\(file): the link from \(source) to \(target) has \(value.text.quotedExcerpt) in "
                 + "\(columnName.quotedExcerpt), \(problem).")
+    }
+
+    // MARK: Cells
+
+    // A cell's latency has the cell's own unit, or else the unit of its column in the graph's file
+    // (see `GraphFileUnits`), or else milliseconds. A length stands for the time that light takes
+    // through that much fibre.
+    //
+    //     heading     cell    latency
+    //     weight      80us    80 microseconds
+    //     delay_us    80      80 microseconds
+    //     weight      80      80 milliseconds
+    //     lengthKm    2000    10 milliseconds
+
+    /// Parses a cell such as `12,5`, `80us` or `2000 km` in a column with `scale`; nil if the
+    /// cell is no latency.
+    static func number(in cell: Substring, scale: Double) -> LatencyNumber? {
+        guard let number = CellNumber(cell) else { return nil }
+        return try? LatencyNumber(number) { try latency(in: $0, scale: scale) }
+    }
+
+    /// Parses a number that has a decimal point and no separators, such as `12.5` or `80us`.
+    private static func latency(in text: String, scale: Double) throws -> TimeSpan {
+        let unit = text[...].trailingLetters
+        guard let count = Double(String(text.dropLast(unit.count)).trimmed),
+            let microsecondsPerUnit = unit.isEmpty ? scale : LatencyUnit.microseconds(per: unit)
+        else { throw ValidationError("it is no latency") }
+
+        let total = count * microsecondsPerUnit
+        guard (0...Double(maximumLatency.microseconds)).contains(total) else {
+            throw ValidationError("it is out of range")
+        }
+        return .microseconds(Int64(total.rounded()))
+    }
+
+    /// Returns the microseconds that a 1 without a unit stands for in `column`; nil if the file
+    /// names no unit for it.
+    static func scale(of column: GraphMetadata.LinkAttribute) -> Double? {
+        LatencyUnit.microseconds(perUnitInHeading: column.name)
+            ?? column.unit.flatMap { LatencyUnit.microseconds(per: $0[...]) }
+    }
+
+    // MARK: Places
+
+    /// A unit vector from the centre of the Earth, with z towards the North Pole.
+    private typealias UnitVector = SIMD3<Double>
+
+    private func latenciesOfLinks(between places: [EarthPoint]) -> [TimeSpan] {
+        var latencies: [TimeSpan] = []
+        for (node, neighbors) in graph.neighbors.enumerated() {
+            for neighbor in neighbors {
+                latencies.append(places[node].latency(to: places[neighbor.index]))
+            }
+        }
+        return latencies
+    }
+
+    /// Returns the place of each node, by the first rule that applies:
+    ///
+    /// 1. Its location in the file.
+    /// 2. If links connect it to a node with a location: the middle of its neighbours that were
+    ///    placed before it, working outwards from the nodes with a location.
+    /// 3. The middle of all nodes with a location.
+    private func placesOfNodes() -> [EarthPoint] {
+        // Entry i is nil as long as node i is not placed.
+        var vectors = metadata.locations.map { location in location.map(Self.unitVector(to:)) }
+        let middleOfAll = Self.middle(of: vectors.compactMap(\.self))
+        placeAmidNeighbors(&vectors)
+
+        return vectors.map { vector in
+            let metres = (vector ?? middleOfAll) * EarthPoint.radius
+            return EarthPoint(coordinates: SIMD3(metres, rounding: .toNearestOrEven))
+        }
+    }
+
+    /// Fills in missing vectors by a breadth-first search from the nodes that have a vector. The
+    /// search follows links in both directions.
+    private func placeAmidNeighbors(_ vectors: inout [UnitVector?]) {
+        var adjacentNodes = graph.neighbors.map { $0.map(\.index) }
+        for (node, neighbors) in graph.neighbors.enumerated() {
+            for neighbor in neighbors { adjacentNodes[neighbor.index].append(node) }
+        }
+
+        var frontier = vectors.indices.filter { vectors[$0] != nil }
+        while !frontier.isEmpty {
+            let reached = Set(frontier.flatMap { adjacentNodes[$0] })
+            frontier = reached.filter { vectors[$0] == nil }.sorted()
+
+            // Compute all middles first, so that the nodes of a frontier do not affect each other.
+            let middles = frontier.map { node in
+                Self.middle(of: adjacentNodes[node].compactMap { vectors[$0] })
+            }
+            for (node, middle) in zip(frontier, middles) { vectors[node] = middle }
+        }
+    }
+
+    /// Converts a longitude (x) and a latitude (y) in degrees.
+    private static func unitVector(to location: TopologyGraph.Position) -> UnitVector {
+        let longitude = location.x * .pi / 180
+        let latitude = location.y * .pi / 180
+        return [cos(latitude) * cos(longitude), cos(latitude) * sin(longitude), sin(latitude)]
+    }
+
+    /// Returns the mean direction of `vectors`, or the North Pole if they cancel out.
+    private static func middle(of vectors: [UnitVector]) -> UnitVector {
+        let sum = vectors.reduce(.zero, +)
+        let length = (sum * sum).sum().squareRoot()
+        let northPole: UnitVector = [0, 0, 1]
+        return length < 1e-9 ? northPole : sum / length
     }
 }

@@ -4,8 +4,8 @@ import Files
 /// Reads a graph from a file in any `GraphFormat`, such as the edge list `a b` or the DOT file
 /// `graph { a -- b }`.
 ///
-/// The parser of the format fills a `GraphBuilder`, which then makes the graph and its *metadata*:
-/// the other facts about the file, such as its format, its warnings and the weights of its links.
+/// The parser of the format fills a `GraphBuilder`, which then makes the graph and its
+/// `GraphMetadata`.
 ///
 /// This is the entry to the folder `Graphs`. Read `GraphBuilder.swift` next, and then a parser:
 /// `DOTParser`, `GraphJSONParser`, `GMLParser`, `GraphMLParser`, or `RowFileParser` for edge lists,
@@ -78,7 +78,6 @@ extension TopologyGraph {
             let isJSON = givenFormat != nil && (try? GraphFormat(of: bytes)) == .json
             if isJSON { return (try GraphJSONParser.parse(bytes, rowFormat: format), format) }
 
-            // Without a given format, this parser finds out which of the three the file has.
             let (builder, rowFormat) = try RowFileParser.parse(bytes, as: givenFormat)
             return (builder, rowFormat)
         }

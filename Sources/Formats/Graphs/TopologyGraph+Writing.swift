@@ -7,7 +7,6 @@ import Text
 /// Both formats read back with the same nodes and links. In an undirected graph, the neighbours
 /// come back in ascending order, and DOT may have the positions in another unit.
 ///
-/// A graph's `names`, `labels` and `positions` each have an entry for every node, or are empty.
 /// Graphviz, which draws DOT files, measures lengths in *points* of 1/72 inch.
 extension TopologyGraph {
     /// The median lengths of links that suit the size of Graphviz's nodes, in points.

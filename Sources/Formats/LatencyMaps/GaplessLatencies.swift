@@ -1,7 +1,7 @@
 import Engine
 import Text
 
-/// The latency from each *group* of nodes, such as a data centre, to each group, without gaps.
+/// The latency from each group of nodes to each group, without gaps.
 ///
 /// A *gap* is a pair of groups for which the file gives no latency. Published tables have gaps, so
 /// such a pair takes the fastest path through other groups: with `a b 40` and `b c 25`, the latency
@@ -27,12 +27,11 @@ struct GaplessLatencies {
     init(_ given: [[Int?]], groups: [Substring], hasTable: Bool) throws {
         self.groups = groups
 
-        // For the search, the groups are the nodes of a graph, and the given latencies its arcs.
         let arcs = given.map(Self.arcs(inRow:))
 
         for from in groups.indices {
             // Only a row with a gap needs Dijkstra's search, which gives the time of the fastest
-            // path to each group, or `.max` if there is no path. The closure lists a group's arcs.
+            // path to each group, or `.max` if there is no path.
             var pathTimes: [Int64] = []
             if given[from].contains(nil) {
                 pathTimes = RouteCache.times(from: NodeID(from), nodeCount: groups.count) {

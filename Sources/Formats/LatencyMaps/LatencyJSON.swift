@@ -1,7 +1,7 @@
 import JSON
 
 /// Latencies in JSON, converted to CSV so that the reader of tables can read them. Each row has two
-/// *groups* of nodes, such as the data centres `fra` and `iad`, and the latency between them.
+/// groups, such as `fra` and `iad`, and the latency between them.
 ///
 /// There are three forms. cloudping.co publishes the first, and used to publish the second:
 ///

@@ -1,4 +1,4 @@
-/// An error in a *latency map*: a file with groups of nodes, and the latencies between the groups.
+/// An error in the file of a `LatencyMap`.
 ///
 /// `LatencyMapParser` adds the name of the file: `dc.map:3: there may be at most 1000 groups`.
 struct LatencyMapError: Error {

@@ -1,7 +1,6 @@
 import Text
 
-/// A line of a *latency map*, a file with groups of nodes and the latencies between them, both as
-/// words and as spreadsheet cells.
+/// A line in the file of a `LatencyMap`, both as words and as spreadsheet cells.
 ///
 /// The parser needs both views. A list of nodes is read word by word, whereas a table depends on
 /// its empty cells, and may have spaces in a name:
@@ -14,8 +13,7 @@ import Text
 /// replaced by a *stand-in*, a private-use character that `LatencyNumber` understands.
 struct LatencyMapLine {
     /// The syntax of the file. Each line has its own separator, since lines for nodes and the rows
-    /// of a table may differ. `#` begins a comment anywhere, and quoted text is rewritten by
-    /// `replacement(forQuoted:)`.
+    /// of a table may differ.
     static let dialect = TableDialect(
         separators: [";", "\t", "|", ","], hasSeparatorPerRow: true, comments: .anywhere,
         expectsStrayQuotes: true, inlineQuoteTransform: { replacement(forQuoted: $0) })
@@ -48,7 +46,6 @@ struct LatencyMapLine {
             cells.append(Self.asOneWord(text))
         }
 
-        // A line with only white space between its parts has no cells besides its words.
         if row.separator == nil {
             words = Self.compactLatency(in: words) ?? words
             cells = words
@@ -88,7 +85,6 @@ struct LatencyMapLine {
         byte.ascii >= "-" && byte.ascii <= "_" && byte.ascii != ";"
     }
 
-    /// Returns true for white space, a comma or a semicolon.
     private static func isBetweenWords(_ scalar: Unicode.Scalar) -> Bool {
         if scalar == " " || scalar == "," || scalar == ";" { return true }
 

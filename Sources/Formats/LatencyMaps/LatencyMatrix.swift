@@ -1,5 +1,5 @@
-/// A matrix of latencies, with receivers in its header and a sender at the start of each further
-/// row. Senders and receivers are *groups* of nodes, such as data centres.
+/// A matrix of latencies between groups, with receivers in its header and a sender at the start of
+/// each further row.
 ///
 ///     whole                   upper triangle          lower triangle
 ///
@@ -15,8 +15,7 @@
 /// `Tokyo,nrt,116,78,1`, the name that also occurs in the header is used. An *alias row*, such as
 /// `,Frankfurt,Virginia,Tokyo`, gives other names by which a row may call its sender.
 ///
-/// A *name cell* has text, such as `fra`. `isEmptyCell` also accepts a placeholder such as `-`,
-/// whereas `isEmpty` and `countToLastFilledCell` take only a blank cell for empty.
+/// `LatencyTableRow` describes the kinds of cells.
 struct LatencyMatrix {
     /// A row with the latencies from one group.
     private struct Sender {
@@ -28,7 +27,6 @@ struct LatencyMatrix {
 
     /// The groups in the header.
     let groups: [Substring]
-    /// One entry for each latency, with its sender and its receiver.
     private(set) var entries: [LatencyTable.Entry] = []
     /// The units that the table names, in the order of their precedence.
     private(set) var unitMentions: [UnitMention] = []

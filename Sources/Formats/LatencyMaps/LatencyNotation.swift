@@ -2,9 +2,8 @@ import Engine
 
 /// The number format of a file with latencies in milliseconds, inferred from its cells.
 ///
-/// A number such as `1,160` or `1.160` is *ambiguous*: its *mark*, the comma or point before three
-/// digits, may be a decimal mark or separate thousands. The other numbers decide. For example,
-/// `1,160` is 1160 in a file that also contains `45.5`.
+/// The mark in a `LatencyNumber` such as `1,160` is ambiguous, and the other numbers decide. For
+/// example, `1,160` is 1160 in a file that also contains `45.5`.
 ///
 /// Call `observe` for all numbers of the file first, and then `latency(of:)`.
 struct LatencyNotation {
@@ -20,7 +19,6 @@ struct LatencyNotation {
 
     init(hasSemicolons: Bool) { self.hasSemicolons = hasSemicolons }
 
-    /// Takes note of what `number` shows about the file's format.
     mutating func observe(_ number: LatencyNumber) {
         if number.isAmbiguous {
             ambiguousCount += 1

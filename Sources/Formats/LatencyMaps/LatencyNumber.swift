@@ -3,10 +3,9 @@ import Engine
 
 /// A latency in a cell of a table: `45`, `45,5`, `1 160 ms` or `0.08s`.
 ///
-/// A *mark* is a point or a comma. In `1,160` and `1.160`, it may be a decimal mark or separate
-/// thousands, so both readings are kept. `LatencyNotation` resolves such an ambiguous number, by
-/// its size or by the rest of the file. If it cannot, the number is an error, because a guess could
-/// be wrong by a factor of a thousand.
+/// `1,160` and `1.160` are ambiguous (see `CellNumber`), so both readings are kept.
+/// `LatencyNotation` resolves such a number, by its size or by the rest of the file. If it cannot,
+/// the number is an error, because a guess could be wrong by a factor of a thousand.
 struct LatencyNumber {
     /// Private-use characters that replace the comma in `45,5` and the space in `1 160`, so that
     /// the number stays whole when its line is split into words.
@@ -22,7 +21,6 @@ struct LatencyNumber {
 
     var isAmbiguous: Bool { latencyIfThousands != nil }
 
-    /// The latency in whole milliseconds.
     var milliseconds: Int { Int(latency.microseconds / 1_000) }
 
     /// Creates the readings of `number`, a cell whose separators have been analysed. `parse`

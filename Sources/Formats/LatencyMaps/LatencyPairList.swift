@@ -1,5 +1,4 @@
-/// A table in which each row has two groups of nodes, such as data centres, and the latency from
-/// the first to the second:
+/// A table in which each row has two groups, and the latency from the first to the second:
 ///
 ///     source;destination;loss;rtt_ms
 ///     fra;iad;0,1%;45
@@ -7,9 +6,6 @@
 ///
 /// One column has the latencies. Their unit may be above them, or in the cell after each
 /// latency. A row with an empty cell in that column is skipped.
-///
-/// A *latency cell* has a number that is not a percentage. A row's `leadingNames` are its cells of
-/// text before the first number or empty cell, and its width is `countToLastFilledCell`.
 struct LatencyPairList {
     private struct LatencyColumn {
         let index: Int

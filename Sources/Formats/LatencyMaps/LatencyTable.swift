@@ -1,5 +1,4 @@
-/// A table with latencies, as cloud providers and spreadsheets write it. The latencies are between
-/// *groups* of nodes, such as the data centres `fra` and `iad`.
+/// A table with the latencies between groups, as cloud providers and spreadsheets write it.
 ///
 /// It may be a `LatencyMatrix`, with receivers in its first row and a sender at the start of each
 /// further row, or a `LatencyPairList`, with two groups and a latency in each row. This type
@@ -20,9 +19,6 @@
 ///     iad,0.045,0.001
 ///
 /// The latencies take their unit from the header, or else from a unit row, or else from a title.
-///
-/// A *name* is a cell with text. A row's `leadingNames` are those before its first number or empty
-/// cell: `fra` and `iad` in `fra,iad,45`.
 struct LatencyTable {
     /// A latency from one group to another, with the line that gives it.
     struct Entry {

@@ -26,7 +26,6 @@ struct LatencyTableRow {
     /// The names at the start of the row, up to the first cell of another kind.
     var leadingNames: ArraySlice<Substring> { cells.prefix(while: \.isNameCell) }
 
-    /// The number of names anywhere in the row.
     var nameCount: Int { cells.count(where: \.isNameCell) }
 
     var hasLatency: Bool { cells.contains(where: \.isLatencyCell) }

@@ -1,7 +1,6 @@
 /// The kinds of cells in a table with latencies, and the units that cells name.
 ///
-/// In the row `fra,45,-`, the first cell is a *name*, the second a *latency*, and the third
-/// *empty*. The words of a cell have been joined with hyphens: `Sao Paulo` arrives as `Sao-Paulo`.
+/// The words of a cell have been joined with hyphens: `Sao Paulo` arrives as `Sao-Paulo`.
 extension Substring {
     /// True for a cell without content: a dash, Markdown's `:---:`, `n/a`, or nothing at all.
     var isEmptyCell: Bool {

@@ -3,8 +3,7 @@ import Text
 
 /// The answers of the subcommands `list` and `help`.
 ///
-/// The built-in names are of four *kinds*: topologies, protocols, presets (ready-made scenarios)
-/// and courses. `list presets` prints the names of one kind. `help star` describes one name:
+/// `list presets` prints the names of one kind. `help star` describes one name:
 ///
 ///     star: a topology that links n0 to all other nodes
 ///
@@ -26,8 +25,7 @@ extension BuiltInNames {
         let isListCommand = ["list", "ls"].contains(first)
         guard isListCommand || Kind(rawValue: first) != nil else { return nil }
 
-        // If a file is called 'presets' or 'list', the user means to run that file. `option(for:)`
-        // then returns the option for which the word stands, such as '--scenario'.
+        // If a file is called 'presets' or 'list', the user means to run that file.
         let namesSomethingToRun = BareWord.option(for: first) != nil
         guard !namesSomethingToRun else { return nil }
 
@@ -47,7 +45,6 @@ extension BuiltInNames {
     /// Returns a text such as "There is no list of 'preests'; did you mean 'presets'?"
     private static func missingListText(of word: String) -> String {
         let kinds = Kind.allCases.map(\.rawValue)
-        // This is "; did you mean 'presets'?", or just a full stop.
         let advice = word.didYouMeanSuffix(among: kinds + allNames, or: ".")
         return wrapped(
             "There is no list of '\(word)'\(advice)\n"
@@ -58,7 +55,6 @@ extension BuiltInNames {
     /// For example, `gossipsub` is both a protocol and a course.
     private static func description(of name: String) -> String? {
         // A topology with wrong parameters or edits, such as `grid+x`, is answered with its error.
-        // `isFilelessTopology` checks only the name, `grid`, and `parse` checks the rest.
         do {
             if Overlay.isFilelessTopology(name) { _ = try Overlay.parse(name) }
         } catch {
@@ -103,7 +99,6 @@ extension BuiltInNames {
         return nil
     }
 
-    /// Returns `text` wrapped to the width of the help.
     private static func wrapped(_ text: String) -> String {
         text.helpLines().joined(separator: "\n")
     }

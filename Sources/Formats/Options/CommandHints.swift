@@ -6,9 +6,9 @@ import Text
 /// The argument parser suggests by spelling alone, and would offer `--do` for `--json`. These hints
 /// also go by meaning: `gossip-lab compare star line` gets "Try: gossip-lab race star line".
 ///
-/// This file is about commands; its extensions are about options and their values. A *bare word* is
-/// a name or a file that needs no option: `BareWord.option(for: "star")` is `--topology`. For a
-/// word that names nothing, it is nil.
+/// There is also advice for an option that does not exist (`--count 5` gets "Unknown option
+/// '--count'. Did you mean '--node-count'?"), and for an option with the wrong kind of value
+/// (`--protocol heap`).
 enum CommandHints {
     /// Pairs of a suggestion and the words that people try in its place, separated by spaces.
     typealias SynonymTable = KeyValuePairs<String, String>
@@ -132,5 +132,133 @@ enum CommandHints {
         if !arguments.isEmpty { return "\(start) \(arguments.shellCommand)" }
         if let example = exampleArguments[command] { return "\(start) \(example)" }
         return start
+    }
+
+    // MARK: Unknown options
+
+    /// Returns the error for the first option in `arguments` that is none of the `entries`; nil if
+    /// all options exist.
+    ///
+    /// `otherPages` returns the help of each other subcommand that takes all of the options.
+    /// `commandAdvice` returns the advice for an option that only the command itself can give.
+    static func unknownOptionError(
+        in arguments: [String], among entries: [HelpEntry],
+        otherPages: () -> [HelpPage] = { [] }, commandAdvice: (String) -> String? = { _ in nil }
+    ) -> String? {
+        guard let index = indexOfUnknownOption(in: arguments, among: entries) else { return nil }
+        let option = optionName(in: arguments[index])
+
+        // The value may show what was meant, as in '--kill n5'. Otherwise, guess from the name.
+        let byValue = MistakenOption(at: index, in: arguments, among: entries)
+        let byName = OptionNameGuesser(option: option, arguments: arguments, entries: entries)
+        let hint =
+            byValue.advice ?? byName.hint(otherPages: otherPages, commandAdvice: commandAdvice)
+
+        let error = "Unknown option '\(option)'."
+        guard let hint else { return error }
+        return "\(error) \(hint)"
+    }
+
+    private static func indexOfUnknownOption(in arguments: [String], among entries: [HelpEntry])
+        -> Int?
+    {
+        // The words after '--' are no options of this command.
+        var rest = arguments.prefix { $0 != "--" }.indices
+        while let index = rest.popFirst() {
+            let word = arguments[index]
+            let option = optionName(in: word)
+            // Such as '--loss' or '-memberlist.gossip-interval', but not the number '-5'.
+            let isOption = option.wholeMatch(of: /--?[A-Za-z][A-Za-z0-9_.-]*/) != nil
+            guard isOption, !["--help", "--version"].contains(option) else { continue }
+
+            if let entry = entries.entry(ofOption: option) {
+                // Skip the value, which may look like an option. In '--loss=0.1', it is in this
+                // word.
+                let isValueNextWord = entry.takesValue && word == option
+                if isValueNextWord { _ = rest.popFirst() }
+                continue
+            }
+
+            // A short option may be joined to its value, as in '-wecho'.
+            let shortOption = String(option.prefix(2))
+            if !entries.hasOption(shortOption) { return index }
+        }
+        return nil
+    }
+
+    /// Returns `--loss` for both `--loss` and `--loss=0.1`.
+    private static func optionName(in word: String) -> String {
+        String(word.prefix { $0 != "=" })
+    }
+
+    // MARK: Misplaced values
+
+    /// Returns the advice for a name after the wrong option; nil if there is none.
+    ///
+    /// `--protocol heap` gets "'heap' is not a protocol. Did you mean '--topology heap'?"
+    static func misplacedNameAdvice(in arguments: [String]) -> String? {
+        for (option, value) in zip(arguments, arguments.dropFirst())
+        where ["--topology", "--protocol", "--preset"].contains(option) {
+            let mistake = "'\(value)' is not a \(option.dropFirst(2))"
+
+            if MemberlistNames.isMemberlistProgram(value),
+                let restOfSentence = BareWord.advice(for: value)
+            {
+                return mistake + restOfSentence
+            }
+
+            // The value may be a list of names, such as 'heap,grid'. The first name then decides.
+            let names = value.split(separator: ",").map(String.init)
+            guard names.allSatisfy(BareWord.allNames.contains), let firstName = names.first else {
+                continue
+            }
+            if let rightOption = BareWord.option(for: firstName), rightOption != option {
+                return "\(mistake). Did you mean '\(rightOption) \(value)'?"
+            }
+        }
+        return nil
+    }
+
+    /// Returns the advice for a list after an option that takes one value, as in
+    /// `run --node-count 10,100`; nil if there is none.
+    static func misplacedListAdvice(in arguments: [String]) -> String? {
+        // The first argument is the subcommand.
+        let takesLists = ["sweep", "advise"].contains(arguments.first)
+        guard !takesLists else { return nil }
+
+        // '--node-count=10,100' becomes two words.
+        let words = arguments.flatMap { $0.split(separator: "=", maxSplits: 1).map(String.init) }
+        for (option, value) in zip(words, words.dropFirst()) {
+            guard let setting = Setting(option: option), setting.isListOfValues(value) else {
+                continue
+            }
+            let advice = "only a sweep takes a list. Try: gossip-lab sweep \(option) \(value)"
+
+            // '0,5' may be one number with a decimal comma.
+            let decimal = value.split(separator: ",").joined(separator: ".")
+            let mayBeDecimal = value.contains(/^0,\d+$/) && setting.accepts(decimal)
+            return mayBeDecimal ? "\(advice)\n  For one number, write \(decimal)." : advice
+        }
+        return nil
+    }
+}
+
+extension Setting {
+    fileprivate func accepts(_ text: String) -> Bool { (try? parse(text)) != nil }
+
+    /// Returns true if `text` is several values of this setting, such as `10,100` or `grid,heap`.
+    fileprivate func isListOfValues(_ text: String) -> Bool {
+        let items = text.split(separator: ",").map(String.init)
+        // For some settings, a comma is a normal part of one value, and so shows no list.
+        guard !valuesContainCommas, items.count > 1 else { return false }
+
+        // In '1,000', the comma groups digits.
+        let groupsDigits = text.contains(/,0\d/)
+        guard !groupsDigits, items.allSatisfy(accepts) else { return false }
+
+        // Built-in names, as in 'grid,heap', are a list in any case. Other text is a list only if
+        // it is not also valid as one value.
+        let areBuiltInNames = items.allSatisfy(BareWord.allNames.contains)
+        return areBuiltInNames || !accepts(text)
     }
 }

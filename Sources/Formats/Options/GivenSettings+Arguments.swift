@@ -3,9 +3,6 @@ package import Engine
 
 /// The conversion between settings and the arguments of a command line, such as
 /// `--rate 5 --no-gossip-relay`, and the scenario that they give to an interactive run.
-///
-/// A `Setting` describes an option, such as `--rate`. A `GivenSetting` is that option with a value,
-/// and `GivenSettings` are all those of one command line.
 extension GivenSettings {
     /// Creates the settings from options such as `--rate 5`. Throws a `ValidationError`.
     package init(arguments: [String]) throws {
@@ -37,8 +34,6 @@ extension GivenSettings {
         let settings = Setting.allOptions.compactMap { settingsByName[$0.name] }
         var arguments = settings.flatMap(\.arguments)
 
-        // Two options may be repeated, so their values are kept in arrays: `faultTexts` for
-        // `--fault 'kill n3 at 2s'`, and `assignments` for `--set fanout=4`.
         arguments += SettingValue.texts(faultTexts).arguments(of: Setting.fault.name)
         arguments += SettingValue.texts(assignments).arguments(of: Setting.assignments.name)
         return arguments

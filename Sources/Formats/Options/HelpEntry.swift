@@ -124,7 +124,6 @@ extension HelpEntry {
 }
 
 extension [HelpEntry] {
-    /// Returns the first entry that has the spelling `option`, such as `--runs`.
     func entry(ofOption option: String) -> HelpEntry? {
         first { $0.optionNames.contains(option) }
     }

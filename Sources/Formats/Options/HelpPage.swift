@@ -8,8 +8,8 @@ import Text
 /// help. A page has the command's abstract, its examples, the usage line, and then sections of
 /// entries, such as "ARGUMENTS:" and "OPTIONS:".
 ///
-/// Many commands share the *options of a scenario*, such as `--topology` and `--loss`. Their
-/// entries come from the table of all `Setting`s, and not from the parser.
+/// The entries of the `ScenarioOptions`, which many commands share, come from the table of all
+/// `Setting`s, and not from the parser.
 package struct HelpPage {
     /// The entries under one heading.
     package struct Section {
@@ -20,7 +20,6 @@ package struct HelpPage {
     /// The words that start the command, such as `gossip-lab run`.
     package let name: String
     package let configuration: CommandConfiguration
-    /// The command's examples, its choice of options for the short page, and its own wording.
     private let shortHelp: ShortHelp
     /// The command's own arguments and options, including hidden ones, but without the options of
     /// a scenario.
@@ -61,7 +60,7 @@ package struct HelpPage {
         let title = isPositional ? "Arguments" : optionsTitle
 
         guard let index = ownSections.firstIndex(where: { $0.title == title }) else {
-            // Begin a new section. "Arguments" comes before all options.
+            // "Arguments" comes before all options.
             let section = Section(title: title, entries: [entry])
             ownSections.insert(section, at: isPositional ? 0 : ownSections.count)
             return

@@ -20,7 +20,6 @@ struct MistakenOption {
         let parts = rest.remove(at: index).split(separator: "=", maxSplits: 1).map(String.init)
         option = parts[0]
 
-        // After the removal, `index` is that of the next word.
         let mayValueFollow = index < rest.count && !rest[index].hasPrefix("-")
         // `--csv` takes no value: in `run --csv heap`, the word `heap` remains an argument.
         let isFlag = option == "--csv"
@@ -48,7 +47,6 @@ struct MistakenOption {
     private var faultAdvice: String? {
         guard entries.hasOption("--fault") else { return nil }
         if word == "loss" {
-            // `*|*` stands for all links.
             let fault = "loss \(value ?? "0.1") *|* at 0s"
             return "Write it as a fault: --fault \(fault.shellQuoted), or use '--nemesis loss'."
         }
@@ -77,8 +75,7 @@ struct MistakenOption {
         return value
     }
 
-    /// Returns the fault that cuts `nodes` off. In a fault, `a|b` is the links between a and b,
-    /// `a>b` is one direction of them, and `*` is all nodes.
+    /// Returns the fault that cuts `nodes` off.
     ///
     ///     n1|n2    cut n1|n2
     ///     n3       cut n3|*
@@ -121,8 +118,8 @@ struct MistakenOption {
         return "To keep the text, add '> FILE'."
     }
 
-    /// Returns the advice to get CSV from `sweep`, the subcommand that runs a series of scenarios;
-    /// nil unless the command is `race` or `run`. `redirection` is like ` > out.csv`, or empty.
+    /// Returns the advice to get CSV from `sweep`; nil unless the command is `race` or `run`.
+    /// `redirection` is like ` > out.csv`, or empty.
     private func sweepAdvice(redirection: String) -> String? {
         if otherArguments.first == "race" {
             return "A sweep writes CSV, as in: gossip-lab sweep grid heap --format csv"

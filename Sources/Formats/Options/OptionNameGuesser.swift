@@ -2,8 +2,7 @@ import Text
 
 /// Guesses from the name of an unknown option what the user has meant.
 ///
-/// For example, `--count` gets "Did you mean '--node-count'?" The command is described by its
-/// `entries`: one `HelpEntry` for each option and argument that it accepts.
+/// For example, `--count` gets "Did you mean '--node-count'?"
 struct OptionNameGuesser {
     /// Our options, each with the words that people try in its place. If a word is in several rows,
     /// the first option that the command accepts is suggested.
@@ -131,7 +130,6 @@ struct OptionNameGuesser {
             return "Did you mean '--node-count' or '--value-size'?"
         }
 
-        // '--do' takes the commands for a simulated cluster, such as 'kill n3'.
         let runsSimulation = shownNames.contains("do")
         if word == "trace", runsSimulation {
             return "To record the events, use 'gossip-lab trace --output FILE'."

@@ -3,8 +3,7 @@ import Engine
 /// The description that `help` prints for a topology, such as "a topology that links n0 to all
 /// other nodes" for `star`.
 ///
-/// An `Overlay` is a `base` topology, such as `grid`, with any `edits` that add or remove links and
-/// nodes. The description covers only the base.
+/// The description covers only the `base`, without any edits.
 extension Overlay {
     /// The words after "a topology that links", for each named topology apart from the trees.
     private static let linksByFamily = [
@@ -31,7 +30,6 @@ extension Overlay {
         "geometric": "random points in a square if they are close to each other",
     ]
 
-    /// The words of `help` about this topology.
     var summary: String {
         guard let links = linkDescription else { return "a topology" }
         return "a topology that links \(links)" + (edits.isEmpty ? "" : ", before the edits")

@@ -77,8 +77,6 @@ extension ParsableCommand {
         // first, so that 'heep' gets 'heap', and not 'help'.
         let names = BuiltInNames.allNames + commandNames
 
-        // Advice begins with punctuation, as in "; did you mean 'heap'?". `BareWord` has advice for
-        // special words, such as the number 25, which may mean '--node-count 25'.
         let advice =
             BareWord.advice(for: word)
             ?? CommandHints.advice(forCommand: [word], program: programName, commandNames: names)

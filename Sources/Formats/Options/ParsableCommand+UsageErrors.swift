@@ -18,9 +18,8 @@ extension ParsableCommand {
         }
         guard !subcommandNames.contains(word) else { return }
 
-        // A line that begins with a scenario lacks 'run', if the program needs a subcommand. A
-        // scenario begins with one of its options ('--loss'), or with a name that stands for an
-        // option ('heap' for '--topology heap').
+        // A line that begins with a scenario, as `--loss` and `heap` do, lacks 'run', if the
+        // program needs a subcommand.
         let isOption = word.hasPrefix("-")
         let beginsScenario =
             isOption ? Setting(option: word) != nil : BareWord.option(for: word) != nil
@@ -64,8 +63,7 @@ extension ParsableCommand {
             !needsSubcommand && arguments.contains(where: subcommandNames.contains)
         guard !hasMisplacedSubcommand else { return nil }
 
-        // The subcommand 'advise' finds settings for the gossip library memberlist. It has its own
-        // errors for that library's options, and for configuration files.
+        // 'advise' has its own errors for the options of memberlist, and for configuration files.
         var checked = arguments
         if arguments.first == "advise" { checked.removeAll(where: isMemberlistWord) }
 

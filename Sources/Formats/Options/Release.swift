@@ -1,6 +1,5 @@
 import CRelease
 
-/// The release of the programs.
 package enum Release {
     /// The version number of all programs.
     package static let version = "0.15.0"

@@ -2,8 +2,7 @@ import ArgumentParser
 package import Engine
 
 /// The options that describe a scenario, such as `--topology heap --loss 0.1`, the same for all
-/// programs. A *scenario* is everything that determines a simulated run, and a `Setting` describes
-/// one of its options.
+/// programs.
 ///
 /// This is the entry to the module `Formats`, which turns what people type and store into the
 /// engine's values, and those values back into text. Here, arguments go in, and `scenario` returns
@@ -39,7 +38,6 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     /// True for two built-in protocols, as in `--protocol flood --dissemination plumtree`.
     private var hasTwoProtocols = false
 
-    /// Creates an empty set of options.
     package init() {}
 
     // MARK: Declaring and decoding the options
@@ -137,14 +135,9 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     /// True if the command line names a preset or a challenge.
     package var presetWasGiven: Bool { given.contains("preset") }
 
-    /// True if the command line names a seed.
     package var seedWasGiven: Bool { given.contains("seed") }
 
-    /// Returns the scenario that the options describe: the preset, or else `base`, with the other
-    /// options applied to it. Throws the errors of `GivenSettings.scenario`.
-    ///
-    /// `knowsNodeCount` is false if the options do not determine the size of the cluster, as for a
-    /// node that the test harness Maelstrom starts. The checks that need the size are then skipped.
+    /// Returns the scenario that the options describe, as `GivenSettings.scenario` does.
     package func scenario(
         base: Scenario = Scenario(), knowsNodeCount: Bool = true
     ) throws -> Scenario {

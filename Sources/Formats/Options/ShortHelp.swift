@@ -3,14 +3,13 @@ package import ArgumentParser
 /// The part of a command's help that the argument parser does not know: its examples, the
 /// options that are worth showing first, and its own wording for shared options.
 ///
-/// The *options of a scenario*, such as `--topology` and `--loss`, describe a simulated cluster,
-/// and many commands share them. `HelpPage` lays out the help.
+/// `HelpPage` lays out the help.
 package struct ShortHelp: Sendable {
     /// Whole commands, which must work as they stand.
     package let examples: [String]
     /// The options that `--help` shows, without their dashes; nil for all.
     let shownOptionNames: [String]?
-    /// True if the command takes the options of a scenario.
+    /// True if the command takes the `ScenarioOptions`.
     let takesScenario: Bool
     /// The summaries of shared options whose meaning differs in this command, by name without
     /// dashes.

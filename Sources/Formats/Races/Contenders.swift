@@ -14,7 +14,6 @@ package struct Contenders: Hashable, Sendable {
         ["node-count"]
         + Setting.all.filter { $0.group == .clients && $0.name != "value-size" }.map(\.name)
 
-    /// The largest number of contenders.
     package static let maxCount = 4
 
     package let scenarios: [Scenario]
@@ -43,7 +42,6 @@ package struct Contenders: Hashable, Sendable {
         allowsNoTimeLimit: Bool = false
     ) throws {
         let arguments = try RaceArguments(arguments, program: program)
-        // With `--do`, the defaults are those of `dashboardBase`: a low rate and no time limit.
         let base = commands == nil ? Scenario() : .dashboardBase
         let contenders = try Self.readContenders(in: arguments, base: base)
         try Self.checkCommonOptionsApply(in: arguments, to: contenders)
@@ -87,7 +85,6 @@ package struct Contenders: Hashable, Sendable {
             try ParsedContender.read($0, common: common, base: base)
         }
 
-        // `nodeCounts` is the range of sizes that a topology can have.
         let possibleSizes = contenders.filter { $0.name != nil }.map(\.scenario.overlay.nodeCounts)
         let fixedSize = possibleSizes.first { $0.lowerBound == $0.upperBound }
         guard let size = fixedSize?.lowerBound else { return contenders }

@@ -6,8 +6,8 @@ import JSON
 /// One contender of a race, read from its word on the command line: a name such as `heap`, options
 /// in quotes, or a file.
 ///
-/// The contender's own options override the *common* ones, which the command line gives for all
-/// contenders. Those override the settings of a preset or a file, or else of a base scenario.
+/// The contender's own options override the common ones. Those override the settings of a preset or
+/// a file, or else of a base scenario.
 struct ParsedContender {
     /// The contender as the user wrote it.
     let word: String
@@ -116,7 +116,6 @@ struct ParsedContender {
     private static func notAContenderError(for word: String, readFailure: SystemFailure)
         -> ValidationError
     {
-        // Some words have advice of their own: `25` may mean `--node-count 25`.
         if let advice = BareWord.advice(for: word) {
             return ValidationError("'\(word)' is not a contender\(advice)")
         }
@@ -160,8 +159,7 @@ private enum WordKind {
     case arguments
     /// `blog-heap`
     case preset
-    /// `push`, `pull` or `push-pull`, with the options for which it stands: gossip in rounds, with
-    /// one random peer in each.
+    /// `push`, `pull` or `push-pull`, with the options for which it stands.
     case textbookGossip(defaults: [String])
     /// `plumtree`, unless a file has that name.
     case builtInProtocol

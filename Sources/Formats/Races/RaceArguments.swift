@@ -1,8 +1,7 @@
 import ArgumentParser
 import Text
 
-/// The arguments of a race: its *contenders*, which are the clusters to compare, and the *common*
-/// options, which apply to all of them.
+/// The arguments of a race: its contenders, and the *common* options, which apply to all of them.
 ///
 /// In `grid '--topology tree4 --latency 50ms' --loss 0.1`, the contenders are `grid` and the text
 /// in quotes, and `--loss 0.1` is a common option.

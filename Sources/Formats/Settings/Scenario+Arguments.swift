@@ -126,8 +126,8 @@ extension Scenario {
     func text(of fault: ScheduledFault) -> String {
         let textWithGroups = network.substitutingGroupNames("\(fault)")
 
-        var nodes = NodeResolver(nodeCount: nodeCount, groups: network.latencyMap?.namedGroups)
-        nodes.seed = seed
+        let nodes = NodeResolver(
+            nodeCount: nodeCount, groups: network.latencyMap?.namedGroups, seed: seed)
         let readBack = try? FaultStatement(textWithGroups, nodes: nodes)
         let keepsMeaning = readBack?.meaning == .fault(fault)
 

@@ -6,7 +6,7 @@
 ///
 /// It works on bytes. A `Character` would hide a separator or a quotation mark that is followed by
 /// a combining mark. A *blank* is a space or a control character, such as a tab, which the code
-/// tests as `<= " "`. `peek()` is the next byte, and `peek(1)` the byte after it.
+/// tests as `<= " "`.
 struct TableReader {
     let dialect: TableDialect
     /// The character between fields; nil for white space.
@@ -88,7 +88,6 @@ struct TableReader {
         var bestIndex = dialect.separators.count
         while !reader.isAtLineEnd && !reader.isAtCommentAnywhere {
             if reader.peek() == "\"" {
-                // Skip the quoted text.
                 _ = reader.readQuoted()
             } else {
                 let betterSeparators = dialect.separators[..<bestIndex]
@@ -306,7 +305,6 @@ struct TableReader {
         text.reserveCapacity(32)
         position += 1
 
-        // The loop ends at a mark that is not doubled.
         while peek() != mark || peek(1) == mark {
             // Three things leave the quote unclosed: the end of the file, the end of the line
             // (unless `acrossLines`), and a comment that counts even in quotes.

@@ -4,10 +4,9 @@ import Text
 
 /// The files that settings may read: topologies and latency maps.
 ///
-/// A lesson is a Markdown file with exercises. Its settings, and those in a student's solution,
-/// must not read arbitrary files. The scope is checked where a file is opened. Inspecting the
-/// lesson's text would be unreliable, because a file can be named in an option, a command or a
-/// solution, and in several spellings.
+/// The settings of a lesson, and those in a student's solution, must not read arbitrary files. The
+/// scope is checked where a file is opened. Inspecting the lesson's text would be unreliable,
+/// because a file can be named in an option, a command or a solution, and in several spellings.
 package enum FileScope: Hashable, Sendable {
     case anywhere
     /// Regular files directly in this folder.

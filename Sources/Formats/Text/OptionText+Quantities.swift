@@ -90,7 +90,6 @@ extension OptionText {
             }
         }
 
-        /// The length in nanoseconds.
         var nanosecondCount: Int64 {
             switch self {
             case .nanoseconds: 1
@@ -135,7 +134,6 @@ extension OptionText {
         // The unit of the previous part, if a space follows that part.
         var unitBeforeSpace: Unit?
         repeat {
-            // Find the unit of this part.
             let (number, afterNumber) = splitNumber(rest)
             let unitName = afterNumber.prefix(while: \.isLetter)
             let isBareNumber = isFirstPart && afterNumber.isEmpty
@@ -144,13 +142,11 @@ extension OptionText {
                 return nil
             }
 
-            // Add the part.
             guard let part = scaledDecimal(number, by: unit.nanosecondCount),
                 part <= maxTotal - total
             else { return nil }
             total += part
 
-            // Move to the next part.
             rest = afterNumber[unitName.endIndex...].drop(while: \.isWhitespace)
             let hasSkippedSpace = rest.startIndex != unitName.endIndex
             unitBeforeSpace = hasSkippedSpace ? unit : nil

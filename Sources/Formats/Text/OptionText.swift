@@ -13,7 +13,6 @@ package enum OptionText {
 
     /// Parses a whole number within `range`, such as `25` or `10k`.
     package static func wholeNumber(_ text: String, in range: ClosedRange<Int>) throws -> Int {
-        // `count` reads the other spellings, such as `10k` and `1_000`.
         let number = Int(text) ?? count(text[...]).map(Int.init)
         guard let number, range.contains(number) else {
             throw ValidationError(
@@ -102,8 +101,8 @@ package enum OptionText {
             opening + names.joined(separator: ", ") + text.didYouMeanSuffix(among: names))
     }
 
-    /// Parses the kinds of fault that the nemesis, the injector of random faults, may use: `none`,
-    /// or a list without duplicates, such as `partition,kill`.
+    /// Parses the kinds of fault that the nemesis may use: `none`, or a list without duplicates,
+    /// such as `partition,kill`.
     ///
     /// The result has the order of `Nemesis.Family.allCases`.
     static func families(_ text: String) throws -> [Nemesis.Family] {

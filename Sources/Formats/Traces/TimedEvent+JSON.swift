@@ -1,8 +1,8 @@
 package import Engine
 import JSON
 
-/// The writing of an event as a line of a trace, the record of a run. `TraceReader` reads the line
-/// back. Here, n1 learns the value 0 from its client, 105,000 microseconds into the run:
+/// The writing of an event as a line of a trace, which `TraceReader` reads back. Here, n1 learns
+/// the value 0 from its client, 105,000 microseconds into the run:
 ///
 ///     {"at-us":105000,"event":"learned","node":"n1","value":0,"from":null}
 extension TimedEvent {
@@ -29,7 +29,6 @@ extension TimedEvent {
             // only approximates some changes.
             line.write("settings", change)
         } else {
-            // The event calls `line.write` for each of its fields, such as `node` and `value`.
             event.writeMembers(to: &line)
         }
 

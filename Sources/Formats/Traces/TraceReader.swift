@@ -2,11 +2,10 @@ import ArgumentParser
 package import Engine
 package import JSON
 
-/// A reader that turns the lines of a trace, the record of a run, back into events.
+/// A reader that turns the lines of a trace back into events.
 ///
-/// In a run, clients broadcast *values*, which are numbered from 0, and the nodes spread them in
-/// messages. Each line is a JSON object, whose key-value pairs are its *members*. Here, n1 learns
-/// the value 0 from its client, 105,000 microseconds into the run:
+/// Each line is a JSON object. Here, n1 learns the value 0 from its client, 105,000 microseconds
+/// into the run:
 ///
 ///     {"at-us":105000,"event":"learned","node":"n1","value":0,"from":null}
 ///
@@ -133,7 +132,7 @@ package struct TraceReader {
         let kind = Message.Kind(rawValue: try members.text("kind")) ?? .dissemination
 
         // `says` has the protocol's own name for the message. Without it, a built-in protocol's
-        // retry would be taken for anti-entropy, the periodic repair that has the same `kind`.
+        // retry would be taken for anti-entropy, which has the same `kind`.
         let isBuiltInProtocol = scenario.protocolFile == nil
         if isBuiltInProtocol, case .string(let verb) = members.line.value(at: "says") {
             return Message.Content(kind, carrying: values, ControlMessage(verb))

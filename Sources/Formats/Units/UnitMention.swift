@@ -30,7 +30,7 @@ struct UnitMention {
     /// The line number, counted from 1; 0 for none.
     let line: Int
     /// True if the unit is applied, with a warning, although it may be a plural or a code.
-    var isAssumed = false
+    private(set) var isAssumed = false
 
     /// The unit to apply; nil if the mention is doubtful, names different units, or names one that
     /// latencies cannot have, such as `min`.

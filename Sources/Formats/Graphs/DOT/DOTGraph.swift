@@ -106,7 +106,6 @@ struct DOTGraph {
     private var scope = Scope(subgraph: 0, firstMention: 0, defaults: Defaults())
     private var outerScopes: [Scope] = []
 
-    /// The units of work so far.
     private var work = 0
 
     /// Creates an empty graph. With `keepsEscapes`, nodes have their names as they are written.
@@ -115,7 +114,6 @@ struct DOTGraph {
     /// The number of open subgraphs.
     var depth: Int { outerScopes.count }
 
-    /// Adds to `work`, and throws if that exceeds the limit.
     private mutating func countWork(_ amount: Int) throws(GraphFileError) {
         work += amount
         if work > Self.maximumWork {
@@ -196,7 +194,6 @@ struct DOTGraph {
 
     /// Adds a node to the open subgraph, creating it if it is new.
     mutating func mentionNode(_ name: Token) throws(GraphFileError) {
-        // `text` is the name as it is written, and `nodeName` has its escapes decoded.
         let node = try builder.findOrAddNode(keepsEscapes ? name.text : name.nodeName)
         let isNew = node == nodes.count
         if isNew { nodes.append(Node(spelling: name.text, attributes: scope.defaults.node)) }
@@ -337,9 +334,7 @@ struct DOTGraph {
 
     private mutating func setLabel(of node: Int, from attributes: Attributes) {
         guard let labelToken = attributes["label"] else { return }
-        // The label of a record is divided into fields, as in `one|two`.
         let isRecord = ["record", "Mrecord"].contains(attributes["shape"]?.text)
-        // In a label, `\N` stands for the name of the node, and `\G` for the name of the graph.
         let text = labelToken.displayedText(
             node: builder.nodeNames[node], graph: name, isRecord: isRecord)
         builder.setLabel(text, of: node)

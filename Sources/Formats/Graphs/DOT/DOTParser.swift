@@ -237,8 +237,6 @@ struct DOTParser {
             return nil
         }
 
-        // `graph.mentions` gets an entry for each occurrence of a node's name, so the nodes that
-        // are read here form a range of that list.
         let firstMention = graph.mentions.count
         while true {
             try graph.mentionNode(name)

@@ -4,8 +4,6 @@ import Text
 ///
 /// The two have different escapes. For example, `"host \N"` is the name `host \N`, but as the label
 /// of the node `a`, it is `host a`.
-///
-/// A *reference* is a character in the notation of HTML, such as `&amp;` or `&#27;`.
 extension DOTScanner.Token {
     /// The tags that change the font, and so do not separate words.
     private static let fontTags: Set = ["font", "b", "i", "u", "o", "s", "sub", "sup"]
@@ -72,7 +70,6 @@ extension DOTScanner.Token {
     /// Returns true for the inside of a tag such as `<font color="red">` or `</b>`.
     private static func isFontTag(_ tag: ArraySlice<UInt8>) -> Bool {
         let afterSlashes = tag.drop { $0.ascii == "/" }
-        // The name ends at white space.
         let name = afterSlashes.prefix(comparedTagLength).prefix { $0 > space }
         return fontTags.contains(String(decoding: name, as: UTF8.self).lowercased())
     }

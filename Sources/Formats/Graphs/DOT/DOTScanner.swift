@@ -217,7 +217,6 @@ struct DOTScanner {
                 throw GraphFileError("the string is not closed: add '\"'", line: startLine)
             }
             if peek() == "\\", let escaped = peek(1) {
-                // Move past the backslash, to the escaped byte.
                 position += 1
                 switch escaped {
                 case "\n":
@@ -236,7 +235,6 @@ struct DOTScanner {
             advance()
         }
 
-        // Move past the closing quotation mark.
         position += peek() == "\"" ? 1 : Self.typographicQuoteLength
         return String(decoding: text, as: UTF8.self)
     }

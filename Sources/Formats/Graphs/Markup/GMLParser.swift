@@ -12,7 +12,6 @@ import Text
 /// Published files often break the specification, so the parser is lenient: ids may be strings, and
 /// parallel edges need no `multigraph 1`.
 struct GMLParser {
-    /// A key with its value.
     private struct Entry {
         /// The key in lower case; empty if it is too long to have a meaning here.
         let keyword: String
@@ -100,8 +99,6 @@ struct GMLParser {
             case ("graph", nil): try readGraph()
             case ("creator", let text?): setCreator(text)
             case ("directed", _?) where isOutermost: graph.isDirected = try Self.boolean(in: entry)
-            // The coordinate reference system: with "epsg:4326", x and y are longitude and
-            // latitude.
             case ("crs", let text?): graph.isGeographic = text.isGeographicCRS
             default: try skip(entry)
             }
@@ -114,8 +111,7 @@ struct GMLParser {
 
     /// Reads the list in `node [ id 1 label "a" graphics [ x 15.0 y 30.0 ] ]`.
     ///
-    /// Of several ids, the first counts; without any, the label serves as the id. A *group* is a
-    /// node that is drawn around other nodes.
+    /// Of several ids, the first counts; without any, the label serves as the id.
     private mutating func readNode(line: Int) throws(GraphFileError) {
         // The node takes its place now, so that it precedes the nodes of a graph inside it.
         let index = graph.nodes.count

@@ -13,9 +13,6 @@ import Text
 /// A *key* declares an attribute for a *domain*, such as `node`, `edge` or `all`, and a `data`
 /// element gives its value. The nodes and edges of nested graphs become part of the outermost
 /// graph.
-///
-/// `scanner.nextChild()` returns the start tag of the next child, or nil at the end of the current
-/// element. Each child must be read or skipped to its end before the next one.
 struct GraphMLParser {
     private typealias Tag = XMLScanner.Tag
 
@@ -136,7 +133,6 @@ struct GraphMLParser {
             case "data", "desc":
                 let text = try scanner.readContent()
                 let name = attributeName(of: child, in: "graph")
-                // The coordinate reference system: `epsg:4326` has longitudes and latitudes.
                 if name.utf8.elementsEqual("crs".utf8) { graph.isGeographic = text.isGeographicCRS }
             default: throw Self.unsupportedElementError(child)
             }
@@ -189,7 +185,6 @@ struct GraphMLParser {
                 node.attributes.set(attributeName(of: child, in: "node"), to: text)
             case "graph":
                 try readGraph(child, isDirected: isDirected)
-                // A group is a node that is drawn around other nodes.
                 let hasInnerNodes = graph.nodes.count > index + 1
                 node.isGroup = hasInnerNodes
             case "node", "edge", "locator": throw Self.unsupportedElementError(child)

@@ -9,7 +9,6 @@ import Text
 /// identifies it in the finished graph, and is usually the id.
 struct MarkupGraph {
     struct Node {
-        /// The text by which links refer to the node.
         var id: String?
         var attributes = NodeAttributes()
         /// True for a group, which is drawn around other nodes.
@@ -23,9 +22,7 @@ struct MarkupGraph {
             let text: String
         }
 
-        /// The id of the node at which the link begins.
         var source: String?
-        /// The id of the node at which the link ends.
         var target: String?
         /// The link's own direction; nil for that of the graph.
         var isDirected: Bool?

@@ -119,7 +119,6 @@ struct XMLScanner {
 
     /// Reads `<node id="a">` or `<node id="a"/>`, and opens the element.
     private mutating func readStartTag() throws(GraphFileError) -> Tag {
-        // Skip the `<`.
         position += 1
         let name = try readName(expected: "the name of an element after '<'")
         var tag = Tag(name: name, line: line)
@@ -267,7 +266,6 @@ struct XMLScanner {
 
         var unknownEntity: String?
         let rawText = String(decoding: bytes[start..<position], as: UTF8.self)
-        // `name` is the text between `&` and `;`, such as `amp`, or `#xFC` for a character's code.
         let text = rawText.replacingReferences { name in
             let isPredefined =
                 name.hasPrefix("#") || ["lt", "gt", "amp", "quot", "apos"].contains(name)
