@@ -71,8 +71,8 @@ struct KeyReader {
     private var state = State.empty
     /// The time at which curses handed over the latest input.
     private var lastArrival: ContinuousClock.Instant?
-    /// The text so far while a paste is in progress; otherwise nil. See `KeyReader+Pastes.swift`.
-    var pasted: String.UnicodeScalarView?
+    /// The text so far while a paste is in progress; otherwise nil.
+    private var pasted: String.UnicodeScalarView?
 
     private var isHolding: Bool { [.heldEscape, .heldOpener, .heldString].contains(state) }
 
@@ -214,5 +214,50 @@ struct KeyReader {
 
     private static func isLoneOpener(_ inputs: [CursesScreen.Input]) -> Bool {
         inputs.count == 1 && (inputs[0].opensSequence || inputs[0].opensString)
+    }
+
+    // MARK: Complete keys and pastes
+
+    private var isPasting: Bool { pasted != nil }
+
+    /// Removes the complete keys from the start of `inputs`, and returns them. Between the markers
+    /// of a paste, they are added to its text instead.
+    private mutating func takeKeys(from inputs: inout Inputs) -> [Key] {
+        var keys: [Key] = []
+        while let length = Self.lengthOfFirstKey(in: inputs, isPasted: isPasting) {
+            let first = inputs.prefix(length)
+            inputs = inputs.dropFirst(length)
+
+            if first.elementsEqual(Paste.startMarker) {
+                if !isPasting { pasted = String.UnicodeScalarView() }
+            } else if first.elementsEqual(Paste.endMarker) {
+                keys += endPaste()
+            } else if isPasting {
+                pasted?.append(contentsOf: first.compactMap(\.scalar))
+            } else if let key = Key.decode(first) {
+                keys.append(key)
+            }
+        }
+        return keys
+    }
+
+    /// Returns true if a paste is in progress whose end marker seems to be lost: the `pause` before
+    /// `inputs` is too long, or they look typed. Without this test, that paste would swallow all
+    /// keys.
+    private func isPasteAbandoned(before inputs: Inputs, after pause: Duration) -> Bool {
+        guard isPasting else { return false }
+        if pause > Paste.maxGap { return true }
+        guard pause > Paste.typingGap else { return false }
+
+        // Pasted text usually arrives in large chunks, so a single key after a pause counts as
+        // typed, unless it is the end marker itself.
+        let isSingleKey = inputs.count == 1 || Self.lengthOfFirstKey(in: inputs) == inputs.count
+        return isSingleKey && !inputs.elementsEqual(Paste.endMarker)
+    }
+
+    /// Ends the paste in progress, if there is one, and returns its text as a single key.
+    private mutating func endPaste() -> [Key] {
+        defer { pasted = nil }
+        return pasted.map { [.paste(String($0))] } ?? []
     }
 }

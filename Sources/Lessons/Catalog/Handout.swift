@@ -19,11 +19,6 @@ import Text
 ///
 ///     The value travels both ways.
 ///
-/// Each chapter has such a *code block*, whose `key: value` lines, its *fields*, say what it runs.
-/// The *choices* of its question are the items of a Markdown task list. A choice may end with the
-/// *condition* under which it is right, such as `max = 600ms`. The text below the choices is the
-/// *explanation*. A chapter may also set a *puzzle*: a goal, for which the author has a solution.
-///
 /// The copy is the author's text with lines removed or rewritten, so that it still reads well on
 /// GitHub. `HandoutCheck` then refuses it if the lesson's parser still finds an answer in it.
 package struct Handout {
@@ -141,13 +136,10 @@ package struct Handout {
         }
     }
 
-    /// Hides the answers in the `blocks` of a chapter that ends before `endLine`. The `readings` of
-    /// its run are the values of placeholders such as `{max}`.
+    /// Hides the answers in the `blocks` of a chapter that ends before `endLine`.
     private mutating func hideAnswers(
         of chapter: Chapter, in blocks: [MarkdownBlock], endLine: Int, readings: Readings
     ) throws(LessonError) {
-        // `scenarioIndex` finds the chapter's code block, and `code` is the lines between its
-        // fences.
         guard let codeBlockIndex = blocks.scenarioIndex,
             case .code(let code) = blocks[codeBlockIndex].kind
         else { return }
@@ -185,8 +177,7 @@ package struct Handout {
     private static func fieldLines(of chapter: Chapter, in code: [String], openingLine: Int)
         throws(LessonError) -> [String]
     {
-        let workLimit = WorkBudget()
-        var fields = try ChapterFields(code, start: openingLine, budget: workLimit).fields
+        var fields = try ChapterFields(code, start: openingLine, budget: WorkBudget()).fields
         if chapter.hasQuestionOrPuzzle { fields.removeAll { secretKeys.contains($0.key) } }
 
         var fieldLines = fields.map { field in
@@ -202,7 +193,6 @@ package struct Handout {
     private func codeBlock(of code: [String], openingLine: Int, closingLine: Int) -> String {
         let openingFence = lines[openingLine] ?? ""
         let closingFence = lines[closingLine] ?? ""
-        // A fence is made of backticks or of tildes.
         let indentation = closingFence.prefix { $0 != "`" && $0 != "~" }
 
         var block = [openingFence]
@@ -238,9 +228,8 @@ package struct Handout {
 
     /// Returns true if `section` is a hint.
     ///
-    /// A chapter has at most one text that is either further reading or a hint. In a puzzle, this
-    /// text is a hint. Otherwise its heading decides: `### Hint` begins a hint, `### More` does
-    /// not.
+    /// In a puzzle, `furtherReadingOrHint` is always a hint. Otherwise its heading decides: `###
+    /// Hint` begins a hint, `### More` does not.
     private static func isHint(
         _ section: Range<Int>, below heading: MarkdownBlock, of chapter: Chapter
     ) -> Bool {

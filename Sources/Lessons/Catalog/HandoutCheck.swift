@@ -2,8 +2,7 @@ import Files
 import Formats
 import Text
 
-/// The last step in making a `Handout`, the copy of a lesson for students: a search for answers
-/// that have stayed in it.
+/// The last step in making a `Handout`: a search for answers that have stayed in it.
 ///
 /// An answer that the lesson's parser still finds is an error. Text that only looks like an answer,
 /// such as `Answers: B, C`, gets a warning.
@@ -81,9 +80,9 @@ struct HandoutCheck {
 extension Chapter {
     /// Returns true if this chapter has the outline of `original`, and gives no answer away.
     ///
-    /// The outline is the chapter's names, and the numbers of its simulated clusters (`scenes`) and
-    /// of its question's choices. An explanation would give the answer away, and so would the
-    /// condition under which a choice is right, such as `max = 600ms`.
+    /// The outline is the chapter's names, and the numbers of its scenes and choices. An
+    /// explanation would give the answer away, and so would the condition under which a choice is
+    /// right.
     fileprivate func isCopyWithoutAnswers(of original: Chapter) -> Bool {
         let hasSameOutline =
             names == original.names && scenes.count == original.scenes.count

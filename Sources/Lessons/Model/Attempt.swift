@@ -30,7 +30,6 @@ package struct Attempt: Hashable, Sendable {
 extension LiveCommand {
     /// Returns the command that crashes `node`.
     package static func kill(_ node: NodeID) -> LiveCommand {
-        // To strike is to inflict a fault, here a kill whose target is a group of one node.
         let group = NodeGroup.nodes(NodeSet([node]))
         return .strike(.kill(.nodes(group)))
     }

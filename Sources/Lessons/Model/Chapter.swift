@@ -7,9 +7,7 @@ import Formats
 /// with timed commands, its `Cue`s, such as `broadcast n0@0.3`. Playback shows the `introduction`
 /// from `start`, stops at the `question`, and continues to `end`, where the `explanation` appears.
 ///
-/// A *metric* is a number that describes a run, such as `max`, the longest time that a value takes
-/// to reach all live nodes. A `Condition` compares metrics: `max = 600ms`. A *handout* is a copy of
-/// a lesson without its answers.
+/// A `Handout` is a copy of a lesson without its answers.
 package struct Chapter: Hashable, Sendable {
     /// A command that a scene runs at a set time.
     package struct Cue: Hashable, Sendable {

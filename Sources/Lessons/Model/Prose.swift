@@ -48,7 +48,7 @@ package struct Prose: Hashable, Sendable {
     private(set) var line = 0
     /// The warnings to the author about parts of the source that the screen cannot show as GitHub
     /// does.
-    var remarks: [LessonError] = []
+    private(set) var remarks: [LessonError] = []
 
     /// The line of the first paragraph with a hard line break; nil if there is none.
     private var firstHardBreakLine: Int?
@@ -65,6 +65,9 @@ package struct Prose: Hashable, Sendable {
         }
         return quantities
     }
+
+    /// Adds a warning that depends on the text's place in its chapter.
+    mutating func addRemark(_ remark: LessonError) { remarks.append(remark) }
 }
 
 // MARK: - Reading Markdown

@@ -2,16 +2,15 @@ import Engine
 import Formats
 import Text
 
-/// Writes the moves of an attempt in their *canonical form*: the differences from the puzzle's
-/// initial cluster, with settings first, then links, crashes and drops.
+/// Writing an attempt in its canonical form: the differences from the puzzle's initial cluster,
+/// with settings first, then links, crashes and drops.
 ///
 /// The moves are derived from the resulting cluster, and not from what the learner typed. So
 /// `link n8 n0; link n0 n4` becomes `link n0 n4, link n0 n8`, and `link n0 n8, unlink n8 n0`
 /// becomes no move at all.
 ///
-/// A `Scenario` has all settings of a cluster. Its `overlay` is the topology: a `base`, such as a
-/// grid, with *edits* that add or remove links. A `NodeID` prints as the node's *position*, such as
-/// `n0`, but a topology may also give its nodes names.
+/// A `NodeID` prints as the node's position, such as `n0`, but a topology may also give its nodes
+/// names.
 extension Puzzle {
     /// An option with its value, as command-line arguments: `["--batch-interval", "50ms"]`.
     private typealias OptionArguments = [String]
@@ -22,8 +21,6 @@ extension Puzzle {
         var removed: [String] = []
     }
 
-    /// Returns the attempt that has the settings and links of `scenario`, crashes the nodes in
-    /// `crashes`, and drops the messages in `drops`.
     func canonicalAttempt(_ scenario: Scenario, crashes: [NodeID], drops: [MessageCommand])
         -> Attempt
     {
@@ -68,7 +65,6 @@ extension Puzzle {
         let hasNamedNodes = !names.list.isEmpty
         guard hasNamedNodes else { return move }
 
-        // Replace each position, such as `n12`, with its name.
         let namedMove = move.replacing(#/\bn(\d+)\b/#) { match in
             let (word, digits) = match.output
             let name = Int(digits).map { names[NodeID($0)] } ?? String(word)

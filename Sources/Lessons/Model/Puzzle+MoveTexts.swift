@@ -3,7 +3,7 @@ import Engine
 import Formats
 import Text
 
-/// Divides a learner's solution into the texts of its *moves*, the single changes to the cluster.
+/// Dividing a learner's solution into the texts of its moves.
 ///
 /// Solutions are typed by hand, so the punctuation is read leniently: `Kill n2,n5; link n0 n8.`
 /// becomes `kill n2,n5` and `link n0 n8`.

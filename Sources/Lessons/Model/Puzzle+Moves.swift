@@ -3,20 +3,13 @@ package import Engine
 import Formats
 import Text
 
-/// Makes an `Attempt` from the learner's moves, and refuses moves that the puzzle does not allow.
+/// Making an `Attempt` from the learner's moves, and refusing moves that the puzzle does not allow.
 ///
-/// A *move* is one change to the cluster: `link n0 n8`, `drop n1>n0`, `kill n3`, or a setting such
-/// as `batch-interval 50ms`. Moves come as text, or as changes on the screen. A change on the
-/// screen is written as text and read again, so that the same rules apply to both:
+/// Moves come as text, or as changes on the screen. A change on the screen is written as text and
+/// read again, so that the same rules apply to both:
 ///
 ///     attempt(_:applying:)    a command on the screen ──┐
 ///     attempt(_:changedTo:)   a changed scenario ───────┴─▶ text ─▶ attempt(_:within:)
-///
-/// An attempt keeps its moves in *canonical form*: as its differences from the initial cluster.
-///
-/// A `Scenario` has all settings of a cluster. Its `overlay` is the topology: a `base`, such as a
-/// grid, with `edits` that add or remove links. A `WorkBudget` limits the computation that a lesson
-/// or a solution may cause, and throws when it is used up.
 extension Puzzle {
     private static let maxMoveCount = 300
     /// The kind of change that each verb makes. Moves that change settings have no verb.
@@ -29,8 +22,8 @@ extension Puzzle {
         canonicalAttempt(initialScene.scenario, crashes: [], drops: [])
     }
 
-    /// The nodes at which the puzzle's own commands (`cues`) broadcast a value; empty if the puzzle
-    /// tries every node in turn.
+    /// The nodes at which the puzzle's own cues broadcast a value; empty if the puzzle tries every
+    /// node in turn.
     var origins: [NodeID] {
         guard !triesEveryOrigin else { return [] }
         return initialScene.cues.compactMap { cue in
@@ -180,8 +173,7 @@ extension Puzzle {
     /// Returns the attempt after a command on the screen. Repeating a crash or a drop takes it
     /// back, and cutting a link counts as the move `unlink`.
     ///
-    /// A command is a `.change` of the scenario, a `.strike` of a fault, or another action such as
-    /// a restart. Throws a `ValidationError` if the puzzle does not allow the command.
+    /// Throws a `ValidationError` if the puzzle does not allow the command.
     package func attempt(_ current: Attempt, applying command: LiveCommand) throws -> Attempt {
         var scenario = current.scenario
         switch command {
@@ -255,7 +247,7 @@ private struct DraftAttempt {
     }
 
     /// Throws if the message to drop has no link to travel on. This is checked only if the nodes do
-    /// nothing but flood, that is, forward each value to their neighbours.
+    /// nothing but flood.
     private func checkHasLink(for drop: MessageCommand) throws {
         let spreading = scenario.broadcastProtocol
         let gossipsPeriodically = spreading.antiEntropy != nil

@@ -4,9 +4,16 @@ import Text
 
 /// The rules of a chapter in which the learner changes the cluster until it meets a goal.
 ///
-/// For example, the learner may change `links`, must get a value to all nodes within 400 ms
-/// (the goal `max <= 400ms`), and is ranked by `added-links`. Each change, such as `link n0 n24`,
-/// is a *move*; the moves form an `Attempt`.
+/// For example, the learner may change `links`, must get a value to all nodes within 400 ms (the
+/// goal `max <= 400ms`), and is ranked by `added-links`. Each change, such as `link n0 n24`, `drop
+/// n1>n0`, `kill n3` or `batch-interval 50ms`, is a *move*; the moves form an `Attempt`.
+///
+/// The extensions follow the course of a puzzle:
+///
+/// - `+Parsing` reads the rules from a chapter.
+/// - `+MoveTexts` and `+Moves` turn the learner's input into an attempt.
+/// - `+CanonicalForm` spells the attempt's moves.
+/// - `+Scenes` lists the runs in which the attempt must meet the goal, for its `Grade`.
 package struct Puzzle: Hashable, Sendable {
     /// A kind of change that a puzzle can allow.
     package enum Change: Hashable, Sendable {
@@ -36,7 +43,7 @@ package struct Puzzle: Hashable, Sendable {
         case crashes(Int)
         /// Each link in turn is cut at the start.
         case cutLink
-        /// These timed commands (*cues*) run. The text is their source: `kill n1@0 kill n3@0.1`.
+        /// These cues run. The text is their source: `kill n1@0 kill n3@0.1`.
         case commands(String, [Chapter.Cue])
     }
 
@@ -60,18 +67,18 @@ package struct Puzzle: Hashable, Sendable {
     package let allowedChanges: [Change]
     /// The conditions that an attempt must meet in all its runs.
     package let goal: [Condition]
-    var faultRequirements: [FaultRequirement] = []
+    let faultRequirements: [FaultRequirement]
     /// The number of consecutive seeds with which the goal must be met.
-    var seedCount = 1
-    package var score: Score?
-    /// The author's solution; nil in a handout, which is a copy of a lesson without its answers.
-    /// The best known score is computed from this solution and never stored, so it cannot go stale.
-    package var solution: String?
-    /// The number of the solution's line in the lesson's file.
-    var solutionLine = 0
+    var seedCount: Int
+    package let score: Score?
+    /// The author's solution; nil in a `Handout`. The best known score is computed from this
+    /// solution and never stored, so it cannot go stale.
+    package let solution: String?
+    /// The number of the solution's line in the lesson's file; 0 if there is no solution.
+    let solutionLine: Int
     /// The author's reason why no solution is better; nil if that is not proven. `OptimaTests`
     /// confirms the optimum of each built-in puzzle that has a proof.
-    package var proof: String?
+    package let proof: String?
 
     /// The timed commands in all `faultRequirements`.
     var faultCues: [Chapter.Cue] {

@@ -72,7 +72,7 @@ extension Chapter {
         guard !replaced.isEmpty else { return }
 
         let remark = "the text in line \(explanation.line) replaces this one: join the two"
-        explanation.remarks.append(LessonError(line: replaced.line, remark))
+        explanation.addRemark(LessonError(line: replaced.line, remark))
     }
 
     /// Removes and returns the blocks before the next heading.

@@ -13,12 +13,8 @@ import Text
 ///     solution: link n0 n7
 ///     optimal: Each node needs two links.
 ///
-/// The learner makes *moves*, such as `link n0 n7`, of the kinds that `change` allows. The cluster
-/// must then meet the `goal`, also under the faults in `survive`. The line `optimal` is the
-/// author's reason why no solution has a better score.
-///
-/// Each line is a *field*. A *scene* is a cluster with its timed commands, and its `scenario` has
-/// the cluster's settings. `broadcast any` makes each node in turn the *origin* of the value.
+/// `survive` gives the `faultRequirements`, `optimal` the `proof`, and `broadcast any` sets
+/// `triesEveryOrigin`.
 extension Puzzle {
     /// The settings that `change` cannot allow: they would make it another puzzle, or read a file.
     /// Here `protocol` is the setting that can name a Python file. The choice among the built-in
@@ -39,41 +35,42 @@ extension Puzzle {
         }
         try Self.checkRequiredAndForbiddenLines(in: fields, goalField: goalField)
 
-        let changes = try Self.allowedChanges(in: fields, over: scenes[0].scenario)
+        let scenario = scenes[0].scenario
+        let changes = try Self.allowedChanges(in: fields, over: scenario)
+        let triesEveryOrigin = try Self.hasAnyOrigin(fields)
         // A condition may mention a cluster by its name. That of a puzzle's cluster is empty.
-        let sceneNames = [""]
-        self.init(
-            initialScene: scenes[0], triesEveryOrigin: try Self.hasAnyOrigin(fields),
-            allowedChanges: changes, goal: try fields.conditions("goal", sceneNames: sceneNames))
+        let goal = try fields.conditions("goal", sceneNames: [""])
         guard (1...Self.maxConditionCount).contains(goal.count) else {
             throw goalField.error("a goal has 1 to \(Self.maxConditionCount) conditions")
         }
 
-        if let field = fields["solution"] {
-            // Single quotes are dropped: `'link n0 n7'` is `link n0 n7`.
-            solution = field.value.filter { $0 != "'" }
-            solutionLine = field.line
-        }
-
         for field in fields.allFields("do") {
-            let cues = try fields.cues(in: field, over: initialScene.scenario)
-            try checkLeavesMovesAlone(cues, in: field)
+            let cues = try fields.cues(in: field, over: scenario)
+            try Self.check(cues, in: field, leaveAlone: changes)
         }
+        var requirements: [FaultRequirement] = []
         for field in fields.allFields("survive") {
-            faultRequirements.append(try faultRequirement(field, in: fields))
+            requirements.append(
+                try Self.faultRequirement(field, in: fields, over: scenario, sparing: changes))
         }
+        var seedCount = 1
         if let field = fields["seeds"] {
             seedCount = try field.parse { try OptionText.wholeNumber($0, in: Self.seedCounts) }
         }
 
-        score = try Self.score(in: fields)
-        if let field = fields["optimal"] {
-            guard score != nil else {
-                throw field.error("'optimal' needs a score: add a line such as 'minimize: links'")
-            }
-            // The text is for the screen, so limit its length and escape control characters.
-            proof = field.value.clipped.terminalEscaped
+        let score = try Self.score(in: fields)
+        if let field = fields["optimal"], score == nil {
+            throw field.error("'optimal' needs a score: add a line such as 'minimize: links'")
         }
+        // The text is for the screen, so limit its length and escape control characters.
+        let proof = fields["optimal"]?.value.clipped.terminalEscaped
+        // Single quotes are dropped: `'link n0 n7'` is `link n0 n7`.
+        let solution = fields["solution"]?.value.filter { $0 != "'" }
+
+        self.init(
+            initialScene: scenes[0], triesEveryOrigin: triesEveryOrigin, allowedChanges: changes,
+            goal: goal, faultRequirements: requirements, seedCount: seedCount, score: score,
+            solution: solution, solutionLine: fields["solution"]?.line ?? 0, proof: proof)
     }
 
     /// Throws at the first line that makes sense only with a goal.
@@ -96,7 +93,7 @@ extension Puzzle {
         guard fields["change"] != nil else {
             throw goalField.error("a puzzle must say what may be changed, such as 'change: links'")
         }
-        // A copy of a lesson that is handed out to learners says `answer: hidden` instead.
+        // A handout says `answer: hidden` instead.
         guard try fields.hidesAnswer() || fields["solution"] != nil else {
             throw goalField.error(
                 "a puzzle needs a sample solution, such as 'solution: link n0 n24'")
@@ -127,12 +124,11 @@ extension Puzzle {
         return true
     }
 
-    /// Throws if one of the puzzle's own commands (`cues`) changes the topology (`overlay`), or a
-    /// setting that the learner may change. Such a command would overwrite a move, or could be
-    /// taken for one.
-    private func checkLeavesMovesAlone(_ cues: [Chapter.Cue], in field: ChapterFields.Field)
-        throws(LessonError)
-    {
+    /// Throws if one of the puzzle's own `cues` changes the topology, or a setting among the
+    /// `allowedChanges`. Such a command would overwrite a move, or could be taken for one.
+    private static func check(
+        _ cues: [Chapter.Cue], in field: ChapterFields.Field, leaveAlone allowedChanges: [Change]
+    ) throws(LessonError) {
         for case .change(let change) in cues.map(\.command) {
             let changesLearnersSetting = change.settings.contains {
                 allowedChanges.contains(.setting($0.setting.name))
@@ -147,10 +143,10 @@ extension Puzzle {
     }
 
     /// Parses `survive: any crash`, or commands such as `survive: kill n1@0 kill n3@0.1`.
-    private func faultRequirement(_ field: ChapterFields.Field, in fields: ChapterFields)
-        throws(LessonError) -> FaultRequirement
-    {
-        // 'any one crash' means 'any crash'.
+    private static func faultRequirement(
+        _ field: ChapterFields.Field, in fields: ChapterFields, over scenario: Scenario,
+        sparing allowedChanges: [Change]
+    ) throws(LessonError) -> FaultRequirement {
         let phrase = field.value.lowercased().replacing(" one ", with: " ")
         switch phrase {
         case "any crash": return .crashes(1)
@@ -163,8 +159,8 @@ extension Puzzle {
                 "write 'any crash', 'any two crashes', 'any link failure', or commands as for 'do'")
         }
 
-        let cues = try fields.cues(in: field, over: initialScene.scenario)
-        try checkLeavesMovesAlone(cues, in: field)
+        let cues = try fields.cues(in: field, over: scenario)
+        try check(cues, in: field, leaveAlone: allowedChanges)
         return .commands(field.value.clipped.terminalEscaped, cues)
     }
 

@@ -3,13 +3,11 @@ import Engine
 import Formats
 import Text
 
-/// The runs in which an attempt at a puzzle must meet the goal. Each run is a `Chapter.Scene`:
-/// a scenario with *cues*, which are commands with their times. An *attempt* is the learner's
-/// changes to the puzzle's `initialScene`, such as added links or crashed nodes.
+/// The runs in which an attempt must meet the goal.
 ///
-/// There is a run for each combination of a seed, a fault, and an *origin*, the node at which the
-/// broadcast value starts. For example, 6 nodes with `broadcast any` and `survive: any crash` need
-/// 36 runs: 6 origins without a fault, and 5 origins for each of 6 crashes.
+/// There is a run for each combination of a seed, a fault and an origin. For example, 6 nodes with
+/// `broadcast any` and `survive: any crash` need 36 runs: 6 origins without a fault, and 5 origins
+/// for each of 6 crashes.
 extension Puzzle {
     private static let maxRunCount = 2_000
 
@@ -28,12 +26,11 @@ extension Puzzle {
     /// Throws a `ValidationError` if there are too many, or if `budget` does not even suffice for
     /// building their links.
     func scenes(for attempt: Attempt, within budget: WorkBudget) throws -> [Chapter.Scene] {
-        // The attempt's crashes and drops are commands. Its links and settings are in its scenario.
         let playerMoves = attempt.commands.map { Chapter.Cue(time: .zero, command: $0) }
         let nodeCount = attempt.scenario.nodeCount
 
-        // The budget limits a lesson's work, counted in simulated events. Preparing the runs is
-        // charged to it too, by a rough estimate from the numbers of cues and nodes.
+        // Preparing the runs is charged to the budget too, by a rough estimate from the numbers of
+        // cues and nodes.
         var scenes: [Chapter.Scene] = []
         for seedOffset in 0..<seedCount {
             let scenario = attempt.scenario.seeded(attempt.scenario.seed &+ UInt64(seedOffset))
@@ -54,8 +51,7 @@ extension Puzzle {
         // There are no scenes if every node that could be an origin is down.
         guard !scenes.isEmpty else { throw ValidationError("leave a node to get the value") }
 
-        // Each run will build its links, so refuse now what many runs could not afford. Such work
-        // is converted to events: `otherWorkFactor` units of it count as one event.
+        // Each run will build its links, so refuse now what many runs could not afford.
         if scenes.count > 1 {
             let workForLinks = attempt.scenario.overlay.work(nodeCount: nodeCount)
             try budget.checkCanAfford(scenes.count * workForLinks / budget.otherWorkFactor)
@@ -107,8 +103,7 @@ extension Puzzle {
         for cue in cues {
             switch cue.command {
             case .broadcast: return down
-            // A `strike` begins a fault. This one kills listed nodes, as in `kill n1,n3`, and not a
-            // random choice or all nodes.
+            // A kill of listed nodes, as in `kill n1,n3`, and not of a random choice or all nodes.
             case .strike(.kill(.nodes(.nodes(let nodes)))): down = down.union(nodes)
             case .restart(let node): down.remove(node)
             default: break

@@ -10,11 +10,6 @@ import Text
 ///     Values wait at each hop to share messages.    reasonWordings
 ///
 /// If other settings have changed too, two bars show only the messages.
-///
-/// Each `[String]` is one text in several lengths, longest first.
-///
-/// The two *sides* are the old interval and the new one. The bars come from a *control run*, a
-/// second simulation that repeats the same values with the old interval.
 extension ChangeSummary {
     /// The effect of the longer interval on the number of messages, according to the bars.
     private enum BatchingOutcome {

@@ -3,13 +3,10 @@ import Engine
 import Text
 
 /// The summary of a change of topology. The bars show the maximum latency that was measured on each
-/// topology, and the title names the winner by those bars. The previous topology is the `baseline`
-/// side, and the present one the `changed` side.
+/// topology, and the title names the winner by those bars.
 ///
-/// Two sentences stand below the bars: first `reasonWordings`, and then `consequenceWordings`.
-/// Usually, the first gives the distances in the two graphs, and the second a consequence of their
-/// shapes. `TopologyExplanation` words them. Each `[String]`, such as `titles`, is one text in
-/// several lengths, longest first.
+/// Usually, the first sentence gives the distances in the two graphs, and the second a consequence
+/// of their shapes. `TopologyExplanation` words them.
 extension ChangeSummary {
     /// The largest difference between two times that is put down to the jitter of messages.
     private static let jitterAllowance = TimeSpan.milliseconds(2)
@@ -64,8 +61,7 @@ extension ChangeSummary {
         }
         titles = Self.verdict(on: sideBars, with: maxima)
 
-        // *Gossip* here is anti-entropy: exchanges between random peers. By chance, it can find a
-        // shortcut that lets the slower topology win or tie.
+        // By chance, anti-entropy can find a shortcut that lets the slower topology win or tie.
         if explanation.isDecidedByGossip(maxima) { titles = titles.map { "\($0), by luck" } }
         setSentences(from: explanation, gossipRemark: explanation.gossipRemark(on: maxima, measure))
     }

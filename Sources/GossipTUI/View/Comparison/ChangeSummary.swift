@@ -14,7 +14,8 @@ import Engine
 /// ```
 ///
 /// Each `[String]` holds one text in several lengths, longest first, from which the pane picks what
-/// fits. An extension for each kind of change fills in the fields from a `Comparison`.
+/// fits. The summary is a plain record, which an extension for each kind of change fills in from a
+/// `Comparison`: `+Topology`, `+Batching`, and `+Faults` with `+Partition`.
 ///
 /// A student must understand each sentence on its own. The sentences therefore explain the result,
 /// and leave the method of measuring to the manual. If a figure would mislead, as when batches were
@@ -59,10 +60,8 @@ struct ChangeSummary {
 extension ChangeSummary {
     /// Creates the summary of the cluster's `Comparison`; an empty summary if it has none.
     ///
-    /// - Parameters:
-    ///   - shown: The cluster, together with the broadcast value whose spread its map shows.
-    ///   - map: The frame of the map on the screen. The sides of a partition may be called left
-    ///     and right after their places on it.
+    /// - Parameter map: The frame of the map on the screen. The sides of a partition may be called
+    ///   left and right after their places on it.
     init(_ shown: ShownValue, measure: LatencyMeasure, map: Rect?, commands: ClusterCommands) {
         self.init()
         guard let comparison = shown.cluster.comparison else { return }
@@ -80,9 +79,6 @@ extension ChangeSummary {
 extension Comparison {
     /// Returns the wordings, longest first, of the advice on how to get a comparison, such as "End
     /// the pause with :resume to compare them." Empty if nothing is needed, or nothing helps.
-    ///
-    /// A comparison needs a new value that meets no fault. A second simulation, the *control run*,
-    /// then repeats that value with the old setting.
     ///
     /// - Parameter purposeWordings: The words after "to", in several lengths, longest first.
     func nextStepAdvice(to purposeWordings: [String], with commands: ClusterCommands) -> [String] {

@@ -12,8 +12,6 @@ import Text
 ///     one value, in a partition    the nodes on each side that have the value
 ///     one value, otherwise         the slowest value before and since the faults
 extension ChangeSummary {
-    /// Explains the `faults`. `shown` has the cluster and the value on its map, and `map` is the
-    /// map's frame on the screen.
     mutating func explain(
         _ faults: FaultProgress, of shown: ShownValue, map: Rect?, in context: ActionContext
     ) {

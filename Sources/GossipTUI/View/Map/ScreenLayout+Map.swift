@@ -16,10 +16,6 @@ extension PaneKind {
 /// ╰──────────╯╰────────────╯     latency  …      cluster  …
 /// ```
 ///
-/// The pane `cluster` is the map. `content` has the facts about the run that decide which panes
-/// there are, and `body` is the area for them. `stack` places framed panes in a column, and omits
-/// those of height 0; `addSummaryLines` gives panes a line each.
-///
 /// The height of a pane excludes its frame. A column of panes needs `frameSize` more rows for its
 /// top and bottom, and one for each edge between two panes.
 extension ScreenLayout {
@@ -49,8 +45,7 @@ extension ScreenLayout {
         } else if fitsTwoColumns {
             layOutTwoColumns()
         } else if content.mainPane == .uplink {
-            // The main pane is the one that the user has asked for: here, a node's queue of
-            // outgoing messages. A single column has no place for it, so it replaces the map.
+            // A single column has no place for the uplink, so it replaces the map.
             fillWithMainPane()
         } else if fitsOneColumn {
             layOutOneColumn()
@@ -70,9 +65,8 @@ extension ScreenLayout {
 
     // MARK: A minimal run
 
-    /// Places the map and the log beside the events of a minimal run, which is the smallest run
-    /// found that still shows a failure. A narrow screen has a small map above the events, or no
-    /// map.
+    /// Places the map and the log beside the events of a minimal run. A narrow screen has a small
+    /// map above the events, or no map.
     private mutating func layOutMinimalRun() {
         let minColumnsSideBySide = 72
         let minHeightWithLog = 24
@@ -136,7 +130,6 @@ extension ScreenLayout {
 
     /// Places the map over as many panes as fit, and gives the others a line each.
     private mutating func layOutOneColumn() {
-        // Begin with a summary line for each pane.
         var asLines: [PaneKind] = [.values, .latency, .traffic, explainingPane]
         let rowsInsideFrame = body.rows - Self.frameSize
 

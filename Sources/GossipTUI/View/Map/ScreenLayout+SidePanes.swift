@@ -14,18 +14,14 @@ import Drawing
 ///
 /// Each function divides `height`, which includes one row for each edge between two panes. A pane
 /// with no rows is left out.
-///
-/// `.values` shows the values that each node holds, and `.latency` is a histogram. `.path` shows
-/// the hops by which a value reached one node: the last to get it, or one that the user has chosen.
 extension ScreenLayout {
-    /// Returns the panes beside the map, from top to bottom.
     func panesBesideMap(height: Int) -> [PaneHeight] {
         content.hasUplinkBesideMap
             ? panesWithUplink(height: height) : panesWithoutUplink(height: height)
     }
 
-    /// Returns the pane of a node's uplink (its queue of outgoing messages), and the other panes
-    /// for which it leaves room. On a low screen, only the `.path` pane may share its column.
+    /// Returns the pane of a node's uplink, and the other panes for which it leaves room. On a low
+    /// screen, only the `.path` pane may share its column.
     private func panesWithUplink(height: Int) -> [PaneHeight] {
         let minHeightWithAllPanes = 30
         let isRequestedByUser = content.mainPane == .uplink

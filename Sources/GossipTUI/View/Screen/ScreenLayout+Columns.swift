@@ -19,9 +19,6 @@ struct PaneClaim {
 }
 
 /// The layouts from which a `DashboardView` chooses: one pane, or up to three stacks side by side.
-///
-/// One pane of the view is the *main pane*, which gets its room first. It is the view's default
-/// pane, unless the user has requested another by name. Widths are in `columns` of characters.
 extension ScreenLayout {
     /// The narrowest screens for two and for three stacks.
     private static let minWidthForTwoStacks = 76
@@ -36,7 +33,6 @@ extension ScreenLayout {
     /// True if the screen has room for three stacks.
     var isWide: Bool { columns >= Self.minWidthForThreeStacks }
 
-    /// Gives the whole body to the main pane.
     mutating func fillWithMainPane() {
         // The upper and the lower edge of the frame take a row each.
         stack([(content.mainPane, body.rows - 2)], in: body)
@@ -54,7 +50,6 @@ extension ScreenLayout {
     /// important to the least. The main pane's stack is the widest; of two stacks, the other has
     /// `sidePercent` of the width. A narrow screen joins all panes in one stack.
     mutating func layOutStacks(_ claims: [[PaneClaim]], sidePercent: Int = 45) {
-        // Leave out the panes that the run does not have, and the stacks that are then empty.
         var stacks = claims.map { panes in panes.filter { $0.rows > 0 } }.filter { !$0.isEmpty }
         if columns < Self.minWidthForTwoStacks { stacks = [Array(stacks.joined())] }
 

@@ -2,8 +2,7 @@ import Drawing
 import Engine
 import Lessons
 
-/// The input of a layout, and how it is taken from the dashboard's state. The *body* is the part of
-/// the screen that has the panes, and the *map* is the pane with the picture of the cluster.
+/// The input of a layout, and how it is taken from the dashboard's state.
 extension ScreenLayout {
     /// The parts of the screen around the body.
     enum Surroundings: Hashable {
@@ -41,7 +40,7 @@ extension ScreenLayout {
         var failureRows = 0
         /// The rows of the pane that explains the outcome, such as why a challenge was not passed.
         var verdictRows = 4
-        /// True if there is advice for real nodes, the programs under test.
+        /// True if there is advice for real nodes.
         var hasAdvice = false
         /// The rows of the pane that counts each node's replies to clients. Only a run of real
         /// nodes that broadcast no values has that pane; nil in any other run.
@@ -69,7 +68,6 @@ extension ScreenLayout {
         var hasMembership = false
         /// True if a pane explains the path by which a value reached its last node.
         var hasPathPane = false
-        /// True if nodes have uplinks, the outgoing connections in which messages queue.
         var hasUplinks = false
         /// True if the map has the pane of an uplink beside it.
         var hasUplinkBesideMap = false

@@ -15,10 +15,12 @@ import Drawing
 ///
 /// `content.surroundings` decides where the body is: as in this picture, or among the title and
 /// text of a lesson. `content.bodyKind` decides what fills it. Usually the current `DashboardView`
-/// does, by calling `stack` and `addSummaryLines`.
+/// does, by calling `stack` and `addSummaryLines`: directly, as the map view does in `+Map` and
+/// `+SidePanes`, or through the common layouts in `+Columns`.
 ///
-/// A pane that does not fit is reduced to a summary line or omitted. The *main pane*, which the
-/// user has asked for, is the last to give way. The pane `.cluster` is the map.
+/// A pane that does not fit is reduced to a summary line or omitted. The *main pane* is the last to
+/// give way. It is the view's default pane, unless the user has requested another by name. The pane
+/// `.cluster` is the map.
 struct ScreenLayout: Hashable {
     /// A pane with a frame.
     struct Slot: Hashable {
@@ -52,7 +54,6 @@ struct ScreenLayout: Hashable {
 
     let columns: Int
     let rows: Int
-    /// The facts about the run and the user's choices that the layout depends on.
     let content: Content
     private(set) var slots: [Slot] = []
     private(set) var summaryLines: [Line] = []
@@ -80,7 +81,6 @@ struct ScreenLayout: Hashable {
         if content.isZoomed {
             fillWithMainPane()
         } else {
-            // The view to which the main pane belongs places the panes.
             content.mainPane.view.definition.layOut(&self)
         }
     }
@@ -157,7 +157,6 @@ struct ScreenLayout: Hashable {
         return isMapReplaced ? nil : frame(of: .cluster)
     }
 
-    /// Returns true if the pane has a frame.
     func hasFrame(for pane: PaneKind) -> Bool { frame(of: pane) != nil }
 
     /// Returns true if the pane is on the screen at all, with a frame or as a summary line. Some
@@ -189,5 +188,45 @@ struct ScreenLayout: Hashable {
         for (offset, pane) in panes.enumerated() where row + offset < body.endRow {
             summaryLines.append(Line(pane: pane, row: row + offset))
         }
+    }
+
+    // MARK: Menus
+
+    /// The size that a menu should have at least.
+    private static let minMenuRows = 6
+    private static let minMenuColumns = 46
+    /// The width of a menu in a lesson.
+    private static let lessonMenuColumns = 80
+
+    /// The area for menus. To hide little of the cluster, the main screen offers the panes to the
+    /// right of the map, if they are wide enough.
+    var popupArea: Rect {
+        let showsSeveralClusters = content.bodyKind == .clusters
+        if showsSeveralClusters { return lowerPart }
+
+        let isBodyHighEnough = body.rows >= Self.minMenuRows
+        if isLesson, isBodyHighEnough { return middlePart }
+        if let map = frame(of: .cluster) { return panesBeside(map) ?? lowerPart }
+
+        let wholeScreen = Rect(columns: columns, rows: rows)
+        return isBodyHighEnough ? body : wholeScreen
+    }
+
+    /// The lower two fifths of the body, or more if a menu needs more.
+    private var lowerPart: Rect { body.bottomRows(max(Self.minMenuRows, body.rows * 2 / 5)) }
+
+    /// The body without equal margins on the left and the right, for a menu in a lesson.
+    private var middlePart: Rect {
+        body.inset(columns: max(0, (body.columns - Self.lessonMenuColumns) / 2))
+    }
+
+    /// Returns the area of the panes to the right of `map`; nil if there are none, or if they are
+    /// too narrow for a menu.
+    private func panesBeside(_ map: Rect) -> Rect? {
+        let frames = slots.map(\.frame).filter { $0.column == map.endColumn }
+        guard let top = frames.first, let bottom = frames.last, top.columns >= Self.minMenuColumns
+        else { return nil }
+        return body.droppingColumns(top.column).leftColumns(top.columns)
+            .topRows(bottom.endRow - body.row)
     }
 }
