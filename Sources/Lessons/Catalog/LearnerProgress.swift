@@ -3,9 +3,6 @@ import JSON
 
 /// The chapters of lessons that the user has opened and completed, and their attempts at puzzles.
 ///
-/// A chapter plays a simulation, and may ask a multiple-choice question or set a puzzle. An attempt
-/// at a puzzle consists of *moves*, such as `link n0 n4`.
-///
 /// The file `progress.ndjson` has one line for each chapter's `Record`, with the most recently
 /// used chapter last. A line looks like this, without the break:
 ///

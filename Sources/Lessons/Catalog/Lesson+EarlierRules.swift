@@ -9,7 +9,6 @@ extension Lesson {
         let isBuiltIn = path == nil
         guard isBuiltIn, name == "puzzles", chapter.name == "challenge-3e" else { return nil }
 
-        // `seedCount` is the number of random seeds with which a solution must reach the goal.
         var earlier = chapter
         earlier.puzzle?.seedCount = 1
         return (earlier, "the rule has changed from one seed in 0.7.0 to ten")

@@ -3,10 +3,7 @@ import Files
 import Formats
 import Text
 
-/// Finds the lesson that a command such as `lesson puzzles two-links` asks for.
-///
-/// A lesson is a Markdown text with chapters. It is a built-in *course*, such as `puzzles`, or a
-/// user's file. A chapter has a number, from 1, and a name, such as `two-links`.
+/// Finding the lesson that a command such as `lesson puzzles two-links` asks for.
 extension Lesson {
     /// The course that opens by default. Its chapters can be opened by their numbers alone.
     package static var defaultCourse: Lesson { Course.all[0].lesson }

@@ -1,7 +1,7 @@
 /// A place in a lesson: a chapter, or the puzzle that follows the chapter.
 ///
-/// Such a puzzle is called an *exercise*. Only a *course*, which is a built-in lesson, has
-/// exercises. In the course `basics`, three steps in a row are:
+/// Such a puzzle is called an *exercise*. Only a `Course` has exercises. In the course `basics`,
+/// three steps in a row are:
 ///
 ///     chapter 3, `grid`  →  its exercise, `first-link`  →  chapter 4, `ring`
 ///

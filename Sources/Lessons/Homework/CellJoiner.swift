@@ -6,12 +6,7 @@ import Text
 ///     Name,Solution                   the header
 ///     Ada,link n0 n4, link n0 n8      a split solution
 ///     Lovelace, Ada,link n0 n6        a split name
-///
-/// A *solution* is a list of *moves*, such as `link n0 n4`. A cell has either the bare moves, or a
-/// *command* with them: `gossip-tui lesson … --solution 'link n0 n6'`. An *attempt* is text that
-/// some puzzle accepts as its moves. The `scanner` recognizes all of these.
 struct CellJoiner {
-    /// The cells of a row, and the number of its line.
     typealias Row = SubmissionTable.Row
 
     /// The meaning of each column.

@@ -9,8 +9,7 @@ import Text
 /// From: Ada <ada@example.org>
 /// ```
 ///
-/// The messages have students' homework: commands such as `shortcut --solution 'link n0 n6'`. Text
-/// with that option, the `solutionOption`, is a command and not a sender's name.
+/// Text with `SolutionScanner.solutionOption` is a command, and not a sender's name.
 struct MessageHeader {
     /// The sender; empty for a notice of the chat program.
     private(set) var sender = ""

@@ -16,13 +16,11 @@ struct SubmissionColumns {
     private(set) var isNameGuessed = false
     /// The column that tells students of one name apart.
     private(set) var idColumn: Int?
-    /// The columns with solutions. A cell has a whole command, such as
-    /// `shortcut --solution 'link n0 n6'`, or only the moves: `link n0 n6`.
+    /// The columns with solutions, as commands or as bare moves.
     private(set) var solutionColumns: [Int] = []
     /// The columns with the text of a question, the right answer or the teacher's feedback.
     let ignoredColumns: [Int]
 
-    /// The table. Its `header` has the text of each heading, and its `headings` their meanings.
     private let table: SubmissionTable
     /// The cells of each column that are not blank.
     private let cells: [[String]]

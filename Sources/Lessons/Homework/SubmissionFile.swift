@@ -6,8 +6,6 @@ import Text
 
 /// The answers of a class: a table from a form or a spreadsheet, a list, a chat log or e-mails.
 ///
-/// A student's *solution* of a puzzle is a list of *moves*, such as `link n0 n6`.
-///
 /// Exports differ too much for a fixed list of formats. The file is therefore read heuristically,
 /// and doubts become `warnings`. The first reader that accepts the text is used:
 ///
@@ -36,13 +34,19 @@ package struct SubmissionFile: Sendable {
     /// above it, and the lines of a message that have no solution.
     package internal(set) var submissions: [Submission] = []
     /// A sentence that names the columns that were read; nil unless the file is a table.
-    package internal(set) var columnSummary: String?
+    package private(set) var columnSummary: String?
     /// True for a table in which neither the teacher nor a heading identifies the names.
-    package internal(set) var isNameGuessed = false
+    package private(set) var isNameGuessed = false
     /// Sentences about lines that could also be read in another way.
-    package internal(set) var warnings: [String] = []
+    package private(set) var warnings: [String] = []
 
     init() {}
+
+    /// Creates the file of a table with these `columns`, as yet without submissions.
+    init(withColumns columns: SubmissionColumns) {
+        columnSummary = columns.summary
+        isNameGuessed = columns.isNameGuessed
+    }
 
     /// Reads the solutions of the puzzles of `lesson` in the file or the folder at `path`.
     ///
@@ -92,7 +96,7 @@ package struct SubmissionFile: Sendable {
 
     /// Reads saved e-mails; nil if `text` has none. The line number of a solution is that at which
     /// its message begins.
-    init?(mails text: String, scanner: SolutionScanner) {
+    private init?(mails text: String, scanner: SolutionScanner) {
         let lines = text.lines
         let messages = MailMessage.all(in: lines)
         guard let firstMessage = messages.first else { return nil }
@@ -112,7 +116,6 @@ package struct SubmissionFile: Sendable {
     /// Reads the text of one e-mail as the work of its sender.
     private init(_ message: MailMessage, scanner: SolutionScanner) {
         let (name, address) = message.sender.nameAndAddress
-        // The parser takes the author as a submission that has no solution yet.
         let author = Submission(
             line: message.line, student: name.terminalEscaped, id: address.terminalEscaped)
         let parser = SubmissionListParser(
@@ -137,9 +140,202 @@ package struct SubmissionFile: Sendable {
         warnings.append("Line \(line) \(predicate).")
     }
 
+    mutating func warn(ofTeachersColumn name: String) {
+        warnings.append("Column \(name) is the teacher's, and is not graded.")
+    }
+
     /// Warns that `solution` was taken from a sentence, such as `my answer is link n0 n6`.
     mutating func warn(_ line: Int, ofSentenceWith solution: Submission.Solution) {
         let moves = solution.moves ?? ""
         warn(line, "is graded as \(moves.excerpt), which is part of a sentence")
+    }
+
+    // MARK: Folders
+    //
+    // Each item at the top of a folder, such as `Ada.txt` or `Bob_13_assignsubmission_file/`, is an
+    // *entry*. Its name identifies its *author*, the student to whom its solutions belong. A *row*
+    // is a `Submission`, and an author is passed around as a row that has no solution yet.
+
+    /// The result of reading the files of one entry.
+    private struct EntryContents {
+        var rows: [Submission] = []
+        /// The reasons why files were not read, such as `'solution.pdf' is not plain text`.
+        var failures: [String] = []
+    }
+
+    /// The most files and folders of one student that are read.
+    private static let maxFileCount = 200
+
+    /// Reads the folder at `path`, which has a file or a folder for each student, as learning
+    /// platforms export it. Their names name the students; mails and tables name their own.
+    private init(folder path: String, for lesson: Lesson) {
+        self.init()
+
+        // An archive unpacks into one folder, which holds the entries. So go into a lone folder, if
+        // it has several items.
+        var root = path
+        var entries = Self.visibleNames(in: path)
+        while entries.count == 1 {
+            let innerRoot = "\(root)/\(entries[0])"
+            let innerEntries = Self.visibleNames(in: innerRoot)
+            guard innerEntries.count > 1 else { break }
+            root = innerRoot
+            entries = innerEntries
+        }
+
+        let scanner = SolutionScanner(for: lesson)
+        // With `--grade . > grades.txt`, the shell has put the file for the grades among them.
+        let output = FileIdentity.standardOutput
+        for entry in entries where FileIdentity(path: "\(root)/\(entry)") != output {
+            read(entry, in: root, scanner: scanner)
+        }
+    }
+
+    /// Returns the names in `folder`, without hidden files and what macOS adds to an archive.
+    private static func visibleNames(in folder: String) -> [String] {
+        Folder.entries(of: folder).map(\.name).filter { !$0.hasPrefix(".") && $0 != "__MACOSX" }
+    }
+
+    // MARK: Entries
+
+    /// Adds the rows of one entry. If none is worth keeping, its author gets a single row.
+    private mutating func read(_ entry: String, in root: String, scanner: SolutionScanner) {
+        let isFolder = Folder.exists("\(root)/\(entry)")
+        let author = Self.author(of: entry, isFolder: isFolder)
+        let contents = readFiles(of: entry, in: root, by: author, scanner: scanner)
+
+        // Keep all solutions, and the rows of other students that a mail or a table names. The
+        // author's files without a solution matter only if nothing else is left.
+        let keptRows = contents.rows.filter { $0.solution != nil || $0.student != author.student }
+        submissions += keptRows
+
+        // A file that yields neither rows nor failures, such as the lesson itself, is no student's.
+        let isFromStudent = isFolder || !contents.rows.isEmpty || !contents.failures.isEmpty
+        if keptRows.isEmpty && isFromStudent {
+            var row = contents.rows.first ?? author.placed(in: entry.terminalEscaped)
+            row.readFailure = contents.failures.first
+            submissions.append(row)
+        }
+
+        if !contents.failures.isEmpty {
+            let reasons = contents.failures.listed(atMost: 3, separator: "; ")
+            warnings.append("Not read in \(entry.terminalEscaped): \(reasons).")
+        }
+    }
+
+    /// Reads the file `entry`, or the files below it in breadth-first order, and adds their
+    /// warnings.
+    private mutating func readFiles(
+        of entry: String, in root: String, by author: Submission, scanner: SolutionScanner
+    ) -> EntryContents {
+        var contents = EntryContents()
+        var queue: ArraySlice = [entry]
+        for _ in 0..<Self.maxFileCount {
+            guard let name = queue.popFirst() else { break }
+            let path = "\(root)/\(name)"
+            let shownName = name.terminalEscaped
+            // A student's symbolic link could lead to the solution of another student. A pipe or a
+            // device could block the reading.
+            let isLinkWithinEntry = name != entry && FileIdentity.linkTarget(path) != nil
+
+            if isLinkWithinEntry || TextFile.mayBlock(path: path) {
+                contents.failures.append("\(name.excerpt) is no regular file")
+            } else if Folder.exists(path) {
+                queue += Self.visibleNames(in: path).map { "\(name)/\($0)" }
+            } else if let text = try? TextFile(path: path).text, !text.isBinaryOrRichText {
+                // A lesson is a Markdown file with code blocks of the language `gossip`.
+                let isLesson = text.containsBytes("```gossip")
+                if isLesson {
+                    warnings.append("\(shownName) is a lesson, and is not graded.")
+                    continue
+                }
+                let file = Self(text, by: author, scanner: scanner)
+                warnings += file.warnings.map { "\(shownName): \($0)" }
+                contents.rows += file.submissions.map { $0.placed(in: shownName) }
+            } else {
+                contents.failures.append("\(name.pathParts.name.excerpt) is not plain text")
+            }
+        }
+
+        if !queue.isEmpty {
+            contents.failures.append("it has more than \(Self.maxFileCount) files")
+        }
+        return contents
+    }
+
+    // MARK: Files
+
+    /// Reads one file of the student `author`, in the first format that fits:
+    ///
+    /// 1. Saved e-mails, which name their senders.
+    /// 2. A table whose header says which column has the names, above rows such as
+    ///    `Ada,a@x.org,link n0 n6`.
+    /// 3. Any other text, such as `link n0 n6`, as a message from the author.
+    private init(_ text: String, by author: Submission, scanner: SolutionScanner) {
+        if let mails = Self(mails: text, scanner: scanner) {
+            self = mails
+        } else if let table = SubmissionTable(text, scanner: scanner, isRequired: false),
+            let file = try? table.makeSubmissionFile(with: Columns()), !file.isNameGuessed
+        {
+            self = file
+        } else {
+            self = SubmissionListParser(text.withoutHTML, scanner: scanner, author: author).file
+            replaceOnlyOtherName(with: author)
+        }
+    }
+
+    /// Gives solutions to the author if the file has them under exactly one other name: in
+    /// `ada99.txt`, the line `Ada: link n0 n6` counts for `ada99`. If the file has several other
+    /// names, each of those students keeps their solutions.
+    private mutating func replaceOnlyOtherName(with author: Submission) {
+        let namedSolutions = submissions.filter { $0.solution != nil && !$0.student.isEmpty }
+        let otherNames = Set(namedSolutions.map(\.student)).subtracting([author.student])
+        guard otherNames.count == 1, let otherName = otherNames.first else { return }
+
+        for index in submissions.indices where submissions[index].student == otherName {
+            submissions[index].student = author.student
+            submissions[index].id = author.id
+        }
+
+        // The parser's warnings that a line counts for the other name no longer hold.
+        warnings.removeAll { $0.containsBytes("counts for \(otherName.excerpt)") }
+        warnings.append(
+            "The solution of \(otherName.excerpt) counts for \(author.student.excerpt).")
+    }
+
+    // MARK: Authors
+
+    /// Returns a row without a solution for the student whom the name of `entry` identifies.
+    private static func author(of entry: String, isFolder: Bool) -> Submission {
+        func row(name: Substring, id: Substring = "") -> Submission {
+            Submission(line: 1, student: String(name).terminalEscaped, id: String(id))
+        }
+
+        // The platforms Moodle, Canvas and Blackboard each name the entries in their own way.
+
+        // Ada_12_assignsubmission_file
+        let moodle = #/(?<name>.+)_(?<id>\d+)_assignsubmission_/#
+        // Ada_101_5555_solution.txt or Bob_LATE_102_text.html
+        let canvas = #/(?<name>[^_\s]+)_(?:LATE_|late_)?(?<id>\d{3,})_(?:\d{3,}_|text\.|link\.)/#
+        if let match = entry.prefixMatch(of: moodle) ?? entry.prefixMatch(of: canvas) {
+            return row(name: match.name, id: match.id)
+        }
+
+        // HW3_Ada_attempt_2026-12-20-10-00-00_a.txt
+        let blackboard = #/.+_(?<name>[^_]+)_attempt_\d/#
+        if let match = entry.prefixMatch(of: blackboard) { return row(name: match.name) }
+
+        // Ada.txt
+        if !isFolder, let dot = entry.lastIndex(of: ".") { return row(name: entry[..<dot]) }
+        return row(name: entry[...])
+    }
+}
+
+extension Submission {
+    /// Returns the row with `file` as the place where it was found.
+    fileprivate func placed(in file: String) -> Submission {
+        var placed = self
+        placed.file = file
+        return placed
     }
 }

@@ -4,9 +4,6 @@ import Text
 /// Reads the lines of a list or a message with students' homework, and joins the lines of one
 /// solution.
 ///
-/// A solution is a list of *moves*, such as `link n0 n4`. They are either *bare*, or part of a
-/// *command*: `gossip-tui lesson lesson.md shortcut --solution 'link n0 n4, link n0 n8'`.
-///
 /// A command may be wrapped, and a student may put each move on its own line. These two lines are
 /// read as `link n0 n4, link n0 n8`:
 ///

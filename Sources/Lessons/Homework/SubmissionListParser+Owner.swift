@@ -1,6 +1,6 @@
 extension SubmissionListParser {
-    /// The student who was named last in a list, a chat log or an e-mail with homework. A solution
-    /// without a name of its own counts for this student, as `link n3 n9` does for Bob:
+    /// The student who was named last. A solution without a name of its own counts for this
+    /// student, as `link n3 n9` does for Bob:
     ///
     ///     Bob
     ///     link n3 n9

@@ -9,20 +9,13 @@ import Text
 ///     [10:02] Cy: hi                  the header of a message
 ///     link n0 n4
 ///
-/// A *solution* of a puzzle is a list of *moves*, such as `link n0 n6`. They are bare, as above, or
-/// in a *command*: `gossip-tui lesson lesson.md shortcut --solution 'link n0 n6'`. The result has a
-/// *row*, a `Submission`, for each solution.
+/// The result has a *row*, a `Submission`, for each solution that the `SolutionScanner` finds.
 ///
-/// The parser remembers the *owner*: the student to whom the next solution belongs if it has no
-/// name of its own. An owner who gets no solution still gets a row. Doubts about whom a line
-/// belongs to become warnings.
-///
-/// An owner's `kind` says how the name was given: as a `.label` like Ada, as a `.heading` like Bob,
-/// or as the sender of a `.message` like Cy. The owner's `row` has the name, and `puzzles` lists
-/// the puzzles for which the owner has given a solution so far.
+/// The parser remembers the `Owner`, to whom the next solution belongs if it has no name of its
+/// own. An owner who gets no solution still gets a row. Doubts about whom a line belongs to become
+/// warnings.
 struct SubmissionListParser {
     private typealias Line = SubmissionLineReader.Line
-    /// A solution, with the text before and after it in its line.
     private typealias Match = SolutionScanner.Match
 
     private(set) var file = SubmissionFile()
@@ -251,7 +244,7 @@ struct SubmissionListParser {
     /// 4. Any other line is a remark.
     private mutating func readLineWithoutSolution(_ line: Line) {
         // The caption is the text before the colon, as in `Answer: too hard`, or else the whole
-        // line. `ColumnHeading` tells from its words whether it announces an ID, a name and so on.
+        // line.
         let labeled = LabeledText(line.text)
         let captionText = labeled?.label ?? line.text
         let caption = ColumnHeading(captionText)

@@ -8,12 +8,9 @@ import Text
 ///     Time,Name,Answer                the header
 ///     10:00,Ada,link n0 n6            the body
 ///
-/// This type finds the separator and the header. `CellJoiner` repairs rows in which an unquoted
-/// comma has split a cell, and `SubmissionColumns` decides what each column means.
-///
-/// A *solution* is a list of *moves*, such as `link n0 n4, link n0 n8`. A cell has either the bare
-/// moves, or a *command* with them: `gossip-tui lesson … --solution 'link n0 n6'`. An *attempt* is
-/// text that some puzzle accepts as its moves. The `scanner` recognizes all of these.
+/// This type finds the separator and the header, and turns the rows into submissions. `CellJoiner`
+/// repairs rows in which an unquoted comma has split a cell, `SubmissionColumns` decides what each
+/// column means, and `SolutionScanner` recognizes the solutions.
 struct SubmissionTable {
     struct Row {
         let line: Int
@@ -24,7 +21,7 @@ struct SubmissionTable {
     }
 
     /// The rows above the header.
-    let titles: [Row]
+    private let titles: [Row]
     /// The header. If the table has none, its line is 0 and its cells are empty.
     let header: Row
     /// The meaning of each cell of the header.
@@ -178,10 +175,134 @@ struct SubmissionTable {
 
     /// Returns the table with the cells joined that a comma in a name has split, as in
     /// `Lovelace, Ada,link n0 n6` below `Name,Solution`.
-    func rejoiningNames(inColumn nameColumn: Int) -> SubmissionTable {
+    private func rejoiningNames(inColumn nameColumn: Int) -> SubmissionTable {
         var table = self
         table.body = body.map { joiner.rejoiningName(in: $0, column: nameColumn) }
         return table
+    }
+
+    // MARK: Submissions
+
+    /// The solutions in the cells of one row.
+    private struct Answers {
+        var solutions: [Submission.Solution] = []
+        /// The first cell in a column of solutions that has other text; empty if there is none.
+        var textWithoutMoves = ""
+    }
+
+    /// Returns a submission for each solution, and one without a solution for each row that has
+    /// none. `chosen` has the columns of names and IDs that the teacher has specified, if any.
+    /// Throws a `ValidationError` if one of them does not exist.
+    func makeSubmissionFile(with chosen: SubmissionFile.Columns) throws -> SubmissionFile {
+        // A comma may have split a name into two cells: `Lovelace, Ada`. Joining them shifts the
+        // cells after them, so the columns are then found again.
+        var repaired = self
+        if let nameColumn = try SubmissionColumns(of: self, chosen: chosen).nameColumns.first {
+            repaired = rejoiningNames(inColumn: nameColumn)
+        }
+        let columns = try SubmissionColumns(of: repaired, chosen: chosen)
+
+        var file = SubmissionFile(withColumns: columns)
+        warnOfUngradedSolutions(columns, in: &file)
+        for row in repaired.body { read(row, columns, into: &file) }
+        return file
+    }
+
+    /// Warns of solutions in the rows above the header, and in the teacher's columns, such as
+    /// "Right answer 1".
+    private func warnOfUngradedSolutions(
+        _ columns: SubmissionColumns, in file: inout SubmissionFile
+    ) {
+        for row in titles where row.cells.contains(where: scanner.hasSolution) {
+            file.warn(row.line, "is above the header, and is not graded")
+        }
+
+        for column in columns.ignoredColumns {
+            guard body.contains(where: { scanner.hasSolution($0[column]) }) else { continue }
+            file.warn(ofTeachersColumn: displayName(ofColumn: column))
+        }
+    }
+
+    private func read(_ row: Row, _ columns: SubmissionColumns, into file: inout SubmissionFile) {
+        let student = studentName(in: row, columns)
+        let id = studentID(in: row, columns)
+        let answers = readAnswers(in: row, columns, addingWarningsTo: &file)
+        if row.cells.count > headings.count {
+            file.warn(row.line, "has more cells than the header")
+        }
+
+        guard !answers.solutions.isEmpty else {
+            // A row such as `# late` or `Overall average` is a remark, and stands for no student.
+            let isComment = student.hasPrefix("#") && id.isEmpty
+            file.submissions.append(
+                Submission(
+                    line: row.line, student: student, id: id,
+                    textInsteadOfSolution: answers.textWithoutMoves,
+                    isRemark: isComment || ColumnHeading(student).isTitle))
+            return
+        }
+
+        if !answers.textWithoutMoves.isEmpty {
+            file.warn(row.line, "has no moves in \(answers.textWithoutMoves.excerpt)")
+        }
+        file.submissions += answers.solutions.map {
+            Submission(line: row.line, student: student, id: id, solution: $0)
+        }
+    }
+
+    // MARK: The student
+
+    private func studentName(in row: Row, _ columns: SubmissionColumns) -> String {
+        let parts = columns.nameColumns.map { column in
+            // If the cell also has a command, as in `Ada: gossip-tui …`, the name precedes it.
+            let command = scanner.commands(in: row[column]).first
+            return command?.textBefore.withoutQuotesAndBullets ?? row[column]
+        }
+        return parts.filter { !$0.isBlankCell }.joined(separator: " ").onOneLine.terminalEscaped
+    }
+
+    private func studentID(in row: Row, _ columns: SubmissionColumns) -> String {
+        guard let column = columns.idColumn, !row[column].isBlankCell else { return "" }
+        return row[column].onOneLine.terminalEscaped
+    }
+
+    // MARK: The solutions
+
+    /// Reads commands in every column but the teacher's. In the columns of solutions, also reads
+    /// bare moves, or else moves within a sentence (`my answer is link n0 n6`).
+    private func readAnswers(
+        in row: Row, _ columns: SubmissionColumns, addingWarningsTo file: inout SubmissionFile
+    ) -> Answers {
+        var answers = Answers()
+        var lastColumnOfPuzzle: [String: Int] = [:]
+        for column in row.cells.indices where !columns.ignoredColumns.contains(column) {
+            let cell = row[column]
+            let heading = header[column]
+
+            var solutions = scanner.commands(in: cell, below: heading).map(\.solution)
+            if solutions.isEmpty, columns.solutionColumns.contains(column), !cell.isBlankCell {
+                if let solution = scanner.bareSolution(in: cell, below: heading) {
+                    solutions = [solution]
+                } else if let solution = scanner.solution(inSentence: cell, below: heading) {
+                    solutions = [solution]
+                    file.warn(row.line, ofSentenceWith: solution)
+                } else if answers.textWithoutMoves.isEmpty {
+                    answers.textWithoutMoves = cell
+                }
+            }
+            answers.solutions += solutions
+
+            // Warn if two columns have solutions of one puzzle. An empty name is an unknown puzzle.
+            for puzzle in solutions.map(\.puzzleName) where !puzzle.isEmpty {
+                if let earlier = lastColumnOfPuzzle[puzzle], earlier != column {
+                    let both =
+                        "\(displayName(ofColumn: earlier)) and \(displayName(ofColumn: column))"
+                    file.warn(row.line, "has solutions of one puzzle in \(both)")
+                }
+                lastColumnOfPuzzle[puzzle] = column
+            }
+        }
+        return answers
     }
 }
 

@@ -5,9 +5,8 @@ import Text
 /// characters in place of escapes, entities and TeX. `*Push* takes $n^2$ [rounds](a.md)`
 /// becomes `Push takes n² rounds`.
 ///
-/// The text belongs to a lesson, which runs a simulation. A *placeholder*, such as `{max}`, stands
-/// for a *metric*: a value that the simulation measures. It stays in the text between two
-/// `placeholderMark`s. A *remark* tells the author about markup that cannot be shown.
+/// A placeholder of `Prose`, such as `{max}`, stays in the text between two `placeholderMark`s. The
+/// `remarks` tell the author about markup that cannot be shown.
 ///
 /// One pass copies the source to `output`. Only later text shows whether a `*` or a `[` is markup,
 /// so it is copied too, and erased once its partner is found. Until then, a `[` waits in
@@ -41,8 +40,7 @@ struct InlineText {
         let message: String
     }
 
-    /// The text with its markup, and the position in it. `source[i]` is a space beyond the ends of
-    /// the text. Its `read` methods move past their token if it comes next, and otherwise stay.
+    /// The text with its markup, and the position in it.
     private var source: InlineScanner
     /// The labels that the file defines, such as `swim` for `[swim]: https://a.org`.
     private let definedLabels: Set<String>
@@ -82,7 +80,6 @@ struct InlineText {
         addRemarks(lineNumbers: block.lineNumbers)
     }
 
-    /// Returns the source without its markup.
     private mutating func readWholeSource() -> String {
         while let scalar = source.currentScalar { read(scalar) }
         removeEmphasis(fromRun: 0)

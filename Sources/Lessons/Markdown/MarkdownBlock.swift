@@ -2,9 +2,6 @@
 ///
 /// The line `> Push *or* pull` is a paragraph with the text `Push *or* pull` and the prefix `│ `.
 /// The text still has its inline markup, which `InlineText` removes.
-///
-/// The blocks make up a lesson. Each *chapter* of a lesson runs a simulation, which is described in
-/// a code block: the chapter's *scenario*.
 struct MarkdownBlock {
     enum Kind: Equatable {
         case heading(level: Int)
@@ -45,7 +42,8 @@ struct MarkdownBlock {
     /// The text without markup. Braces, as in `{max}`, stay ordinary text.
     var plain: InlineText { InlineText(text, in: self) }
 
-    /// True for a code block that is marked as a scenario, by the language `gossip`.
+    /// True for a code block in the language `gossip`: a chapter's *scenario*, which says what it
+    /// runs.
     var isScenario: Bool { isCode && text == "gossip" }
 }
 

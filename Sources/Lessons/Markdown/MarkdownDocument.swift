@@ -9,8 +9,8 @@ import Text
 /// fence or a task counts at any indentation, and a table may lack its rule. Section numbers such
 /// as §4.3 refer to CommonMark 0.31.2.
 ///
-/// Quotes and list items are *containers*, which hold other blocks. Only the *leaves* inside them
-/// become `blocks`: the line `> - Gossip` is one paragraph, whose `firstLinePrefix` is `│ - `.
+/// Only the *leaves* inside quotes and list items (see `ContainerStack`) become `blocks`: the line
+/// `> - Gossip` is one paragraph, whose `firstLinePrefix` is `│ - `.
 ///
 /// The file is a lesson, which needs only headings, paragraphs, task lists, tables and code blocks,
 /// each with its line number. Markup that cannot be shown gets a remark rather than an error,
@@ -321,7 +321,6 @@ struct MarkdownDocument {
             let isBareFence = content.allSatisfy { $0 == fence.first }
             guard isBareFence else { break }
 
-            // The text of a code block is its language.
             let language = line.dropFirst(fence.count).split(separator: " ").first ?? ""
             add(.code(code), String(language), in: number)
             return

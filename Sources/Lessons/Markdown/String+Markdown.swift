@@ -58,7 +58,6 @@ extension String {
 
         let tabWidth = 4
         var column = 0
-        // The closure returns the replacement of a scalar, or nil to keep it.
         return escaping { scalar in
             guard scalar == "\t" else {
                 column += 1

@@ -181,9 +181,9 @@ extension StringProtocol where SubSequence == Substring {
     /// True if the only text of the line is a summary, as in `<details><summary>Why?</summary>`.
     var isOnlySummaryElement: Bool { beginsWithBlockTag && hasOnlyTags(ignoringSummary: true) }
 
-    /// Returns true if the line has only spaces, `<br>` and *presentational* tags, which just style
-    /// or place their content, such as `<b>`, `<details>` and `<summary>`. If `ignoringSummary` is
-    /// true, anything may stand between `<summary>` and `</summary>`.
+    /// Returns true if the line has only spaces, `<br>` and presentational tags, such as `<b>`,
+    /// `<details>` and `<summary>`. If `ignoringSummary` is true, anything may stand between
+    /// `<summary>` and `</summary>`.
     private func hasOnlyTags(ignoringSummary: Bool) -> Bool {
         var scanner = InlineScanner(self)
         var isInIgnoredSummary = false

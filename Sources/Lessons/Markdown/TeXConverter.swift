@@ -9,8 +9,8 @@ import Text
 /// exponent such as `^2`, or an index such as `_i`. `depth` counts the groups and arguments around
 /// it.
 ///
-/// The formula is part of a lesson that runs a simulation. Braces that are no argument may be a
-/// *placeholder* for a number from that run: `n = {nodes}`, `\frac{{messages}}{n}`.
+/// Braces that are no argument may be a placeholder of `Prose`: `n = {nodes}`,
+/// `\frac{{messages}}{n}`.
 struct TeXConverter {
     /// The formula. A placeholder has `InlineText.placeholderMark` in place of each brace, and
     /// unknown commands stay as they are.
@@ -33,7 +33,7 @@ struct TeXConverter {
 
     private static var maxDepth: Int { 16 }
 
-    /// The formula, and the position in it. `source[i]` is a space beyond the formula's end.
+    /// The formula, and the position in it.
     private var source: InlineScanner
     /// Returns true if a text in braces, such as `nodes`, is a value from the run.
     private let isQuantity: (String) -> Bool

@@ -3,9 +3,6 @@
 ///     Push and pull
 ///     -------------
 ///
-/// A lesson has a title, and chapters that each run a simulation. A chapter's *scenario* is the
-/// code block that describes its simulation.
-///
 /// CommonMark makes each underlined paragraph a heading (§4.3 of version 0.31.2, "Setext
 /// headings"). But `---` is also written as a horizontal rule right below a text, so here only the
 /// lesson's title and the starts of its chapters become headings. That depends on later blocks, so
@@ -25,8 +22,8 @@ struct UnderlinedParagraphs {
     /// paragraph.
     ///
     /// - `===` makes the title, unless there is a title already, or an underline began a chapter.
-    /// - `---` begins a chapter if a scenario follows. But if the chapter above has no code block
-    ///   yet, the scenario belongs to the chapter above.
+    /// - `---` begins a chapter if a scenario's code block follows. But if the chapter above has no
+    ///   code block yet, the scenario belongs to the chapter above.
     ///
     /// For example, with an underline `---` below `Try it` and below `Pull`:
     ///

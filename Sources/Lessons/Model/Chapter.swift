@@ -95,26 +95,26 @@ package struct Chapter: Hashable, Sendable {
     package let line: Int
     /// One scene, or up to four to compare.
     package internal(set) var scenes: [Scene]
-    package var view = View.map
+    package internal(set) var view = View.map
     /// The node that is selected when the chapter opens; nil if the chapter names none.
-    package var selectedNode: NodeID?
+    package internal(set) var selectedNode: NodeID?
     /// The playback speed as a multiple of real time; nil to suit the length of the run.
-    package var speed: Double?
+    package internal(set) var speed: Double?
     /// The time at which playback begins. The run before it is not shown, but counts in metrics.
-    package var start = Instant.zero
+    package internal(set) var start = Instant.zero
     /// The time at which the chapter ends, unless its runs end earlier.
-    var end: Instant
+    let end: Instant
     /// The author's claims about the run, which are verified when the lesson is checked.
     var checks: [Condition] = []
     /// The text at the start; in a puzzle, the task.
-    package var introduction = Prose()
-    package var question: Question?
+    package internal(set) var introduction = Prose()
+    package internal(set) var question: Question?
     /// The text at the end; in a puzzle, once the best known score is reached.
-    package var explanation = Prose()
+    package internal(set) var explanation = Prose()
     /// Further reading, or a puzzle's hint.
-    package var furtherReadingOrHint = Prose()
+    package internal(set) var furtherReadingOrHint = Prose()
     /// The rules, if the chapter is a puzzle. `@Indirect` keeps the large value on the heap.
-    @Indirect package var puzzle: Puzzle?
+    @Indirect package internal(set) var puzzle: Puzzle?
 
     package var name: String { names[0] }
 

@@ -25,7 +25,7 @@ package struct Lesson: Hashable, Sendable {
     package let chapters: [Chapter]
     /// Warnings about the parts of the file that the screen cannot show as GitHub does, and
     /// about commands for clients that are off, in the order of their lines.
-    package var remarks: [LessonError] = []
+    package let remarks: [LessonError]
 
     /// The key under which the learner's progress is stored.
     package var id: String { path ?? name }

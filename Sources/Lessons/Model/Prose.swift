@@ -91,8 +91,7 @@ extension Prose {
         guard let firstHardBreakLine else { return }
 
         // Nothing has run yet, so the height is measured without the placeholders' numbers.
-        let noReadings: Readings = [:]
-        guard lines(width: room.columns, noReadings).count > room.rows else { return }
+        guard lines(width: room.columns, [:]).count > room.rows else { return }
 
         // The text is too tall, so read it again without its line breaks.
         blocks = []

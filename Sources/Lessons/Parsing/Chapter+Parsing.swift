@@ -14,9 +14,8 @@ import Text
 ///
 ///     n0 gets a value, and each node passes it on.
 ///
-/// The lines of the code block, its *fields*, say what runs and how it is shown. All other blocks
-/// are the chapter's texts. The fields describe one or more *scenes*, which are clusters with their
-/// commands. With a field `goal`, they also describe a puzzle.
+/// The lines of the code block, its `ChapterFields`, say what runs and how it is shown. With a
+/// field `goal`, they also describe a puzzle. All other blocks are the chapter's texts.
 extension Chapter {
     /// Creates the chapter from its heading and the blocks up to the next chapter. The `budget`
     /// limits the work of parsing.
@@ -35,9 +34,8 @@ extension Chapter {
         let puzzle = try Puzzle(fields, scenes: scenes)
         let names = try Self.names(in: fields, below: heading)
         let end = try fields.end(of: scenes, faults: puzzle?.faultCues ?? [])
-        let titleWithoutMarkup = heading.plain.title
         self.init(
-            names: names, title: titleWithoutMarkup, line: heading.line, scenes: scenes, end: end)
+            names: names, title: heading.plain.title, line: heading.line, scenes: scenes, end: end)
         self.puzzle = puzzle
 
         if let field = fields["view"] { view = try field.parse(view(called:)) }
@@ -54,13 +52,11 @@ extension Chapter {
 
     /// Throws if a field does not fit the question or its absence, or the introduction is missing.
     private func checkTexts(against fields: ChapterFields) throws(LessonError) {
-        // `ask` is the time at which playback stops for the question.
         if let field = fields["ask"], question == nil {
             throw field.error("'ask' needs a question: a heading '### …?' with a list of answers")
         }
 
         let firstStop = question?.instant ?? end
-        // `from` is the time at which playback starts.
         if let field = fields["from"], start >= firstStop {
             let stopName = question == nil ? "end" : "question"
             throw field.error(
@@ -68,7 +64,6 @@ extension Chapter {
                     + "\(firstStop.sinceStart.inSeconds.compactText) s")
         }
 
-        // `answer: hidden` hides the answer to a question, or the solution of a puzzle.
         if let field = fields["answer"], question == nil, puzzle == nil {
             throw field.error("the chapter has no question and no goal: remove this line")
         }

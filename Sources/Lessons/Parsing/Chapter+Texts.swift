@@ -14,8 +14,8 @@ import Text
 ///     The value travels both ways.                        the explanation
 ///
 /// A section without a task list must have the heading `Answer`, `Explanation`, `More` or `Hint`.
-/// A block `isTask` if it is an item of a task list. The code at the end of a choice is its
-/// *condition*: what the run must measure if the choice is right.
+/// The code at the end of a choice is its condition: what the run must measure if the choice is
+/// right.
 extension Chapter {
     private typealias Blocks = ArraySlice<MarkdownBlock>
 
@@ -25,7 +25,6 @@ extension Chapter {
     /// The rows for a wrong choice and the right one, which stand above the explanation.
     private static let rowsAboveExplanation = 2
 
-    /// The names of the chapter's clusters, which placeholders and conditions may mention.
     private var sceneNames: [String] { scenes.map(\.name) }
 
     /// The room for a text that has the text area to itself. A puzzle's goal and score take some of
@@ -35,8 +34,7 @@ extension Chapter {
         return Prose.TextAreaSize(rows: isPuzzle ? Self.taskRows : Self.textRows)
     }
 
-    /// Reads all texts. `fields` are the chapter's lines such as `ask: 0.5`. The `scenes` and the
-    /// `puzzle` must be set already.
+    /// Reads all texts. The `scenes` and the `puzzle` must be set already.
     mutating func readTexts(in blocks: [MarkdownBlock], _ fields: ChapterFields) throws(LessonError)
     {
         var explanationRoom = fullRoom
@@ -62,8 +60,8 @@ extension Chapter {
     }
 
     /// Reads the explanation of a question, which replaces the text of any earlier `### Answer`.
-    /// The author then gets a warning (a *remark*) instead of an error, because released versions
-    /// of the program accept such a lesson.
+    /// The author then gets a remark instead of an error, because released versions of the program
+    /// accept such a lesson.
     private mutating func readExplanation(belowChoices body: Blocks, in room: Prose.TextAreaSize)
         throws(LessonError)
     {

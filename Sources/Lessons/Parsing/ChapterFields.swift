@@ -1,3 +1,4 @@
+import ArgumentParser
 import Engine
 import Formats
 import Text
@@ -9,7 +10,8 @@ import Text
 ///     ask: 0.5
 ///
 /// Each line is a `Field`. The initializer checks the keys; the values are parsed when they are
-/// needed. docs/reference/lesson-format.md explains each key.
+/// needed: the times and conditions here, the clusters and their commands in `+Scenes`.
+/// docs/reference/lesson-format.md explains each key.
 struct ChapterFields {
     /// One line, such as `compare pull: --gossip-mode pull`, with its number in the file.
     struct Field {
@@ -44,7 +46,7 @@ struct ChapterFields {
     private static let workPerField = 100
 
     private(set) var fields: [Field] = []
-    /// The limit on the computation that reading the lesson may cause. `spend` throws beyond it.
+    /// The limit on the computation that reading the lesson may cause.
     let budget: WorkBudget
 
     /// Parses the `lines` of a code block whose fence is in line `start`. A line that ends with a
@@ -111,9 +113,8 @@ struct ChapterFields {
 
     func allFields(_ key: String) -> [Field] { fields.filter { $0.key == key } }
 
-    /// Returns true if the chapter says `answer: hidden`, as in a copy of a lesson that is handed
-    /// out without its answers. Throws if `answer` has another value, or if the chapter reveals a
-    /// solution all the same.
+    /// Returns true if the chapter says `answer: hidden`, as in a `Handout`. Throws if `answer` has
+    /// another value, or if the chapter reveals a solution all the same.
     func hidesAnswer() throws(LessonError) -> Bool {
         guard let field = self["answer"] else { return false }
         guard field.value.lowercased() == "hidden" else {
@@ -134,6 +135,61 @@ struct ChapterFields {
                 inLesson: field.value, sceneNames: sceneNames, line: field.line)
         }
         return conditions
+    }
+
+    // MARK: Times
+
+    private static let latestEnd = Instant.zero + .seconds(600)
+
+    /// Throws a `ValidationError` if no chapter may last until `instant`.
+    static func checkIsWithinLimit(_ instant: Instant) throws {
+        guard instant > latestEnd else { return }
+        throw ValidationError(
+            "a chapter lasts at most \(latestEnd.sinceStart.inSeconds.compactText) s")
+    }
+
+    /// Returns the time since the start of the runs in the field with this key, such as `ask: 0.5`,
+    /// in seconds; nil if there is no such field.
+    func instant(_ key: String) throws(LessonError) -> Instant? {
+        guard let field = self[key] else { return nil }
+        return try field.parse { text in
+            let instant = try Instant(text: text)
+            try Self.checkIsWithinLimit(instant)
+            return instant
+        }
+    }
+
+    /// Returns the time of `until`, or else the default end. Throws unless `until` is later than
+    /// `ask`, and than the last cue, be it in one of the `scenes` or among the `faults` that a
+    /// puzzle's solution must survive.
+    func end(of scenes: [Chapter.Scene], faults: [Chapter.Cue]) throws(LessonError) -> Instant {
+        let lastCommand = (scenes.flatMap(\.cues) + faults).map(\.instant).max() ?? .zero
+
+        guard let until = self["until"], let end = try instant("until") else {
+            return try defaultEnd(of: scenes, lastCommand: lastCommand)
+        }
+
+        guard end > lastCommand else {
+            throw until.error(
+                "'until' must be later than \(lastCommand.sinceStart.inSeconds.compactText) s")
+        }
+        if let ask = self["ask"], let questionTime = try instant("ask"), questionTime >= end {
+            throw ask.error("'ask' must be earlier than 'until', which is \(until.value)")
+        }
+        return end
+    }
+
+    /// Returns the end of a chapter without `until`. If all runs have a time limit, they stop by
+    /// themselves, and `latestEnd` is returned so as not to cut them short. Otherwise, the chapter
+    /// ends 2 s after `ask` or the last command, whichever is later.
+    private func defaultEnd(
+        of scenes: [Chapter.Scene], lastCommand: Instant
+    ) throws(LessonError) -> Instant {
+        let haveTimeLimits = scenes.allSatisfy { $0.scenario.workload.timeLimit != nil }
+        if haveTimeLimits { return Self.latestEnd }
+
+        let questionTime = try instant("ask") ?? lastCommand
+        return max(lastCommand, questionTime) + .seconds(2)
     }
 }
 

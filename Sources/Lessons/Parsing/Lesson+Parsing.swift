@@ -4,10 +4,6 @@ import Text
 
 /// Reads a lesson from Markdown: a `#` title, a paragraph that summarizes the lesson, and a chapter
 /// for each `##` heading.
-///
-/// A *mistake* keeps the lesson from being read. A *remark* only says that the screen cannot show
-/// something as GitHub does. Both are `LessonError`s. A `WorkBudget` limits the computation that a
-/// lesson may cause.
 extension Lesson {
     private static let maxByteCount = 500_000
 
@@ -159,7 +155,6 @@ private struct LessonOutline {
     var remarks: [LessonError] {
         let headlines = [title, summary].compactMap(\.self) + chapters.map(\.heading)
         let onHeadlines = headlines.flatMap(\.plain.remarks)
-        // A scenario is a `gossip` code block, which says what a chapter runs.
         let onMisplacedCode = preface.filter(\.isScenario).map {
             LessonError(line: $0.line, "this block is not run: begin its chapter with '## '")
         }

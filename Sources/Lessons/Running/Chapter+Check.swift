@@ -7,14 +7,6 @@ import Text
 ///
 /// For example, if a chapter has the line `check: messages = 50` and its run sends 56 messages, the
 /// author gets a `LessonError` for that line.
-///
-/// A *quantity* is something that a run measures, such as `messages`, or `max`, the longest time
-/// until all nodes have a value. *Readings* are the measured values. A *condition* compares a
-/// quantity with a limit, and a *placeholder* such as `{max}` shows its reading in a text.
-///
-/// A chapter may have a multiple-choice *question*, whose right answer the author has *marked*. Or
-/// it may have a *puzzle*, in which the learner makes *moves*, such as adding a link, to meet a
-/// goal. The author's moves are the *sample solution*, and a `Grade` judges a set of moves.
 extension Chapter {
     /// The maximum width of a title.
     private static let titleColumns = 64
@@ -70,9 +62,6 @@ extension Chapter {
     }
 
     /// Returns the reason why `quantity` has no value, with advice if there is any.
-    ///
-    /// The *operands* of an expression such as `max / median` are `max` and `median`. A plain
-    /// quantity is its own only operand.
     private func explainAbsence(of quantity: Quantity, in readings: Readings) -> String {
         guard let operand = quantity.operands.first(where: { readings[$0] == nil }) else {
             // All operands have values, so the arithmetic has failed.
@@ -134,7 +123,6 @@ extension Chapter {
             mistakes.append(LessonError(line: puzzle.solutionLine, message))
         }
 
-        // If the puzzle ranks solutions by a quantity, the sample solution needs a value for it.
         if let score = puzzle.score, solution.score == nil {
             let message = explainAbsence(of: score.quantity, in: solution.readings)
             mistakes.append(LessonError(line: puzzle.solutionLine, message))
@@ -157,7 +145,7 @@ extension Chapter {
     private func overflows(in result: ChapterResult) -> [LessonError] {
         var mistakes = texts.compactMap { overflow(of: $0, in: result) }
 
-        // The proof that no solution is better is the text of the lesson's line `optimal`.
+        // The line `optimal` gives the proof.
         if let proof = puzzle?.proof, proof.wrapped(to: Self.textColumns).count > Self.taskRows {
             mistakes.append(LessonError(line: line, "shorten 'optimal' to \(Self.taskRows) lines"))
         }

@@ -6,19 +6,14 @@ import Search
 ///
 /// A chapter is run before it is shown, so that its numbers are known from the start. The dashboard
 /// and the checker both get them from here.
-///
-/// A chapter simulates one or more clusters, its *scenes*. A *quantity* is something that a run
-/// measures, such as `messages`; `{messages}` in a text is a *placeholder* for its value. In a
-/// chapter with a *puzzle*, the learner makes *moves*, such as adding a link, to meet a goal. A
-/// `Grade` judges a set of moves, such as the author's *sample solution*.
 package struct ChapterResult: Hashable, Sendable {
     /// The value of each quantity in the chapter's placeholders and conditions. For a puzzle, these
     /// are the values without any move.
     package let readings: Readings
     /// The time at which the last scene ended.
     package let end: Instant
-    /// The grade of a puzzle's sample solution, which has the best known score; nil if there is
-    /// none, as in a handout, the copy of a lesson for students.
+    /// The grade of the author's sample solution of a puzzle, which has the best known score; nil
+    /// if there is none, as in a handout.
     @Indirect package private(set) var solutionGrade: Grade?
     /// The grade of a puzzle without any move.
     @Indirect package private(set) var untouchedGrade: Grade?

@@ -4,10 +4,6 @@ import Text
 
 /// A condition of a puzzle's goal and its measured value in words: as a sentence or a summary for
 /// the learner, and as a shortfall for the lesson's author.
-///
-/// The condition `diameter <= 4` has the *quantity* `diameter`, the *relation* `<=` and the *limit*
-/// 4. A quantity is a *metric*, a kind of measurement with a title and a unit, perhaps at a given
-/// time; or it is an expression such as `max / median`. `readings` has the measured values.
 extension Grade.Finding {
     /// The finding for a learner: `The diameter is 6, but must be at most 4.`
     package var sentence: String {

@@ -5,13 +5,12 @@ import Text
 
 /// The result of an attempt at a puzzle, over all runs that the puzzle demands.
 ///
-/// An *attempt* is the learner's *moves*, such as `link n0 n24`. The puzzle's *goal* is a list of
-/// conditions, each of which compares a measured *quantity* with a limit. Attempts that meet the
-/// goal may be ranked by another quantity, the *score*. There is a `Finding` for each condition.
+/// There is a `Finding` for each condition of the puzzle's goal. Attempts that meet the goal may be
+/// ranked by a score.
 ///
-/// A puzzle may demand a run for each seed, each fault, and each node at which the broadcast value
-/// may start. The worst run counts. For example, the goal `unreached = 0` with `survive: any crash`
-/// is missed if the crash of just one particular node cuts other nodes off.
+/// A puzzle may demand a run for each seed, each fault and each origin. The worst run counts. For
+/// example, the goal `unreached = 0` with `survive: any crash` is missed if the crash of just one
+/// particular node cuts other nodes off.
 package struct Grade: Hashable, Sendable {
     /// A condition of the goal in the run that is worst for it.
     package struct Finding: Hashable, Sendable {
@@ -43,8 +42,8 @@ package struct Grade: Hashable, Sendable {
     package let findings: [Finding]
     /// The worst score of all runs; nil if the puzzle has none, or a run gives none.
     package let score: Double?
-    /// The run to show: the worst for the first missed condition that depends on the run, or
-    /// else the slowest. A `Scene` has the scenario and the commands that repeat a run.
+    /// The run to show: the worst for the first missed condition that depends on the run, or else
+    /// the slowest.
     @Indirect package private(set) var sceneToShow: Chapter.Scene
     /// The values and the end of that run.
     package let readings: Readings
@@ -86,7 +85,6 @@ package struct Grade: Hashable, Sendable {
 ///    runs, and finds the worst.
 ///
 /// They measure the quantities that the puzzle needs, and any `extraQuantities` of the caller.
-/// A `WorkBudget` limits the simulated events, both for a whole lesson and for each chapter.
 extension Grade {
     /// A scene that has been run.
     private struct Run {

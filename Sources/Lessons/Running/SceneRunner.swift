@@ -6,13 +6,9 @@ import Text
 
 /// Runs a scene of a lesson without a screen, and measures quantities in it.
 ///
-/// A *scene* is a scenario with timed commands, its *cues*, such as `broadcast n0@0.3`. A
-/// *quantity* is a *metric* such as `reached`, perhaps with a time, as in `reached at 1.5`. It may
-/// also be an expression such as `max / median`, whose *operands* are `max` and `median`.
-///
-/// The runner stops the clock at each cue, and at each time that a quantity names. It charges its
-/// *work*, counted in simulated events, to a `WorkBudget` as it goes, so that a costly run ends
-/// early with an error.
+/// The runner stops the clock at each cue, and at each time that a `Quantity` names, as `reached at
+/// 1.5` does. It charges its work to a `WorkBudget` as it goes, so that a costly run ends early
+/// with an error.
 struct SceneRunner {
     /// The values of quantities, and the time at which the run ended.
     struct Outcome {

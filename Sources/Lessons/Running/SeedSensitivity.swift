@@ -8,9 +8,6 @@ import Text
 /// A claim such as `check: unreached = 3` may hold only by the luck of one seed. It is a mistake if
 /// it holds with fewer than 95 % of the seeds, unless the text has a *qualifier* such as "in this
 /// run".
-///
-/// A *quantity* is something that a run measures, such as `unreached`, and *readings* are the
-/// values in one run. A *placeholder* such as `{unreached}` shows a reading in a text.
 package struct SeedSensitivity: Sendable {
     /// A statement of the chapter that a run confirms or refutes, or a number in its text.
     package struct Claim: Sendable {
@@ -197,8 +194,8 @@ extension SeedSensitivity {
 
     private static func hasQualifier(_ texts: [Prose]) -> Bool {
         texts.contains { text in
-            let noReadings = Readings()  // The placeholders' values do not matter here.
-            let words = text.singleLineText(noReadings).lowercased()
+            // The placeholders' values do not matter here.
+            let words = text.singleLineText([:]).lowercased()
             return qualifiers.contains { words.contains($0) }
         }
     }
