@@ -15,7 +15,6 @@ struct ConfigurationLine: Hashable {
     let name: String
     /// The elements of a list, or else exactly one value.
     let values: [String]
-    /// True if the value is a list.
     let isList: Bool
 
     /// The action that a line of the table `[keys]` binds: its name without the `keys.` prefix.

@@ -30,7 +30,6 @@ struct ConfigurationTokenizer {
     /// The lines after the current line.
     private var laterLines: ArraySlice<Substring>
 
-    /// Creates a tokenizer for `text`. Its errors name `file`.
     init(_ text: String, file: String) {
         self.file = file
         laterLines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)[...]
@@ -44,7 +43,6 @@ struct ConfigurationTokenizer {
         return true
     }
 
-    /// Returns an error that points to the current line.
     func error(_ message: String) -> ConfigurationError {
         ConfigurationError(file: file, line: lineNumber, message: message)
     }

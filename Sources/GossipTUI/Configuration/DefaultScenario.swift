@@ -72,8 +72,8 @@ extension DefaultScenario {
         }
     }
 
-    /// Returns true if the dashboard should start `scenario` without *anti-entropy*, the periodic
-    /// gossip that repairs lost values, and switch it on at the first fault.
+    /// Returns true if the dashboard should start `scenario` without anti-entropy, and switch it on
+    /// at the first fault.
     ///
     /// `scenario` is the result of `scenario(with:)` for the command line's `options`.
     func defersAntiEntropy(in scenario: Scenario, with options: ScenarioOptions) -> Bool {
@@ -87,8 +87,8 @@ extension DefaultScenario {
         // Some settings, such as a loss of messages, need anti-entropy from the start.
         if scenario.needsAntiEntropy { return false }
 
-        // `--fanout` is the number of nodes to send to. If the protocol's rule has no such number,
-        // as in flooding, the option is usually meant for anti-entropy, which must then be on.
+        // If the protocol's rule has no fan-out, as in flooding, `--fanout` is usually meant for
+        // anti-entropy, which must then be on.
         let isFanoutForAntiEntropy =
             options.given.contains(Setting.fanout.name)
             && scenario.broadcastProtocol.rule.fanout == nil
@@ -97,7 +97,6 @@ extension DefaultScenario {
 }
 
 extension ScenarioOptions {
-    /// True if one of the options makes a choice about anti-entropy.
     fileprivate var choosesAntiEntropy: Bool {
         Setting.antiEntropyNames.contains(where: given.contains)
     }

@@ -3,14 +3,14 @@ import Files
 import Formats
 import Text
 
-/// The metrics that a protocol written in Python has recorded, as a CSV file with a row for each
-/// sample. The samples of one metric are its *curve*.
+/// The metrics that a protocol file has recorded, as a CSV file with a row for each sample. The
+/// samples of one metric are its *curve*.
 ///
 ///     seconds,metric,value
 ///     0,sent.count,0
 ///     0.1,sent.count,1
 ///
-/// In a race, where several clusters run side by side, a fourth column has the name of the cluster.
+/// In a race, a fourth column has the name of the contender.
 struct CurveTable {
     private static let header = ["seconds", "metric", "value"]
     private static let raceHeader = header + ["contender"]

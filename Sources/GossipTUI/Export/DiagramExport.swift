@@ -18,7 +18,6 @@ struct DiagramExport {
 
     /// The most messages in an exported diagram.
     static let maxMessages = 400
-    /// The extension of a Mermaid file.
     static let mermaidSuffix = ".mmd"
     private static let suffixes = [".svg", mermaidSuffix]
     /// The highest number in a name that the export chooses by itself.

@@ -10,9 +10,8 @@ import Text
 ///     start-seconds,end-seconds,node-count,topology,rate,...
 ///     0,12.5,25,grid,100,...
 ///
-/// In a race, where several clusters run side by side, a first column `contender` has the name of
-/// the cluster. A cell is empty if its option does not apply to the scenario, or if its metric was
-/// not measured.
+/// In a race, a first column `contender` has the name of the cluster. A cell is empty if its option
+/// does not apply to the scenario, or if its metric was not measured.
 struct MetricsTable {
     private static let contenderColumn = "contender"
     private static let timeColumns = ["start-seconds", "end-seconds"]
@@ -24,7 +23,6 @@ struct MetricsTable {
     /// The file without its last line break.
     let text: String
 
-    /// Creates the table of a single cluster.
     init(_ stretches: [WatchedRun.Stretch]) {
         text = Self.lines([Self.header] + stretches.map(Self.row(of:)))
     }

@@ -2,8 +2,7 @@ import Charts
 import Drawing
 import Text
 
-/// The text of the SVG document, which is made from *layers*. A `Layer` has characters of the same
-/// appearance that are visible in the same range of frames.
+/// The text of the SVG document.
 ///
 /// After a dark rectangle, the document has one line for each range of frames, with a group of that
 /// range's layers. An animation switches the opacity of the group on and off:
@@ -17,15 +16,12 @@ extension ScreenSVG {
     private static let margin = 10
     /// At this size, a character of DejaVu Sans Mono or Menlo is exactly as wide as a cell.
     private static let fontSize = 14.95
-    /// The colour of the page.
     private static let pageColor = "#14161b"
-    /// The colour of plain text.
     private static let plainTextColor = "#d8dade"
 
     /// The time for which the last frame stays before the loop starts again.
     private static let lastFrameSeconds = 2.0
 
-    /// Returns the document that shows `layers`.
     func document(of layers: [LayerKey: Layer]) -> String {
         // A dictionary has no fixed order, so both the ranges and their layers are sorted.
         let layersByRange = Dictionary(grouping: layers) { $0.key.frames }

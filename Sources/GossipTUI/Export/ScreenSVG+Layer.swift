@@ -1,8 +1,5 @@
 import Drawing
 
-/// The form in which a `ScreenSVG` stores its characters. An animation is a series of numbered
-/// *frames*. Each character is stored once, in the `Layer` for its appearance and for the range of
-/// frames in which it is visible.
 extension ScreenSVG {
     /// The first frame that shows a character, and the first frame that no longer shows it.
     struct FrameRange: Hashable {

@@ -17,6 +17,8 @@ import Text
 /// 1. It waits in `pending`, where a later screen may replace it.
 /// 2. It becomes the latest frame, `latestCanvas`.
 /// 3. When a later frame changes one of its cells, the old character moves to `pastLayers`.
+///
+/// `+Document` writes the layers as SVG.
 struct ScreenSVG {
     /// The start of our own pictures, in which `%` stands for a number. It tells them from the
     /// user's other files, which an export must not overwrite.
@@ -40,7 +42,7 @@ struct ScreenSVG {
     private static let bytesPerSecond = 50_000.0
 
     /// The title of the document, which browsers show.
-    var title = "Gossip cluster"
+    private(set) var title = "Gossip cluster"
     /// The time of each frame, in seconds.
     private(set) var frameTimes: [Double]
     /// The size of the largest screen.

@@ -36,8 +36,8 @@ struct TopologyExport {
 
         let nodeCount = snapshot.neighbors.count
         var graph = snapshot.overlay.placedGraph(nodeCount: nodeCount)
-        // If the topology does not name its nodes, use the names in the run. The user's own node
-        // programs may run under other names than n0, n1 and so on.
+        // If the topology does not name its nodes, use the names in the run. Real nodes may run
+        // under other names than n0, n1 and so on.
         if graph.names.isEmpty { graph.names = snapshot.names.list }
 
         do throws(SystemFailure) {
@@ -50,14 +50,12 @@ struct TopologyExport {
 
     /// Writes `text` to a file that appears at `path` only when it is complete.
     private func save(_ text: String, at path: String) throws(SystemFailure) {
-        // `AtomicFile` can also overwrite any file of a given kind, such as any SVG picture. The
-        // list of kinds is empty here: being a DOT or JSON file is not enough to be overwritten.
+        // The list of kinds is empty: being a DOT or JSON file is not enough to be overwritten.
         var file = try AtomicFile(path: path, mayReplaceKinds: [], orFiles: ownFiles)
         try file.write(text)
         try file.finish()
     }
 
-    /// Returns true if the name ends like that of a DOT file.
     private static func isDOT(_ path: String) -> Bool {
         path.hasSuffix(".dot") || path.hasSuffix(".gv")
     }

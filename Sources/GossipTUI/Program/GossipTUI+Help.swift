@@ -1,8 +1,4 @@
 // The examples and the most common options of each command, which `--help` shows.
-//
-// Each `ShortHelp` has example command lines, and the names of the options to list. The commands
-// share many options, and with them their help. Where an option has another meaning or default in
-// one command, `summaries` or `defaults` has the text to show instead, by the option's name.
 
 import Formats
 

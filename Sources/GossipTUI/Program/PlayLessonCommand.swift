@@ -5,9 +5,6 @@ import Formats
 import Lessons
 
 /// `gossip-tui lesson`: plays a built-in course, or a lesson from a file.
-///
-/// A lesson is a series of chapters. In a chapter that is a puzzle, the user makes *moves*, such as
-/// `link n0 n24`, and a list of moves is an `Attempt`.
 struct PlayLessonCommand: FirstWordCommand {
     static let word = "lesson"
 
@@ -82,7 +79,6 @@ struct PlayLessonCommand: FirstWordCommand {
             }
             throw ExitCode.usageError
         } catch let error as ValidationError {
-            // End the message with a full stop, unless it is a question.
             let message = "\(error)"
             let isQuestion = message.last == "?"
             throw ValidationError(isQuestion ? message : message + ".")

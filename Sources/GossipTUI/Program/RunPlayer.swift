@@ -1,14 +1,12 @@
 import Drawing
 import Engine
 
-/// Plays a run or a race frame by frame for `--print`, without a terminal or a clock. In a race,
-/// several clusters run side by side.
+/// Plays a run or a race frame by frame for `--print`, without a terminal or a clock.
 ///
 /// Frame n of a recording has the playback time n / rate, and the speed converts that to simulated
 /// time: at 10 frames a second and a speed of 0.25, each frame is 25 ms later in the cluster.
 ///
-/// A *control run* is a hidden simulation without the latest change of settings, with which the
-/// screen compares the run. It must catch up before a state is drawn.
+/// The control run of a `Comparison` must catch up before a state is drawn.
 struct RunPlayer {
     /// The state with which playback begins.
     let initial: DashboardState
@@ -121,8 +119,7 @@ struct RunPlayer {
         _ clusters: inout Clusters, _ state: inout DashboardState, to now: Instant
     ) {
         clusters.advance(to: now)
-        // A heat is the race of one value. Once each running node has started a value, the race
-        // pauses instead, with a notice.
+        // Once each running node has started a value, the race pauses instead, with a notice.
         if let notice = clusters.beginHeatIfDue(in: &state) { state.notice.show(notice, at: .now) }
         state.updateState(from: clusters)
         if let automaticSpeed = state.run.mode.behavior.speed(in: state) {

@@ -4,9 +4,6 @@ import Files
 import Formats
 
 /// `gossip-tui race`: two to four clusters side by side, which spread the same values.
-///
-/// Each cluster is a *contender*, given as a name such as `grid`, as a file, or as options in
-/// quotes. `Contenders` parses them.
 struct WatchRaceCommand: FirstWordCommand {
     static let word = "race"
 
@@ -60,7 +57,6 @@ struct WatchRaceCommand: FirstWordCommand {
         guard let contenders else { throw ExitCode.internalError }
         let configuration = try screen.configuration(readsDefaultFile: !output.isRequested)
         let scenarios = contenders.scenarios
-        // For large clusters, a debug build may replace itself here with an optimized build.
         UnoptimizedBuild.relaunchOptimized(ifLarge: scenarios)
         let names = Race.names(of: scenarios, given: contenders.names)
         let notes = [unusedTopologyRemark(about: contenders), contenders.ignoredCommandsNote]

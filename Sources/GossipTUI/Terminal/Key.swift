@@ -1,5 +1,3 @@
-import Drawing
-
 /// A key press, a mouse event or a pasted text.
 ///
 /// `KeyReader` decodes keys from the terminal, and the dashboard binds them to actions. A character
@@ -106,23 +104,4 @@ extension Unicode.Scalar {
         ]
         return self == " " || !unprintable.contains(properties.generalCategory)
     }
-}
-
-/// A mouse event.
-struct Mouse: Hashable {
-    enum Gesture: Hashable {
-        case press
-        /// A move with the button down.
-        case drag
-        case release
-        case wheelUp
-        case wheelDown
-    }
-
-    let gesture: Gesture
-    /// The cell under the pointer; the top left cell is (0, 0).
-    let column: Int
-    let row: Int
-
-    var point: Point { Point(column: column, row: row) }
 }

@@ -1,3 +1,24 @@
+import Drawing
+
+/// A mouse event.
+struct Mouse: Hashable {
+    enum Gesture: Hashable {
+        case press
+        /// A move with the button down.
+        case drag
+        case release
+        case wheelUp
+        case wheelDown
+    }
+
+    let gesture: Gesture
+    /// The cell under the pointer; the top left cell is (0, 0).
+    let column: Int
+    let row: Int
+
+    var point: Point { Point(column: column, row: row) }
+}
+
 /// Decoding the mouse reports that a terminal sends, for `KeyReader`.
 ///
 /// They are in the SGR format, which most terminals support: `Esc [ < button;column;row`, and then
