@@ -173,11 +173,10 @@ struct ScreenOptions: ParsableArguments {
 
     private func openTerminal(with configuration: Configuration) throws -> Terminal {
         // The option `--theme` asks for colour even if NO_COLOR is set.
-        let wantsColor = theme != nil
-        return try orExit(Self.terminalErrorPrefix) {
+        try orExit(Self.terminalErrorPrefix) {
             try Terminal(
                 glyphs: configuration.glyphs, theme: configuration.theme ?? .terminal,
-                wantsColor: wantsColor)
+                wantsColor: theme != nil)
         }
     }
 

@@ -228,8 +228,8 @@ package struct Handout {
 
     /// Returns true if `section` is a hint.
     ///
-    /// In a puzzle, `furtherReadingOrHint` is always a hint. Otherwise its heading decides: `###
-    /// Hint` begins a hint, `### More` does not.
+    /// In a puzzle, `furtherReadingOrHint` is always a hint. Otherwise its heading decides:
+    /// `### Hint` begins a hint, `### More` does not.
     private static func isHint(
         _ section: Range<Int>, below heading: MarkdownBlock, of chapter: Chapter
     ) -> Bool {

@@ -5,8 +5,8 @@ import Text
 /// The rules of a chapter in which the learner changes the cluster until it meets a goal.
 ///
 /// For example, the learner may change `links`, must get a value to all nodes within 400 ms (the
-/// goal `max <= 400ms`), and is ranked by `added-links`. Each change, such as `link n0 n24`, `drop
-/// n1>n0`, `kill n3` or `batch-interval 50ms`, is a *move*; the moves form an `Attempt`.
+/// goal `max <= 400ms`), and is ranked by `added-links`. Each change, such as `link n0 n24`,
+/// `drop n1>n0`, `kill n3` or `batch-interval 50ms`, is a *move*; the moves form an `Attempt`.
 ///
 /// The extensions follow the course of a puzzle:
 ///

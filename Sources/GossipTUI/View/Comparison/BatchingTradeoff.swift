@@ -6,8 +6,7 @@ import Text
 /// The sentences of a `ChangeSummary` about a change of the batch interval. Each comes in several
 /// lengths, longest first.
 ///
-/// Batching is a trade-off: values that wait for a batch share a message, but arrive later. The
-/// `baseline` side has the old interval, and the `changed` side the present one.
+/// Batching is a trade-off: values that wait for a batch share a message, but arrive later.
 struct BatchingTradeoff {
     private let comparison: Comparison
     /// The kind of latency that the sentences report.
@@ -30,7 +29,6 @@ struct BatchingTradeoff {
     private var interval: TimeSpan { intervals.changed }
 
     private var waitsLonger: Bool { intervals.changed > intervals.baseline }
-    /// The side with the longer interval.
     var sideWithLongerInterval: ComparisonSide { waitsLonger ? .changed : .baseline }
     var hasUnbatchedSide: Bool { intervals[sideWithLongerInterval.opposite] == .zero }
 

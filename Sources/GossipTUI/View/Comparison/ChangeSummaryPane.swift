@@ -25,10 +25,8 @@ struct ChangeSummaryPane: Pane {
     private static let minRowsForExtras = 13
     private static let maxRowsBelowCurve = 5
 
-    /// The bars and the texts. Each text is a list of wordings, longest first.
     private let content: ChangeSummary
-    /// The topologies for the plot that compares them origin by origin, where an *origin* is the
-    /// node at which a value starts; nil if there is no such plot.
+    /// The topologies for the `OriginPlot`; nil if there is no such plot.
     @Indirect private var topologies: TopologyComparison?
     private let closeUp: LinkCloseUp?
     @Indirect private var snapshot: ClusterSnapshot
@@ -59,7 +57,6 @@ struct ChangeSummaryPane: Pane {
         content.titles.first { $0.displayWidth <= columns } ?? "comparison"
     }
 
-    /// Returns the content in a single line, for a screen that has no room for the pane.
     func summary(within columns: Int) -> StyledText {
         if let table = content.intervals { return .label(table.summary.shortened(to: columns)) }
         if content.curve != nil {
@@ -217,7 +214,6 @@ struct ChangeSummaryPane: Pane {
                 topologies, in: snapshot.scenario, glyphs: glyphs, columns: columns)
         else { return [] }
 
-        // The depth is the most lines that the dots of one topology may take.
         let depths = [3, 1]
         return depths.map { depth in
             // A star marks an origin from which the topology that loses overall is the faster one.

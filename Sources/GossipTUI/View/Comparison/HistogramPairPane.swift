@@ -6,17 +6,11 @@ import Text
 /// above the `changed` side in colour. `ComparisonHeading` words the line above each histogram, and
 /// `HistogramPair` draws them.
 ///
-/// After a change of setting, the baseline may come from a *control run*, which repeats the same
-/// values with the old setting. For a fault, the sides are the values before and since it.
+/// For a fault, the sides are the values before and since it.
 ///
-/// The `measure` determines what one *sample* of a histogram is:
-///
-///     .delivery   the time until one node has one value
-///     .lastNode   the time until the last node has a value
-///     .stable     the time until no client's read misses a value
-///
-/// The bars count the *timely* samples, which no fault has delayed. An extra column counts the
-/// samples that are late or missing.
+/// The `LatencyMeasure` determines what one sample of a histogram is. The bars count the *timely*
+/// samples, which no fault has delayed. An extra column counts the samples that are late or
+/// missing.
 struct HistogramPairPane: Pane {
     private let comparison: Comparison
     private let sides: Pair<ComparedValues>
@@ -53,7 +47,7 @@ struct HistogramPairPane: Pane {
 
         // The maximum decides which side is faster, so it is enough for a brief heading. The median
         // may disagree: the heap wins at the last node, but not at an average node. The stable
-        // latency keeps its median, because the Maelstrom test bench's challenges limit that too.
+        // latency keeps its median, because the challenges limit that too.
         return measure == .stable ? [50] : []
     }
 
@@ -90,7 +84,6 @@ struct HistogramPairPane: Pane {
         let parts = shownSides.map { side -> StyledText in
             let heading = heading(of: side)
 
-            // A heading offers its names and its figures in several lengths, longest first.
             let shortestName = heading.names.last ?? ""
             let forms = heading.figureForms
             let figures = forms.first { $0.columns < columns / 2 } ?? forms.last ?? .empty
@@ -116,7 +109,7 @@ struct HistogramPairPane: Pane {
         chart.draw(on: &canvas, in: area)
     }
 
-    /// True if the chart marks the limits that Maelstrom's challenges set on the stable latency.
+    /// True if the chart marks the limits that the challenges set on the stable latency.
     private var marksChallengeLimits: Bool {
         measure == .stable && ChallengeLimits.areMeant(for: snapshot.scenario)
             && !sides.changed.hasDisturbedDeliveries

@@ -3,17 +3,14 @@ import Engine
 import Formats
 import Text
 
-/// The labels of the two sides of a comparison, `baseline` and `changed`, such as `grid, tcp off`
-/// and `heap, tcp on`. A label is joined from *parts*, in this order:
+/// The `SideLabel`s of the two sides, such as `grid, tcp off` and `heap, tcp on`. A label is joined
+/// from parts, in this order:
 ///
 ///     if the sides differ in                    the label has            such as
 ///     the topology                              its title                heap
 ///     the *rule* by which nodes forward values  its name, its batches    flood, 50 ms batches,
 ///                                               and its gossip           push gossip
 ///     other settings                            their values             tcp on
-///
-/// Both a label and a part are a `SideLabel`, which has a long form (`50 ms batches`), a short form
-/// (`50 ms`), and a phrase for use in a sentence (`in 50 ms batches`).
 ///
 /// Among the other settings, a label leaves out each *detail* that has its default. A detail is a
 /// setting that differs as part of a larger choice. For example, switching gossip on also gives it
@@ -24,7 +21,6 @@ extension ScenarioDifference {
     /// rule, and `protocol` a file with the user's own rule.
     private static let settingsThatSelectRule = ["dissemination", "protocol"]
 
-    /// The labels of the two sides.
     var sideLabels: Pair<SideLabel> {
         Self.cache.value(for: self) {
             let differing = differingSettings
@@ -46,7 +42,6 @@ extension ScenarioDifference {
     /// True if the sides differ in several independent choices. Both labels record this alike.
     var changesSeveralSettings: Bool { sideLabels.changed.differsInSeveralSettings }
 
-    /// True if the two sides forward values by different rules.
     private var changesRule: Bool { scenarios.differs { $0.broadcastProtocol.rule.name } }
 
     /// Returns true if `setting` is a setting of the protocol that differs as part of a larger

@@ -4,11 +4,8 @@ import Text
 
 /// The remarks on measured times that gossip has distorted.
 ///
-/// The same values are simulated on two *sides*: the previous topology and the present one. A
-/// side's time is its longest latency, and `maxima` has both times.
-///
-/// Values usually travel by a *flood*, in which each node forwards them to its neighbours. Gossip
-/// (anti-entropy) also passes values between random peers, which can distort a time in two ways:
+/// A side's time is its longest latency, and `maxima` has both times. Gossip can distort a time in
+/// two ways:
 ///
 ///     luck     gossip finds a *shortcut*: it reaches a node before the usual forwarding does
 ///     a wait   after a fault, a node has to wait until gossip brings it the value
@@ -31,8 +28,6 @@ extension TopologyExplanation {
     func isDecidedByGossip(_ maxima: Pair<TimeSpan>) -> Bool {
         sidesWithShortcut.contains { winsOrTiesDespiteLongerFlood($0, maxima: maxima) }
     }
-
-    // MARK: The wordings
 
     /// Returns the remark on the slowest of the `waitingSides`; nil if there is none, or if no
     /// fault explains the wait.
@@ -62,8 +57,6 @@ extension TopologyExplanation {
         ]
     }
 
-    // MARK: The evidence
-
     /// The result of the simulation on each side; nil if the values were not simulated on both.
     private var results: Pair<ControlledResult.SideResult>? { measurement.controlRunResult?.sides }
 
@@ -91,7 +84,6 @@ extension TopologyExplanation {
             let otherFlood = floodFromMeasuredOrigins(in: graphs[other])
         else { return false }
 
-        // Floods are compared by their times, or by their hops if links take no time.
         guard ownFlood.timeOrHopCount > otherFlood.timeOrHopCount else { return false }
         return maxima[side] < maxima[other] || RaceCourse.areTied(maxima[side], maxima[other])
     }

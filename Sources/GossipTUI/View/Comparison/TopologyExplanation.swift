@@ -3,9 +3,7 @@ import Engine
 import Formats
 import Text
 
-/// The sentences that a `ChangeSummary` shows after a change of topology. The summary compares two
-/// *sides*, the previous topology (`baseline`) and the present one (`changed`), with a bar for the
-/// measured time of each. These sentences explain the bars:
+/// The sentences that explain the two bars of a `ChangeSummary` after a change of topology:
 ///
 /// ```
 /// From n0, the grid needs 8 hops and the heap 4.       first sentence: the distances
@@ -13,14 +11,11 @@ import Text
 /// ```
 ///
 /// Each sentence is a list of wordings, longest first, which is empty if the sentence does not
-/// apply. This file has the first sentence; `TopologyExplanation+Consequences.swift` the second.
-///
-/// An *origin* is the node at which a value starts. In a *flood*, each node forwards the value to
-/// its neighbours. A *control run* repeats the present side's values on the previous topology.
+/// apply. Faults and gossip may call for other sentences.
 struct TopologyExplanation {
     /// The theory: the two graphs, ranked by floods that are computed and not simulated. Its
     /// `winner` has the shorter paths, whatever the bars show.
-    let prediction: TopologyComparison
+    private let prediction: TopologyComparison
     /// The experiment behind the bars: the user's change, and the times on both topologies.
     let measurement: Comparison
     @Indirect var snapshot: ClusterSnapshot
@@ -36,7 +31,9 @@ struct TopologyExplanation {
     /// The previous topology and the present one, each with the `profile` of its computed floods.
     var graphs: Pair<TopologyTable.Row> { prediction.graphs }
     /// The sentences that say which graph is the `winner` of the prediction.
-    var verdict: TopologyVerdict { TopologyVerdict(ranking: prediction, snapshot: snapshot) }
+    private var verdict: TopologyVerdict {
+        TopologyVerdict(ranking: prediction, snapshot: snapshot)
+    }
     /// True if all links have the same mean latency, so that fewer hops usually mean less time.
     var hasEqualLinks: Bool { scenario.network.hasSingleMeanLatency }
     /// True if the nodes really flood, as the prediction assumes.
@@ -48,7 +45,7 @@ struct TopologyExplanation {
     private var titles: Pair<String> { graphs.map(\.overlay.title) }
 
     /// True if the sides differ in more than their links.
-    var hasOtherSettings: Bool { measurement.change.difference.changesSeveralSettings }
+    private var hasOtherSettings: Bool { measurement.change.difference.changesSeveralSettings }
 
     /// True if both sides flood and differ only in their links. The graphs then usually predict
     /// which side is faster.
@@ -67,8 +64,6 @@ struct TopologyExplanation {
 
     // MARK: The origins of the measured values
 
-    /// The outcome of the control run, which lists the `origins` of the measured values; nil if
-    /// there is no control run.
     private var controlRun: ControlledResult? { measurement.controlRunResult }
 
     /// Returns the computed flood in `graph` from the measured values' origin, or the slowest flood
@@ -82,8 +77,7 @@ struct TopologyExplanation {
 
     /// The name of the node at which all measured values began, and the hops from there to the last
     /// node in each graph; nil if there is no such node, or if those hops do not explain the times.
-    var hopsFromOrigin: (name: String, hops: Pair<Int>)? {
-        // The `origin` is the only one of the `origins`, and nil if there are several.
+    private var hopsFromOrigin: (name: String, hops: Pair<Int>)? {
         guard let origin = controlRun?.origin ?? computedBaseline?.value.origin else { return nil }
 
         // An undisturbed flood takes the fastest paths, and over equal links those have the fewest
@@ -174,4 +168,151 @@ struct TopologyExplanation {
         let counts = Pair { "\(titles[$0]) \(hops[$0].grouped)" }
         return sentences + ["Max hops: \(counts.baseline), \(counts.changed)."]
     }
+
+    // MARK: The second sentence
+
+    /// The second sentence, which adds one fact to the distances: the first of these that applies.
+    var consequenceWordings: [String] {
+        let facts = [
+            verdict.linkHintWordings, detourWarning, otherSettingsWarning,
+            luckyOriginWarning, extraMessages, heapDoubling,
+        ]
+        return facts.first { !$0.isEmpty } ?? []
+    }
+
+    /// A warning if the shorter paths may lose, because more than the links has changed.
+    private var otherSettingsWarning: [String] {
+        guard hasOtherSettings else { return [] }
+        return [
+            "Other settings differ too, so the paths alone do not decide.",
+            "Other settings differ too.",
+        ]
+    }
+
+    /// A warning if the values started at a node from which the loser needs no more hops than the
+    /// winner. The bars then do not show that the loser has longer paths from other nodes.
+    private var luckyOriginWarning: [String] {
+        guard !prediction.isTie, let hops = hopsFromOrigin?.hops else { return [] }
+        let winner = prediction.winningSide
+        let loser = winner.opposite
+        guard hops[loser] <= hops[winner], let worst = graphs[loser].profile.diameter else {
+            return []
+        }
+
+        let name = names[loser]
+        return [
+            "That origin is lucky: from others, \(name) needs up to \(worst.grouped) hops.",
+            "From elsewhere, \(name) needs up to \(worst.grouped).",
+        ]
+    }
+
+    /// The price of the shorter paths, if they take more messages. The counts are those of a flood
+    /// that sends each value on its own, so they do not apply to batches.
+    private var extraMessages: [String] {
+        guard areFloodsComparable, !snapshot.sendsBatches, !prediction.isTie,
+            let winnerCounts = prediction.winner.profile.hops?.floodMessageCounts,
+            let loserCounts = prediction.loser.profile.hops?.floodMessageCounts,
+            winnerCounts.lowerBound > loserCounts.upperBound
+        else { return [] }
+
+        let winner = prediction.winner.overlay.nameInSentence
+        return [
+            "However, \(winner) sends \(winnerCounts.grouped) messages per value instead "
+                + "of \(loserCounts.grouped).", "But \(winner) sends more messages.",
+        ]
+    }
+
+    /// The growth of the heap's lead. With n nodes, the grid needs about 2√n hops, and the heap
+    /// log₂ n from its root.
+    static let growthWordings = [
+        "With 4 times the nodes, the heap needs only 2 more hops, but the grid's hops double.",
+        "4 times the nodes add 2 hops to the heap, but double those of the grid.",
+        "4x the nodes: heap +2 hops, the grid's hops double.",
+    ]
+
+    /// The reason for the heap's short paths.
+    private var heapDoubling: [String] {
+        let heapWins = prediction.winner.overlay == .heap && !prediction.isTie
+        guard heapWins, prediction.areGraphsComparable, hasEqualLinks else { return [] }
+
+        // The map of a large heap already shows how the reach doubles, so against the grid the
+        // sentence compares the growth instead.
+        let mapShowsDoubling = snapshot.isLargeTreeTopology
+        if mapShowsDoubling, prediction.loser.overlay == .grid { return Self.growthWordings }
+        return [
+            "In the heap, each hop reaches up to twice as many nodes as the hop before.",
+            "The heap's reach can double with each hop.",
+        ]
+    }
+
+    // MARK: Faults
+    //
+    // The control run replays the same values with the same nodes down.
+
+    /// True if a node was down while the values spread, or if the network loses messages.
+    var hasFault: Bool { faultClause != nil }
+
+    /// The fault as a clause that can follow "because"; nil if there is none.
+    var faultClause: String? {
+        if let downNodesClause { return downNodesClause }
+        return scenario.network.loss > 0 ? "messages get lost" : nil
+    }
+
+    /// `n3 is down`; nil unless a node was down while the values spread.
+    private var downNodesClause: String? {
+        guard let replay = measurement.controlRunResult, replay.hasDownNodes else { return nil }
+
+        // The replay tells that some node was down, but not which. So name the nodes that are down
+        // now. There are none if all have restarted since.
+        let down = Array(snapshot.downNodes)
+        return switch down.count {
+        case 0: "a node was down"
+        case 1: "\(snapshot.names[down[0]]) is down"
+        default: "\(down.count.grouped) nodes are down"
+        }
+    }
+
+    /// A warning that values may not take the shortest paths, because a node was down.
+    private var detourWarning: [String] {
+        guard let downNodesClause else { return [] }
+        return [
+            "Values may need a detour, because \(downNodesClause).", "Also, \(downNodesClause).",
+        ]
+    }
+
+    /// Returns the sentence that says on which topology values have not reached every node. The
+    /// caller has checked that this is so on at least one.
+    func missedNodesWordings(of values: Pair<ComparedValues>) -> [String] {
+        let sidesWithMisses = values.sides(where: \.hasMisses)
+        guard sidesWithMisses.count == 1, let side = sidesWithMisses.first else {
+            return ["On both topologies, some nodes lack values.", "Some nodes lack values."]
+        }
+
+        let count = values[side].lateOrMissingValueCount
+        let fact =
+            "\(count.groupedWithNoun("value has", plural: "values have")) not reached every node."
+        return ["On \(names[side]), \(fact)", "Some nodes lack values."]
+    }
+
+    /// The reason why some nodes lack values; empty if it is not known.
+    var causeOfMisses: [String] {
+        // A disconnected graph has no diameter. It is reason enough, and the prediction names it.
+        let areBothConnected = graphs.both.allSatisfy { $0.profile.diameter != nil }
+        guard areBothConnected else { return verdict.mainWordings }
+
+        // A protocol that repairs losses, for example by gossip, should make up for a fault. So the
+        // fault is blamed only if the protocol has no such repair.
+        guard let faultClause, !scenario.broadcastProtocol.hasFullLossRepair else { return [] }
+        return [
+            "That is because \(faultClause), and gossip is off.", "That is because \(faultClause).",
+        ]
+    }
+}
+
+extension ComparedValues {
+    /// True if some node still lacks one of the values, and will get it late or never.
+    fileprivate var hasMisses: Bool { backlog.hasMissing }
+
+    /// The number of values that reach their last node late or never.
+    fileprivate var lateOrMissingValueCount: Int { lateOrMissingCount(.lastNode) }
 }

@@ -9,9 +9,6 @@ import Text
 ///   grid         40    8 hops  800 ms        56
 /// › heap         48    5 hops  500 ms     49-50
 /// ```
-///
-/// The figures are computed for a flood. `worst` is its time from the node from which it takes
-/// longest, and `›` marks the present topology.
 struct TopologyTableText {
     let table: TopologyTable
     /// The indices in `table.rows` of the topologies to list.

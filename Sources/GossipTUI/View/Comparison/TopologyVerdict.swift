@@ -7,7 +7,6 @@ import Text
 /// grid: no node is more than 5 hops from another, against 8.` `TopologiesPane` shows it. Each text
 /// is a list of wordings, longest first, and is empty if it does not apply.
 ///
-/// In a *flood*, every node forwards a value to its neighbours, starting at the value's *origin*.
 /// The `winner` is the topology in which a flood from the worst origin is faster. If those floods
 /// are equally fast, the verdict is a *tie*. The ranking still has a `winner` then: the topology
 /// whose floods are faster on average over the origins or, failing that, send fewer messages.
@@ -209,6 +208,5 @@ struct TopologyVerdict: Equatable {
 }
 
 extension TopologyTable.Row {
-    /// True if the user has edited the topology's graph.
     fileprivate var isEditedByUser: Bool { !overlay.edits.isEmpty }
 }

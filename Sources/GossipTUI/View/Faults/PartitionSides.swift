@@ -9,7 +9,6 @@ import Text
 /// Otherwise a side is named by its members or, if their list is too long, by the first of them, as
 /// in `n0's side`. A group of several sides is called `the others`.
 struct PartitionSides {
-    /// One of the two groups.
     struct Side {
         var name: String
         /// The members that are not down.
@@ -67,7 +66,6 @@ struct PartitionSides {
         both = [first, second]
     }
 
-    /// True if the groups are called left and right.
     var areCalledLeftAndRight: Bool { placeOfFirst != nil }
 
     /// Both groups in the order in which one reads the map.

@@ -12,11 +12,7 @@ import Text
 /// answering           the question and the user's choice, while the run reveals the answer
 /// answered            the user's choice if it was wrong, the right choice, and the explanation
 /// ```
-///
-/// A chapter's texts can have placeholders, which are filled with its `readings`: values that were
-/// measured in the chapter's run.
 struct ChapterText {
-    /// The chapter on the screen.
     @Indirect var chapterState: ChapterState
     /// The simulated time on the screen, on which the stage depends.
     let now: Instant
@@ -115,8 +111,7 @@ struct ChapterText {
 }
 
 extension Prose {
-    /// Returns the lines in `style`, with faint headers of tables. `readings` are the measured
-    /// values that fill the placeholders of the text.
+    /// Returns the lines in `style`, with faint headers of tables.
     func styledLines(width: Int, _ readings: Readings, _ style: Style) -> [StyledText] {
         visibleLines(width: width, readings).map { line in
             var styled = StyledText(line.text, line.isHeader ? .faint : style)

@@ -11,9 +11,8 @@ import Text
 ///  The article                 0/7   ·  2  Flooding: everyone tells everyone
 /// ```
 ///
-/// A course is a `Lesson`. The list at the right has its *steps*: the chapters, each followed by
-/// its puzzle if it has one. `LessonScreen` draws this screen in place of the chapter while it is
-/// open.
+/// The list at the right has the course's `LessonStep`s. `LessonScreen` draws this screen in place
+/// of the chapter while it is open.
 struct ContentsScreen {
     let catalog: LessonCatalog
     let display: Display
@@ -100,8 +99,7 @@ struct ContentsScreen {
 
     /// Returns the line of a step: the user's mark, the number, and the title.
     private func line(of step: LessonStep, isSelected: Bool) -> StyledText {
-        // The `source` is the course and the chapter that have the step's text and progress. A
-        // puzzle after a chapter is borrowed from the course `puzzles`, and has no number here.
+        // A puzzle after a chapter is borrowed from the course `puzzles`, and has no number here.
         let (lesson, index) = step.source
         let chapter = lesson.chapters[index]
         let isBorrowedPuzzle = step.isExercise
@@ -113,7 +111,6 @@ struct ContentsScreen {
     /// Returns `✓` for a solved puzzle or a correct answer, `·` for any other chapter that is done,
     /// and otherwise a blank.
     private func mark(for chapter: Chapter, of lesson: Lesson) -> StyledText {
-        // A puzzle is done once it is solved, and any other chapter once it has been watched.
         let record = catalog.progress[chapter, of: lesson]
         let isPassed = chapter.puzzle != nil ? record.isDone : record.isCorrect
         if isPassed { return StyledText("✓", .pass) }

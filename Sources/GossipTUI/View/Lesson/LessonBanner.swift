@@ -7,7 +7,6 @@ import Lessons
 ///
 /// `LessonLayout` reserves the banner's `rows`, and `LessonScreen` draws it.
 struct LessonBanner {
-    /// The chapter on the screen.
     @Indirect var chapterState: ChapterState
     let columns: Int
 
@@ -54,7 +53,6 @@ struct LessonBanner {
         return lines(ofChoice: rightChoice)
     }
 
-    /// Returns a choice of the question, with the run's `readings` in place of its placeholders.
     private func lines(ofChoice index: Int) -> [LargeText] {
         let text = chapter.question?.choices[index].text.singleLineText(chapterState.readings)
         return lines(of: text ?? "", or: "Answer \(index + 1)")

@@ -40,7 +40,6 @@ struct LessonHelp {
         return entries(of: puzzle) + common
     }
 
-    /// Returns the keys of a puzzle. A *move* is one change that the user makes to solve it.
     private func entries(of puzzle: Puzzle) -> [Entry] {
         var entries: [Entry] = []
         if selectsWithArrows {

@@ -39,8 +39,6 @@ struct LessonLayout: Hashable {
         let columns = state.columns
         let rows = state.rows
 
-        // A puzzle's goal is a list of conditions. They get a pane on a large screen, and join the
-        // text on a small screen.
         let conditionCount = chapterState.puzzle?.goal.count ?? 0
         let hasGoal = conditionCount > 0
         let isLargeScreen =

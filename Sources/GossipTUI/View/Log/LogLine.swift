@@ -13,7 +13,7 @@ struct LogLine {
     let entry: NumberedEvent
     let glyphs: GlyphSet
     var names = NodeNames()
-    /// False if the nodes are real programs whose workload broadcasts no values, such as a counter.
+    /// False if real nodes run a workload that broadcasts no values, such as a counter.
     var hasValues = true
     /// The content of a reply in a workload with keys, such as logs or transactions; nil for other
     /// events.

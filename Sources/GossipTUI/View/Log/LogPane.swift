@@ -21,7 +21,7 @@ struct LogPane: Pane {
     let glyphs: GlyphSet
     var keys = KeyMap.standard
     var names = NodeNames()
-    /// False if the nodes are real programs whose workload broadcasts no values, such as a counter.
+    /// False if real nodes run a workload that broadcasts no values, such as a counter.
     var hasValues = true
     /// The contents of replies to clients, by event number, in workloads with logs or registers.
     var answers: [Int: KeyedAnswer] = [:]

@@ -19,8 +19,6 @@ enum LogView: DashboardView {
         layout.layOutBesideMap(.log, from: minColumnsWithMap)
     }
 
-    /// Returns the actions whose keys the footer lists. They show the next view, filter the log,
-    /// scroll it, pause the run, and take a step.
     static func footer(in state: DashboardState) -> FooterKeys {
         FooterKeys(actions: [
             .view(.next), .view(.filterLog(nil)), .view(.scroll(-10)), .time(.togglePause),

@@ -6,7 +6,7 @@ import Text
 /// 600 ms`. This type chooses the result and its words; `MetricsPane` draws it.
 ///
 /// Most of its times are *nominal*: they leave out the jitter, so that 603 ms shows as 600 ms.
-/// Values are *hidden* if a program under test passes them on in an unrecognizable form.
+/// Values are *hidden* if a real node passes them on in an unrecognizable form.
 struct MapHeadline {
     let cluster: ClusterState
     let selection: Selection
@@ -23,7 +23,7 @@ struct MapHeadline {
     /// 2. That of the `suspicion`, a failure detector's rumor that a node is suspected or dead.
     /// 3. The number of the values that a fault has kept from some node.
     /// 4. The time that a single value took to reach its last node.
-    /// 5. In a challenge of the Maelstrom test bench, the latency that the challenge limits.
+    /// 5. In a challenge, the latency that the challenge limits.
     /// 6. The maximum over all values.
     func content(suspicion: RumorView?) -> ProtocolState.Headline {
         if let own = snapshot.protocolState.headline { return own }
@@ -109,8 +109,7 @@ struct MapHeadline {
 
     // MARK: The maximum over all values
 
-    /// The largest *stable latency*, the time until no client's read misses a value. Nil unless the
-    /// cluster and the load are those of a challenge.
+    /// The largest stable latency; nil unless the cluster and the load are those of a challenge.
     private var challengeHeadline: ProtocolState.Headline? {
         guard ChallengeLimits.areMeant(for: snapshot.scenario) else { return nil }
         let heading = LatencyMeasure.stable.maximumHeadings(from: nil)[0]  // The longest wording.
@@ -174,7 +173,7 @@ struct MapHeadline {
         return hasVerdict ? measured : snapshot.roundedToWholeHops(measured)
     }
 
-    /// True if the nodes are real programs under test, and their run has been judged.
+    /// True if the nodes are real, and their run has been judged.
     private var hasVerdict: Bool { cluster.realNodes?.verdict != nil }
 }
 

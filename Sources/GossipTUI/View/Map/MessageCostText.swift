@@ -8,9 +8,6 @@ import Text
 /// 56 messages per value
 /// 24 useful (first to arrive), 32 redundant
 /// ```
-///
-/// The detail here gives the *outcomes* of the messages. A message is *useful* if it brings its
-/// receiver a new value, and *redundant* if the receiver has its values already.
 struct MessageCostText {
     @Indirect var snapshot: ClusterSnapshot
     /// True to give the cost as the duplicates that a node receives, and not in messages.
@@ -40,7 +37,7 @@ struct MessageCostText {
     private var wording: Wording {
         // A protocol that spreads no values has no cost per value, and reports what it has sent.
         guard snapshot.protocolState.hasValues else { return (snapshot.sentText, []) }
-        // The challenges of the Maelstrom test bench limit the messages per client operation.
+        // The challenges limit the messages per client operation.
         if ChallengeLimits.areMeant(for: snapshot.scenario) { return operationCost }
         return showsCostAsDuplicates ? duplicateCost : valueCost
     }
@@ -59,9 +56,9 @@ struct MessageCostText {
         return (.metric(cost.text) + .label(" messages per operation"), remarks + [limits])
     }
 
-    /// The wordings of a remark on the article that this project reproduces. The article reports 16
-    /// messages per operation for a heap with batches. If the cluster has that topology and batch
-    /// interval, the remark says why its cost differs. It is empty if there is nothing to explain.
+    /// The wordings of a remark on the article, which reports 16 messages per operation for a heap
+    /// with batches. If the cluster has that topology and batch interval, the remark says why its
+    /// cost differs. It is empty if there is nothing to explain.
     private var remarkOnArticle: [String] {
         let article = NamedScenario.blogHeapBatched.scenario
         let broadcast = snapshot.scenario.broadcastProtocol
@@ -95,7 +92,6 @@ struct MessageCostText {
 
     /// The messages per value, with the size of a batch or with the outcomes of the messages.
     private var valueCost: Wording {
-        // These figures are nil until the first value has finished spreading.
         guard let cost = snapshot.statistics.valueCost, let mean = messagesPerValue,
             let outcomes = snapshot.outcomesPerValue(scale: outcomeScale)
         else { return (.label("messages per value: –"), []) }

@@ -3,7 +3,7 @@ import Engine
 import Search
 import Text
 
-/// The events of a *minimal run*: the smallest run that a search has found to still show a failure.
+/// The events of a `MinimalRun`.
 ///
 /// Below the events is the *conclusion*: the result, the advice, and the command that reproduces
 /// the run. While the run is replayed, the current event is marked and kept in view.

@@ -11,9 +11,7 @@ import Engine
 struct ArrowLook {
     /// The glyph that is repeated along the shaft.
     var line: Unicode.Scalar = "─"
-    /// The head of an arrow that points to the left.
     var leftHead: Unicode.Scalar = "◀"
-    /// The head of an arrow that points to the right.
     var rightHead: Unicode.Scalar = "▶"
     /// The sign for a message from a node to itself.
     var loop: Unicode.Scalar
@@ -69,8 +67,8 @@ struct ArrowLook {
     }
 
     /// Creates the look of a message. For a message in flight, `role` says what it will bring its
-    /// receiver, which decides its colour; nil if that is unknown. A *repair*, such as a message of
-    /// anti-entropy, has a colour of its own if it brings new values.
+    /// receiver, which decides its colour; nil if that is unknown. A repair has a colour of its own
+    /// if it brings new values.
     init(_ record: MessageRecord, role: InFlightMessage.Role?, glyphs: GlyphSet) {
         switch record.fate {
         case .dropped(.cut): self.init(.cut, glyphs: glyphs)

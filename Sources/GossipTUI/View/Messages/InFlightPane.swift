@@ -109,8 +109,7 @@ struct InFlightPane: Pane {
 
     /// Returns the text for a message's content, which is usually its values: `{17}`.
     ///
-    /// A *control message*, by which a protocol asks or tells a peer something, begins with its
-    /// verb, as in `graft {17}`.
+    /// A control message begins with its verb, as in `graft {17}`.
     static func text(of content: Message.Content, columns: Int) -> String {
         guard let controlMessage = content.controlMessage else {
             return payloadText(content.payload, columns: columns)

@@ -13,8 +13,8 @@ import Text
 /// 0.100   │     ├······{1}······▷   n0→n2 {1} in 31 ms       ▰▰▱
 /// ```
 ///
-/// The vertical line of a node, or of the clients, is its *lifeline*. The messages that fit in the
-/// pane have already been fetched, as a `MessageWindow`.
+/// `SequenceChart` draws the diagram. The messages that fit in the pane have already been fetched,
+/// as a `MessageWindow`.
 struct MessagesPane: Pane {
     /// The areas of the pane, from top to bottom.
     struct Parts {

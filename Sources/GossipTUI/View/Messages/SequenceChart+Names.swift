@@ -3,8 +3,8 @@ import Drawing
 import Engine
 import Text
 
-/// The names above the lifelines (the vertical lines) of a sequence diagram. Where lifelines are
-/// close together, the names alternate between two rows, and long names are abbreviated:
+/// The names above the lifelines. Where lifelines are close together, the names alternate between
+/// two rows, and long names are abbreviated:
 ///
 /// ```
 ///     n11   n13
@@ -52,7 +52,7 @@ extension SequenceChart {
         guard rows > 0 else { return }
         let participants = diagram.participants
         let names = participants.map(shortName)
-        // `spacing` is the distance between lifelines, so a name of that width touches the next.
+        // A name as wide as the `spacing` touches the next.
         let wouldTouch = zip(participants, names).contains { participant, name in
             participant != .clients && name.displayWidth >= spacing
         }

@@ -3,8 +3,8 @@ import Drawing
 import Engine
 import Text
 
-/// The note to the right of each arrow in a sequence diagram. In `n0→n2 {1} in 31 ms`, the *route*
-/// is `n0→n2`, the *label* is `{1}`, and the *status* is `in 31 ms`.
+/// The note to the right of each arrow. In `n0→n2 {1} in 31 ms`, the *route* is `n0→n2`, the
+/// *label* is `{1}`, and the *status* is `in 31 ms`.
 extension SequenceChart {
     /// The width that a label may take even if the route then no longer fits.
     private static let guaranteedLabelColumns = 12

@@ -104,7 +104,6 @@ struct LoadPane: Pane {
         }
     }
 
-    /// Returns the legend for the two shades.
     private func legend(nodesPerBar: Int) -> StyledText {
         StyledText("█", .bar) + .label(" sent ") + StyledText("░", Self.receivedStyle)
             + .label(" received") + .label(nodesPerBar > 1 ? ", 1 of \(nodesPerBar) nodes" : "")

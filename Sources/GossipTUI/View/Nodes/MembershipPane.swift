@@ -42,14 +42,13 @@ struct MembershipPane: Pane {
         return StyledText(text.abridged(to: columns), style)
     }
 
-    /// The main finding in the matrix, in words.
     private var sentenceAboutMatrix: (text: String, style: Style) { matrix.finding(in: snapshot) }
 
     /// The nodes, grouped by *side*: the part of a divided cluster to which they belong. Each side
     /// is then a block of the matrix. The groups are in the order of their first nodes.
     private var nodesBySide: [[NodeID]] {
-        // Start from the sides of the network's partition. The groups of a split brain, which have
-        // declared each other dead, override those under new numbers.
+        // Start from the sides of the network's partition. The groups of a split brain override
+        // those under new numbers.
         var sideOfNode = snapshot.sides
         let firstUnusedSide = sideOfNode.count
         for (group, nodes) in matrix.splitBrainSides.enumerated() {

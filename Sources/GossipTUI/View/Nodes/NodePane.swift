@@ -5,7 +5,7 @@ import Text
 
 /// The pane of `NodesView` about the selected node: its state, values, neighbours and messages in
 /// flight. Where they apply, it also shows the protocol's fields, the node's opinion of other
-/// members, and the mistakes and standard error of a real node (a program under test).
+/// members, and the mistakes and standard error of a real node.
 ///
 /// ```
 ///  running  has 1,239 of 1,241 values, lacks {1238-1239}
@@ -15,7 +15,6 @@ import Text
 ///  • n12→n13  {1236 1238}        ▰▰▱▱▱▱▱▱▱▱   82 ms
 /// ```
 struct NodePane: Pane {
-    // `@Indirect` keeps a large value on the heap, so that the pane is cheap to copy.
     @Indirect var snapshot: ClusterSnapshot
     let glyphs: GlyphSet
     let node: NodeID
@@ -24,8 +23,7 @@ struct NodePane: Pane {
     @Indirect var realNodes: RealNodes?
     /// The node's membership list; nil if the protocol has no failure detector.
     var memberView: MemberView?
-    /// The node's own account of its protocol state: named *fields*, and the peers that it has
-    /// chosen (`links`), if it chooses any. Nil if the node is down or real.
+    /// The node's own account of its protocol state; nil if the node is down or real.
     var report: NodeReport?
 
     /// The width that the summary sets aside for the node's name and state.
@@ -49,7 +47,6 @@ struct NodePane: Pane {
         let statusLine = state + .label("  ") + holdings(within: columns - state.columns - 2)
         let peerLines = meshLines(within: columns) ?? [neighborLine(within: columns)]
 
-        // Each `append` writes at the top of `rest`, and removes those rows from it.
         var rest = area
         canvas.append([statusLine] + peerLines, to: &rest)
         canvas.append(fieldLines(within: columns), to: &rest)
@@ -161,7 +158,7 @@ struct NodePane: Pane {
     }
 
     private var neighborHeading: String {
-        // A protocol from a user's file may send to any node, so "sends to" could be false.
+        // A protocol file may send to any node, so "sends to" could be false.
         if snapshot.runsProtocolFile {
             return snapshot.protocolFileReportsLinks ? "links " : "neighbours "
         }

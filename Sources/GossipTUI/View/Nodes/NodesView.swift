@@ -4,7 +4,7 @@ import Engine
 /// The view `nodes`: the value sets, member lists and load of all nodes, and the selected node.
 enum NodesView: DashboardView {
     /// The data that the nodes store, which decides what the pane `.values` shows. Simulated nodes
-    /// always store values; real nodes (programs under test) may run other workloads.
+    /// always store values; real nodes may run other workloads.
     private enum StoredData {
         /// Values that clients broadcast.
         case values
@@ -49,8 +49,6 @@ enum NodesView: DashboardView {
     static func layOut(_ layout: inout ScreenLayout) {
         let content = layout.content
 
-        // A claim has the pane's least number of rows, and its weight in sharing the spare rows.
-        // A pane that claims 0 rows is left out.
         let values = PaneClaim(.values, rows: content.hasValuesOrKeys ? 7 : 0, weight: 4)
         let node = PaneClaim(.node, rows: 5, weight: 1)
         let load = PaneClaim(.load, rows: 5, weight: 2)
@@ -113,19 +111,16 @@ enum NodesView: DashboardView {
         }
     }
 
-    /// Returns the pane that shows which values each node holds.
     static func valueSetsPane(of state: DashboardState, in layout: ScreenLayout) -> ValuesPane {
         let selection = state.run.selection
         let snapshot = state.run.cluster.snapshot
-        let valueChosenByUser = selection.followedValue
-        let valueChosenAutomatically = selection.valueOnMap
         // Beside the map, the selected node is highlighted only if the map highlights it too.
         let node = state.run.views.current == .map ? selection.highlightedNode : selection.node
 
         var pane = ValuesPane(
             snapshot: snapshot, glyphs: state.glyphs, ranges: state.run.cluster.details.heldRanges,
-            scrollEnd: state.run.views.values.end, selected: valueChosenByUser, node: node,
-            automaticValue: valueChosenAutomatically,
+            scrollEnd: state.run.views.values.end, selected: selection.followedValue, node: node,
+            automaticValue: selection.valueOnMap,
             area: layout.frame(of: .values).map(PaneFrame.contentArea))
         if !snapshot.blockedLinks.isEmpty {
             // In a partition, the pane groups the values by the side that holds them.

@@ -4,9 +4,8 @@ import Engine
 import Formats
 import Text
 
-/// The list in `UplinkPane`: the messages with values, called *copies*, that a node has queued in
-/// its latest unbroken period of sending. A copy stays listed after it has left, until a new period
-/// begins.
+/// The list of copies in `UplinkPane`. A copy stays listed after it has left, until a new busy
+/// period begins.
 ///
 /// A line has the receiver, the share of the bytes that have left, and the copy's use to the
 /// receiver.
@@ -32,7 +31,6 @@ struct UplinkCopyList {
     private static let minBarCells = 3
     private static let maxBarCells = 12
 
-    /// The node's outgoing queue.
     let uplink: Uplink
     @Indirect var snapshot: ClusterSnapshot
 

@@ -4,8 +4,7 @@ import Engine
 import Formats
 import Text
 
-/// The queue of the selected node's *uplink*: its outgoing connection, in which messages wait under
-/// a bandwidth limit.
+/// The queue of the selected node's uplink, under a bandwidth limit.
 ///
 /// A node passes a value on by sending a *copy* to each of several peers. A copy is *useless* if
 /// the peer gets the value from another node first. The peer may say so with an IDONTWANT message,

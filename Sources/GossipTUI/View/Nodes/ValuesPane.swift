@@ -11,9 +11,9 @@ import Text
 ///  n12 has {0-31}
 /// ```
 ///
-/// A node's *set* is the values that it holds. `ValueSets` prepares the data, and
-/// `ValueSetChart` draws it or, while values overlap, `ValueRaster`. This pane adds the title,
-/// which explains the symbols, and the set of the selected node. `NodesView` creates it.
+/// `ValueSets` prepares the data, and `ValueSetChart` draws it or, while values overlap,
+/// `ValueRaster`. This pane adds the title, which explains the symbols, and the set of the selected
+/// node.
 struct ValuesPane: Pane {
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet

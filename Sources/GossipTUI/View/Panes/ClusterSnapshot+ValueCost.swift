@@ -3,9 +3,6 @@ import Engine
 import Text
 
 /// The parts of the cost of a value, for the panes that explain it.
-///
-/// The *outcome* of a message says what it achieved: it was useful (it brought a new value),
-/// redundant, an empty batch, a control message, or undelivered (lost, or still in flight).
 extension ClusterSnapshot {
     /// Estimates the messages per value by their outcomes; nil before a value has spread. A flood
     /// in the grid of 25 nodes has 24 useful and 32 redundant messages. The counts are multiplied

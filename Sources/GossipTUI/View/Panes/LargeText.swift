@@ -70,7 +70,6 @@ struct LargeText {
         for word in text.uppercased().split(whereSeparator: \.isWhitespace) {
             guard word.allSatisfy({ font[$0] != nil }) else { return nil }
 
-            // Add the word to the last line if it fits there, and otherwise start a new line.
             let extended = lines.last.map { LargeText("\($0.text) \(word)") }
             if let extended, extended.columns <= columns {
                 lines[lines.count - 1] = extended

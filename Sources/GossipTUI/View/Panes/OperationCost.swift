@@ -2,8 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// The messages between nodes per client operation (msgs/op), once there are enough samples to show
-/// the number. Panes that show the cost create it, and show none while it is nil.
+/// The msgs/op of a run, once there are enough samples to show the number. Panes that show the cost
+/// create it, and show none while it is nil.
 ///
 /// A run's statistics restart when a setting is changed, so the cost is usually that since the
 /// latest change. `init(ofWhole:)` gives that of the whole run.

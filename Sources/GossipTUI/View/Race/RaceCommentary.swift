@@ -6,8 +6,7 @@ import Text
 /// never speaks of other values, which are the subject of `RaceStandings`.
 ///
 /// `RaceScreen` writes it after "This value:", as in `heap is first. From n14, it took 5 hops in
-/// heap, 6 hops in grid.` A *heat* is one value's spread through all clusters, and has a *run* for
-/// each. A *side* is the index of a cluster.
+/// heap, 6 hops in grid.` The value's spread through all clusters is a `RaceCourse.Heat`.
 struct RaceCommentary {
     private let names: [String]
     /// The word for the clusters together.
@@ -66,7 +65,6 @@ struct RaceCommentary {
             return ["it is about to start in \(bothOrAll).", "Which will finish first?"].abridgments
         }
 
-        // The origin is the node at which the value starts. It is the same in all clusters.
         let origin = clusters[0].names[heat.origin]
         if heat.isInterrupted {
             let again = "\(origin) will run again."
@@ -94,8 +92,8 @@ struct RaceCommentary {
             + ["\(verdict) From \(origin): \(comparison).", verdict]
     }
 
-    /// Returns the wordings for a value that is *stranded*: it has stopped, is blocked, or waits
-    /// for a repair. Returns nil unless that is so in all the unfinished clusters.
+    /// Returns the wordings for a stranded value; nil unless it is stranded in all the unfinished
+    /// clusters.
     private func wordingsIfStranded(_ heat: RaceCourse.Heat) -> [String]? {
         // A run has a `time` only once the value has reached all its nodes.
         let unfinished = clusters.indices.filter { heat.runs[$0].time == nil }

@@ -2,8 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// The histograms of a race, in which several clusters spread the same values. Each cluster has a
-/// histogram of the times that the values took to reach its last node. All share one axis.
+/// The histograms of a race. Each cluster has a histogram of the times that the values took to
+/// reach its last node. All share one axis.
 ///
 /// ```
 /// ├ all 9 values ── time to the last node ── max 500 ms ┤   the divider: a title and a summary
@@ -12,11 +12,9 @@ import Text
 /// ╰ 0      200      400      600      800            ms ╯
 /// ```
 ///
-/// A histogram is drawn in its cluster's frame, the *lane*. A lane with few rows has no divider,
-/// and shows the word `all` to the left of the bars instead.
-///
-/// A *heat* is the race of one value, with a run in each cluster. It counts here once it is scored:
-/// the value has finished or stopped in every cluster, and no fault has interrupted it.
+/// A histogram is drawn in its cluster's `RaceLayout.Lane`. A lane with few rows has no divider,
+/// and shows the word `all` to the left of the bars instead. A `RaceCourse.Heat` counts once it is
+/// scored.
 struct RaceHistograms {
     let race: Race
     /// The length of the rounds that the axis counts; nil for milliseconds.

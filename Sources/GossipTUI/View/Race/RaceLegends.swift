@@ -3,8 +3,6 @@ import Text
 
 /// The legends of the clusters' pictures on the `RaceScreen`. If several pictures have the same
 /// legend, it is written only once, in the frame with the most room for it.
-///
-/// A *side* is the index of a cluster, and a *lane* is its frame.
 struct RaceLegends {
     let names: [String]
     let lanes: [RaceLayout.Lane]
@@ -13,7 +11,6 @@ struct RaceLegends {
     /// The pictures in the lanes, by side.
     enum Pictures {
         case maps([ClusterPane])
-        /// The trees along which the value travelled.
         case spreads([(pane: SpreadPane, area: Rect)])
     }
 

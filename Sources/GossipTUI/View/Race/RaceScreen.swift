@@ -118,8 +118,7 @@ struct RaceScreen {
 
     // MARK: Clusters
 
-    /// Returns the clusters' maps or, if the user has asked for them, their *spreads*: the trees
-    /// along which the value travelled.
+    /// Returns the clusters' maps or, if the user has asked for them, their spreads.
     private func lanePictures(in layout: RaceLayout) -> RaceLegends.Pictures {
         let spreads = MapView.spreadPanes(of: state, in: layout.pictureAreas)
         guard spreads.isEmpty else { return .spreads(spreads) }
@@ -146,7 +145,6 @@ struct RaceScreen {
         }
 
         for (side, area) in layout.lanes.map(\.progress).enumerated() {
-            // Erase the previous text.
             canvas.fill(area.widened(by: 1), with: .blank)
             canvas.writeLine(lane(side).progress(within: area.columns), in: area)
         }
@@ -161,7 +159,7 @@ struct RaceScreen {
         var pane = MapView.plainMap(of: state, side: side)
         pane.selectedNode = state.run.selection.highlightedNode
 
-        // A protocol file, the user's own protocol, keeps the colours of the marks that it sets.
+        // A protocol file keeps the colours of the marks that it sets.
         if pane.snapshot.runsProtocolFile { return pane }
 
         // A built-in protocol that computes an average colours its nodes by their estimates. In a

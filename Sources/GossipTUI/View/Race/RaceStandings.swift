@@ -6,9 +6,8 @@ import Text
 /// `RaceScreen` writes them after "All values:", as in `heap was first 20 times, grid once, with 4
 /// ties.`
 ///
-/// In a race, several clusters spread the same values. A *side* is the index of a cluster, and a
-/// *heat* is one value's run through all clusters. A heat is *unscored* if a fault began or ended
-/// during it. Each property that ends in `Sentence` is empty if it has nothing to say.
+/// A `RaceCourse.Heat` is *unscored* if a fault began or ended during it. Each property that ends
+/// in `Sentence` is empty if it has nothing to say.
 struct RaceStandings {
     private let race: Race
     /// The clusters' names for sentences. Unlike `race.names`, names of several words are quoted.

@@ -5,7 +5,6 @@ import Engine
 ///
 /// This is the section "Symbols" of the help. Each entry pairs a sample, in the style that the map
 /// gives it, with a description. Some entries appear only in the runs that can show their symbol.
-/// The *followed value* is the one value whose spread the map shows.
 struct ClusterLegend {
     private(set) var entries: [HelpOverlay.Entry] = []
     private let cluster: ClusterState
@@ -42,7 +41,6 @@ struct ClusterLegend {
         add(.label("…48"), "in the value sets: a row of several values, up to 48")
         add(.faint("+3 ++"), "without colours: the time of arrival, or late")
 
-        // Real nodes are the user's own programs, which run in place of simulated nodes.
         let hasRealNodes = cluster.realNodes != nil
         if hasRealNodes {
             // A real node *shows* a value by returning it to a client's read.
@@ -75,7 +73,6 @@ struct ClusterLegend {
         add(StyledText("──", .tree) + .sign(arrowhead, .tree), "the path that the value took")
         add(StyledText("─+─", .addedLink), "a link that you added")
 
-        // A mesh is the subset of its peers to which a GossipSub node forwards values.
         let hasMesh = cluster.snapshot.hasMesh
         add(
             StyledText("═══", .title),
@@ -119,7 +116,6 @@ struct ClusterLegend {
         add(
             StyledText(symbols.trailSample, .useful),
             "the trail of a message that was too quick to see")
-        // On the screen, "gossip" means anti-entropy, the periodic exchange that repairs losses.
         add(StyledText(symbols.offLinkTrailSample, .repair), "the trail of gossip")
 
         add(
@@ -130,7 +126,7 @@ struct ClusterLegend {
             StyledText("n1", .batch) + .label("0"),
             "a node that fills with the values for its next batch")
 
-        // A protocol file, the user's own protocol in Python, may send any kind of message.
+        // A protocol file may send any kind of message.
         let maySendControlMessages =
             cluster.snapshot.runsProtocolFile
             || broadcastProtocol.traits.messages.verbs.contains { $0.purpose == .control }

@@ -4,10 +4,8 @@ import Drawing
 /// footer. The user switches between the views in the row below the panes.
 ///
 /// A view is a type without instances, has a folder of its own, and is listed in `ViewKind.views`
-/// below. The dashboard's state refers to views and panes by name: `ViewKind` and `PaneKind` are
-/// structs that wrap such a name.
+/// below.
 protocol DashboardView: Sendable {
-    /// The name of the view.
     static var kind: ViewKind { get }
     /// The panes that belong to the view, the main pane first. There is at least one.
     static var panes: [PaneFactory] { get }
@@ -83,7 +81,7 @@ extension ViewKind: CaseIterable, RawRepresentable {
     static let allCases = views.map { $0.kind }
 
     /// The names that the user can type: those of all views, and `spread`, which opens the map view
-    /// on the tree along which a value travelled.
+    /// on the broadcast tree.
     static let typeableKinds = allCases.flatMap { $0 == .map ? [$0, .spread] : [$0] }
 
     /// Creates the name that the user has typed; nil unless it is one of `typeableKinds`.

@@ -3,8 +3,8 @@ import Engine
 import Formats
 import Text
 
-/// The box that reports a mistake in a protocol file, the user's own protocol in Python: either a
-/// mistake that has stopped the run, or one in a newly saved version that cannot be loaded.
+/// The box that reports a mistake in a protocol file: either a mistake that has stopped the run, or
+/// one in a newly saved version that cannot be loaded.
 ///
 /// ```
 /// ╭ retry.py:21 ─────────────────────────────────────────╮
@@ -117,7 +117,7 @@ struct FailureBox {
 
     // MARK: Placing the box
 
-    /// Returns the place of the box: above the body (the area of the panes), or over a part of it.
+    /// Returns the place of the box: above the body, or over a part of it.
     private func area(in layout: ScreenLayout) -> Rect {
         let body = layout.body
         let rows = fullWidthRows

@@ -36,7 +36,6 @@ struct Header {
         let essential = StyledText.label(phrases.essentialPhrase)
         let right = rightPart(after: Self.title + Self.gap + essential + Self.gap, within: width)
 
-        // The left part takes the rest.
         let choices = phrases.wordings.map { Self.title + Self.gap + .label($0) } + [essential]
         let left = choices.first { fits($0 + Self.gap + right, within: width) } ?? .empty
 
@@ -106,7 +105,6 @@ struct Header {
 
     /// A note towards the end of the run; nil before that.
     private var endNote: StyledText? {
-        // Real nodes are the user's own programs, which run in place of simulated nodes.
         let isSimulated = cluster.realNodes == nil
         return switch cluster.phase {
         // A run with as many values as memory allows ends early.

@@ -10,8 +10,7 @@ import Engine
 struct LinkPrompt {
     let selection: Selection
     @Indirect var snapshot: ClusterSnapshot
-    /// The effect of the gesture in the current mode: `.link` adds or removes a link, `.cutOrLink`
-    /// also cuts or heals the topology's own links, and `.drop` drops a message.
+    /// The effect of the gesture in the current mode.
     let dragEffect: ModeTraits.Drag
     let keys: KeyMap
     /// False while a popup is open, which gets the key presses instead.

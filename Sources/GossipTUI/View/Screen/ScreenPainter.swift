@@ -20,7 +20,7 @@ struct ScreenPainter {
 
     /// The latest frame, in Unicode; nil if the next frame must be a full redraw.
     private var latest: Canvas?
-    /// The state that the latest full redraw shows. `@Indirect` keeps this large value on the heap.
+    /// The state that the latest full redraw shows.
     @Indirect private var drawnState: RunState?
     /// The time of the latest full redraw, in seconds.
     private var fullRedrawTime = 0.0
@@ -95,7 +95,6 @@ struct ScreenPainter {
             drawnSnapshot.withMessagesAdvanced(to: presentSnapshot, shownValue: shownValue)
         }
 
-        // The first snapshot is that of the user's cluster. Any others are its rivals in a race.
         var combined = present
         combined.run.cluster.snapshot = snapshots[0]
         combined.run.cluster.rivals = Array(snapshots.dropFirst())
@@ -106,10 +105,8 @@ struct ScreenPainter {
     /// Resets data that both the map and the panes read. The panes stay as they were `drawn`, and
     /// the map must agree with them.
     private func restoreSharedData(from drawn: RunState, in state: inout DashboardState) {
-        // Measurements beyond the snapshot, such as the path of a value.
         state.run.cluster.details = drawn.cluster.details
 
-        // The effect of the user's latest change: in figures, and as a broadcast on the map.
         state.run.cluster.comparison = drawn.cluster.comparison
         state.run.cluster.demonstration = drawn.cluster.demonstration
 

@@ -15,7 +15,6 @@ struct TimelineMarks {
         let glyphs = ClusterGlyphs(preferences.glyphs)
         var marks = broadcasts
         marks += changesAndFaults(in: glyphs)
-        // The mistakes are those of real nodes, the user's own programs.
         marks += cluster.timeline.mistakes.map { ($0, Cell(glyph: glyphs.mistake, style: .fail)) }
         return marks
     }

@@ -18,7 +18,7 @@ struct TrafficCounter {
     private var cost: (number: String, unit: String, gossipCount: Double)? {
         guard snapshot.hasSpreadingWorkload else { return nil }
 
-        // Fly.io's challenges 3d and 3e limit the messages per operation, so such runs count those.
+        // The challenges limit the messages per operation, so such runs count those.
         let isChallenge = ChallengeLimits.areMeant(for: snapshot.scenario)
         if isChallenge {
             guard let perOperation = OperationCost(snapshot) else { return nil }

@@ -12,8 +12,8 @@ struct ViewBar {
     /// The lower edge of the panes, corners included.
     let edge: Rect
     let current: ViewKind
-    /// True if the map view shows the tree along which a value travelled, instead of the map. The
-    /// row then calls that view `spread`.
+    /// True if the map view shows the broadcast tree instead of the map. The row then calls that
+    /// view `spread`.
     let showsBroadcastTree: Bool
 
     /// The views of the full row, as in the picture above.

@@ -1,3 +1,4 @@
+import Charts
 import Drawing
 import Engine
 import Text
@@ -6,28 +7,20 @@ import Text
 ///
 /// `Queues took 287 of 572 ms. At worst, n7 first sent the value to 6 other peers.`
 ///
-/// The time of each hop consists of these *parts* (`HopTimes.Part`):
-///
-///     validation   the sender checks the value
-///     waiting      the sender keeps it, for example until its next batch
-///     queue        the message waits behind others, because bandwidth is limited
-///     upload       the sender transmits the message
-///     flight       the message crosses the link, and waits in the receiver's inbox
-///     pause        the message waits for a paused receiver
-///
-/// The main sentence names the part with the largest sum over the path, and then its cause. A
-/// second sentence may add another part, or a *repair*: a hop on which the value came not by the
-/// protocol's usual forwarding (a *push*), but for example by periodic gossip.
+/// The main sentence names the `HopTimes.Part` with the largest sum over the path, and then its
+/// cause. A second sentence may add another part, or a *repair*: a hop on which the value came not
+/// by the protocol's usual forwarding (a *push*), but for example by periodic gossip. Gossip that
+/// spreads all values by itself does not count as a repair.
 struct PathCause {
     let path: ValuePath
     let snapshot: ClusterSnapshot
 
-    var broadcastProtocol: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
+    private var broadcastProtocol: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
 
     /// True if the nodes forward nothing, so that periodic gossip spreads all values.
-    var spreadsByGossipAlone: Bool { broadcastProtocol.rule.sendsNothing }
+    private var spreadsByGossipAlone: Bool { broadcastProtocol.rule.sendsNothing }
 
-    var sendsBatches: Bool { broadcastProtocol.batching != .eager }
+    private var sendsBatches: Bool { broadcastProtocol.batching != .eager }
 
     // MARK: The parts to name
 
@@ -158,5 +151,67 @@ struct PathCause {
             ? span.inMilliseconds.withOneDecimal : span.wholeMilliseconds
     }
 
-    func name(_ node: NodeID) -> String { snapshot.label(of: node) }
+    private func name(_ node: NodeID) -> String { snapshot.label(of: node) }
+
+    // MARK: The causes of delays
+
+    /// Returns a clause that says why the message of `hop` stood in a queue.
+    private func causeOfQueue(before hop: ValuePath.Hop) -> String {
+        let source = name(hop.source)
+        // With a bandwidth per node, all messages of a sender share a queue. Otherwise each link
+        // has its own.
+        let hasQueuePerNode = snapshot.scenario.network.nodeBandwidth != nil
+        guard hasQueuePerNode else {
+            return "the link from \(source) to \(name(hop.destination)) was busy"
+        }
+
+        // The sender may have queued copies of the value for other peers just before this message.
+        // They explain the wait only if their uploads take over three quarters of it.
+        let copyCount = hop.earlierCopyCount
+        let timeOfCopies = hop.times[.upload] * Int64(copyCount)
+        let copiesExplainQueue = timeOfCopies * 4 > hop.times[.queue] * 3
+        return copiesExplainQueue
+            ? "\(source) first sent the value to \(copyCount.groupedWithNoun("other peer"))"
+            : "\(source) was still sending earlier messages"
+    }
+
+    /// Returns a clause that says why the value waited before `hop`: because of a fault, for a
+    /// repair, or for the next round or batch. The first cause that applies is named.
+    private func causeOfWait(before hop: ValuePath.Hop) -> String {
+        let source = name(hop.source)
+        let destination = name(hop.destination)
+
+        if let cause = endedFault(before: hop) { return cause }
+
+        if !hop.isPushed, !spreadsByGossipAlone {
+            let repair = broadcastProtocol.repair?.name ?? "repair"
+            return
+                "\(destination) got no push in time, and \(source) supplied the value (\(repair))"
+        }
+
+        let wait = "\(source) kept the value for \(millisecondsText(hop.times[.waiting])) ms"
+        let sendsInRounds = broadcastProtocol.intervalIfOnlyRounds != nil || spreadsByGossipAlone
+        if sendsInRounds { return "\(wait), until a round of gossip" }
+        return sendsBatches ? "\(wait), until its next batch" : wait
+    }
+
+    /// Returns a clause about the fault that held up `hop`; nil if there was none, or if it is
+    /// still in effect, and so has no end to name.
+    private func endedFault(before hop: ValuePath.Hop) -> String? {
+        guard let fault = hop.fault, fault.period.end != .distantFuture else { return nil }
+        let source = name(hop.source)
+        let destination = name(hop.destination)
+        let until = "until \(fault.period.end.timestamp) s"
+
+        let wasOnlyLinkCut = fault.node == nil
+        if wasOnlyLinkCut { return "\(source) could not reach \(destination) \(until)" }
+
+        // One of the two nodes was crashed, paused or cut off.
+        let state = "was \(fault.period.obstacle.adjective) \(until)"
+        guard fault.node == hop.destination else { return "\(source) \(state)" }
+
+        // In a recovery, the receiver gets a value again that it had before its crash.
+        let loss = fault.isRecovery ? " lost the value in a crash," : ""
+        return "\(destination)\(loss) \(state), and then got it from \(source)"
+    }
 }

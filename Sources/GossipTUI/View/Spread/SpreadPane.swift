@@ -5,9 +5,8 @@ import Text
 /// The tree along which the shown value has spread in one cluster, with each node below the node
 /// that told it. The pane replaces the cluster's map, and keeps the map's caption.
 ///
-/// `SpreadPicture` draws the tree. If the screen shows several clusters, as in a race of protocols,
-/// each cluster (or *side*) has a pane. The panes compute their `HopScale`, which gives each hop
-/// its row, from the same trees, so that their hops line up.
+/// `SpreadPicture` draws the tree. If the screen shows several clusters, each has a pane. The panes
+/// compute their `HopScale` from the same trees, so that their hops line up.
 struct SpreadPane: Pane {
     /// The picture; nil if there is no tree to show.
     private let picture: SpreadPicture?

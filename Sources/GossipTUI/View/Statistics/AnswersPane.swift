@@ -2,10 +2,9 @@ import Drawing
 import Engine
 import Text
 
-/// The number of replies from each real node (a program under test), for workloads that broadcast
-/// no values. It takes the place of the latency histogram. If the nodes keep a shared counter,
-/// it also shows what each node last read, out of the sum of all acknowledged additions. Here, n0
-/// lags behind by 3:
+/// The number of replies from each real node, for workloads that broadcast no values. It takes the
+/// place of the latency histogram. If the nodes keep a shared counter, it also shows what each node
+/// last read, out of the sum of all acknowledged additions. Here, n0 lags behind by 3:
 ///
 /// ```
 ///  n0  57 of 60, -3  118 replies

@@ -5,9 +5,7 @@ import Text
 
 /// The reasons why a run fails its challenges. `OutcomeBar` shows the result itself.
 ///
-/// The challenges are Fly.io's broadcast challenges, of which 3d and 3e limit the latency and the
-/// messages per operation. A verdict on a run lists its *excesses*, the limits that it exceeds, and
-/// its *gaps*, the reasons why it cannot be judged.
+/// The text explains the excesses and the gaps of a `ChallengeVerdict`:
 ///
 /// ```
 ///  3d: The farthest nodes are 8 hops of 100 ms apart. 3e: Each value crosses each of …
@@ -95,8 +93,8 @@ struct ChallengePane: Pane {
     private func causeOfFirstExcess(in verdict: ChallengeVerdict) -> String? {
         guard let excess = verdict.excesses.first else { return nil }
 
-        // The settings explain the number of messages. They also explain the latency of flooding
-        // (sending each value to all neighbours): "The farthest nodes are 8 hops of 100 ms apart."
+        // The settings explain the number of messages. They also explain the latency of a flood:
+        // "The farthest nodes are 8 hops of 100 ms apart."
         let isExplainedBySettings =
             excess.metric == .messagesPerOperation
             || snapshot.scenario.broadcastProtocol.rule.floods
@@ -113,7 +111,7 @@ struct ChallengePane: Pane {
     /// The largest group of values that are waiting at nodes to be sent later; nil if there are
     /// none. Values in flight, or in validation, count as moving.
     private var heldBackValues: ValueStates.StateCount? {
-        // A value is incomplete while some node lacks it. The largest group comes first.
+        // The largest group comes first.
         snapshot.valueStates.incompleteCountsByState.first {
             $0.state.isUnderWay && !$0.state.isMoving
         }

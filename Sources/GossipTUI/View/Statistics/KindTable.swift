@@ -42,7 +42,6 @@ struct KindTable {
         let rowsBelowHeading = rows - 1
         guard rowsBelowHeading > 0, !entries.isEmpty else { return [] }
 
-        // Each column is as wide as its widest text.
         let shown = kindRows(atMost: rowsBelowHeading)
         let heading = Cells(kind: "kind", messages: "messages", bytes: "bytes")
         let allCells = [heading] + shown.map(\.cells)

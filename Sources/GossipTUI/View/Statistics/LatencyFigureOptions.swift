@@ -11,7 +11,7 @@ import Engine
 ///  mean 280  median 300  p95 400  p99 400  max 400 ms   measuresDeliveries
 /// ```
 struct LatencyFigureOptions {
-    /// True if the run tests real programs, and the test has passed or failed them.
+    /// True if the run tests real nodes, and the test has passed or failed them.
     var hasVerdict = false
     /// True for fewer figures, as the pane has them beside the map.
     var isBrief = false

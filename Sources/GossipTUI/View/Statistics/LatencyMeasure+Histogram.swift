@@ -3,15 +3,8 @@ import Engine
 import Text
 
 /// The title and the axis of a live histogram of latencies, such as that of `LatencyPane`.
-///
-/// A histogram shows one of three measures:
-///
-///     delivery    the time until one node has a value, with a sample for each node
-///     lastNode    the time until the last node has it
-///     stable      an estimate of that time from outside: when clients' reads stop missing it
 extension LatencyMeasure {
-    /// Returns the longest title of a histogram that fits, with `note` if there is room. The
-    /// `descriptions` of a measure are ordered longest first.
+    /// Returns the longest title of a histogram that fits, with `note` if there is room.
     func title(within columns: Int, note: String = "") -> String {
         let subjects = [descriptions[0] + note] + descriptions
         return subjects.map { "latency ── \($0)" }.first { $0.displayWidth <= columns } ?? "latency"
@@ -27,8 +20,8 @@ extension LatencyChart.Expectations {
     /// Creates the expectations that keep the axes of a histogram of `measure` steady while it
     /// fills.
     init(of measure: LatencyMeasure, in scenario: Scenario) {
-        // Fly.io's broadcast challenges 3d and 3e limit the stable latency. Under their load, the
-        // time axis first reaches to the lowest limit, and grows as longer latencies come in.
+        // The challenges limit the stable latency. Under their load, the time axis first reaches to
+        // the lowest limit, and grows as longer latencies come in.
         let hasLimits = measure == .stable && ChallengeLimits.areMeant(for: scenario)
         let lowestLimit = ChallengeLimits.challenge3d.median
         // A value is delivered to each node but its origin. Other measures have one sample for it.
@@ -56,8 +49,7 @@ extension Scenario {
 }
 
 extension ClusterSnapshot {
-    /// The stable latencies: for each value, the time after which no read of a client misses it.
-    /// Nil while none is above zero, as when no read has missed a value.
+    /// The stable latencies; nil while none is above zero, as when no read has missed a value.
     var stableLatencies: LatencyHistogram? {
         guard let maximum = statistics.stable.maximum, maximum > .zero else { return nil }
         return statistics.stable

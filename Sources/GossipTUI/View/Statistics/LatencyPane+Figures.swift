@@ -10,9 +10,6 @@ import Text
 ///  2 values are missing                      a warning about missing values
 ///  true    median 500  max 800 ms            those of a second measure
 /// ```
-///
-/// The *true* latency is the time until the last node has a value, and the *stable* latency is an
-/// estimate of it from the clients' reads. A *delivery* is the arrival of one value at one node.
 extension LatencyPane {
     /// The narrowest pane in which the first line of figures begins with the name of its measure.
     private static let minColumnsForName = 44
@@ -31,7 +28,7 @@ extension LatencyPane {
     }
 
     /// True if the stable latency and another measure are both given. The full pane does that for
-    /// runs that are rated by the clients' reads: Fly.io's challenges, and tests of real programs.
+    /// runs that are rated by the clients' reads: the challenges, and tests of real nodes.
     private var showsTwoMeasures: Bool {
         (isChallengeLoad || figureOptions.hasVerdict) && !figureOptions.isBrief
             && areTrueLatenciesKnown
@@ -66,7 +63,6 @@ extension LatencyPane {
         // A lesson's text may quote the median of the true latencies. A median of the deliveries
         // could put a different number beside it.
         let medianWouldContradictLesson = figureOptions.isInLesson && measure == .delivery
-        // `omitsMedian` is set while a median could pass for the answer to a lesson's question.
         let showsOnlyMaximum = figureOptions.omitsMedian || medianWouldContradictLesson
         let figures =
             showsOnlyMaximum
@@ -94,7 +90,7 @@ extension LatencyPane {
     // would be too low. Once one has reached every node, `progressOfFirstValues` is nil.
 
     /// The line that stands in for the quantiles of the deliveries; nil if there is none.
-    var outstandingDeliveriesLine: StyledText? { missingDeliveriesLine ?? underWayLine }
+    private var outstandingDeliveriesLine: StyledText? { missingDeliveriesLine ?? underWayLine }
 
     /// A line such as `5 deliveries missing`; nil unless a first value will reach some nodes late.
     private var missingDeliveriesLine: StyledText? {
@@ -121,7 +117,7 @@ extension LatencyPane {
     // MARK: Figures for comparison
 
     /// The legend of the outline in the chart.
-    static var earlierRunLegend: StyledText {
+    private static var earlierRunLegend: StyledText {
         StyledText("╭╮ ", .comparison) + .label("earlier ")
     }
 
@@ -173,5 +169,140 @@ extension LatencyPane {
         }
         let values = missing.count.groupedWithNoun("value is", plural: "values are")
         return StyledText("\(values) missing", style)
+    }
+
+    // MARK: Quantiles
+
+    /// A form of the line: the percentiles before the maximum, and their spacing.
+    private struct Form {
+        let percents: [Int]
+        /// True for single spaces and no unit.
+        var isTight = false
+    }
+
+    /// True if the line begins with the mean.
+    private var showsMean: Bool { figureOptions.measuresDeliveries && measure == .delivery }
+
+    /// Returns `start`, followed by as many quantiles as fit into `width`, and at least by the
+    /// maximum: `median 470  p95 700  p99 700  max 700 ms`, or `median 470 max 700`.
+    private func fittingQuantiles(
+        of latencies: LatencyHistogram, after start: StyledText = .empty, width: Int
+    ) -> StyledText {
+        if showsMean, let line = lineWithMean(of: latencies, after: start, width: width) {
+            return line
+        }
+
+        let detailedForms: [Form] = [
+            Form(percents: [50, 95, 99]), Form(percents: [50, 95]),
+            Form(percents: [50, 95], isTight: true),
+        ]
+        let medianForms: [Form] = [Form(percents: [50]), Form(percents: [50], isTight: true)]
+        for form in figureOptions.isBrief ? medianForms : detailedForms + medianForms {
+            let text = start + quantiles(form.percents, of: latencies, isTight: form.isTight)
+            if text.columns <= width { return text }
+        }
+        return start + maximum(of: latencies)
+    }
+
+    /// Returns the mean and as many quantiles as fit after `start`; nil if not even p95 fits.
+    private func lineWithMean(
+        of latencies: LatencyHistogram, after start: StyledText, width: Int
+    ) -> StyledText? {
+        let mean =
+            StyledText.label("mean ") + .metric(latencies.meanMilliseconds?.withNoDecimals ?? "—")
+        let lines = [[50, 95, 99], [50, 95], [95]].map { percents in
+            start + .joining([mean, quantiles(percents, of: latencies)])
+        }
+        let tight =
+            start + .joining([mean, quantiles([95], of: latencies, isTight: true)], by: " ")
+        return (lines + [tight]).first { $0.columns <= width }
+    }
+
+    /// Returns the maximum alone: `max 700 ms`.
+    private func maximum(of latencies: LatencyHistogram) -> StyledText {
+        quantiles([], of: latencies)
+    }
+
+    /// Returns these percentiles and the maximum: `median 470  p95 700  max 700 ms`. A tight text
+    /// has single spaces and no unit.
+    private func quantiles(
+        _ percents: [Int] = [50], of latencies: LatencyHistogram, isTight: Bool = false
+    ) -> StyledText {
+        let parts = (percents + [100]).map { percent -> StyledText in
+            let name = Self.name(ofPercentile: percent)
+            let latency = latencies.quantile(Double(percent) / 100).map(shownTime)
+            return .label("\(name) ") + .metric(latency?.wholeMilliseconds ?? "—")
+        }
+        return isTight ? .joining(parts, by: " ") : .joining(parts) + .label(" ms")
+    }
+
+    /// Returns the label of a percentile: `median`, `p95` or `max`.
+    static func name(ofPercentile percent: Int) -> String {
+        switch percent {
+        case 50: "median"
+        case 100: "max"
+        default: "p\(percent)"
+        }
+    }
+
+    /// Returns a measured time as the line shows it. The network adds a little random delay, so six
+    /// hops of 100 ms may take 603 ms. That is usually shown as 600 ms.
+    private func shownTime(_ measured: TimeSpan) -> TimeSpan {
+        // The measure `stable` is timed by the clients' reads, which do not fall on whole hops.
+        if measure == .stable { return measured }
+
+        // A run that passes or fails a test is judged by its exact times.
+        let isRunJudged = isChallengeLoad || figureOptions.hasVerdict
+        return isRunJudged ? measured : snapshot.roundedToWholeHops(measured)
+    }
+
+    // MARK: The summary
+    //
+    // The one-line form of `LatencyPane`, for a screen that has no room for its histogram.
+    //
+    // ```
+    //  last node: median 400  max 500 ms  ╭╮ earlier median 400  max 800 ms
+    // ```
+    //
+    // The first part normally gives the propagation times. The second part appears if there is an
+    // `earlierRun`, and gives its propagation times.
+
+    func summary(within columns: Int) -> StyledText {
+        guard areTrueLatenciesKnown else { return .faint("true latencies unknown") }
+        guard showsDeliveryFigures else { return propagationSummary(within: columns) }
+
+        let deliveryFigures = fittingQuantiles(of: latencies, width: columns)
+        return .joining([deliveryFigures, earlierRunFigures], within: columns)
+    }
+
+    /// True if the first part gives the times of the deliveries instead. It follows the full pane,
+    /// which shows their mean once it has no count such as `12 deliveries under way` to show in its
+    /// place.
+    private var showsDeliveryFigures: Bool {
+        showsMean && latencies.count > 0 && outstandingDeliveriesLine == nil
+    }
+
+    /// The second part of the line; empty if there is no earlier run. It gives propagation times
+    /// even after figures of deliveries, with which they are not comparable.
+    private var earlierRunFigures: StyledText {
+        guard let earlierRun else { return .empty }
+        return Self.earlierRunLegend + quantiles(of: earlierRun.statistics.propagation)
+    }
+
+    /// Returns the usual line. A run with the load of the challenges adds the stable latencies,
+    /// which those limit.
+    private func propagationSummary(within columns: Int) -> StyledText {
+        let propagation = snapshot.statistics.propagation
+        guard propagation.count > 0 else {
+            return .joining([.faint("no value complete yet"), earlierRunFigures], within: columns)
+        }
+        let times = quantiles(of: propagation)
+        let namedTimes = .label("last node: ") + times
+        let lastNode = namedTimes.columns <= columns ? namedTimes : times
+
+        let stable = snapshot.statistics.stable
+        let stableFigures =
+            isChallengeLoad && stable.count > 0 ? .label("stable ") + quantiles(of: stable) : .empty
+        return .joining([lastNode, earlierRunFigures, stableFigures], within: columns)
     }
 }

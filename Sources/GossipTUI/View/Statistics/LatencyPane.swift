@@ -13,11 +13,7 @@ import Text
 ///  ╭╮ earlier  median 400  max 800 ms
 /// ```
 ///
-/// The histogram shows one `LatencyMeasure`:
-///
-///     delivery    the time until one node has a value, with a sample for each node
-///     lastNode    the time until the last node has it: the *true* latency
-///     stable      an estimate of that time from the clients' reads, as Maelstrom makes it
+/// The histogram shows one `LatencyMeasure`. `+Figures` has the lines below it, and the summary.
 struct LatencyPane: Pane {
     let snapshot: ClusterSnapshot
     var scale = LatencyScale.linear
@@ -25,12 +21,10 @@ struct LatencyPane: Pane {
     var earlierRun: EarlierRun?
     /// The measure that the user has chosen; nil to let the scenario decide.
     var chosenMeasure: LatencyMeasure?
-    /// The options for the lines of figures below the histogram.
     var figureOptions = LatencyFigureOptions()
 
     // MARK: The histogram
 
-    /// The measure of the histogram.
     var measure: LatencyMeasure { chosenMeasure ?? .standard(for: snapshot.scenario) }
 
     /// The samples of the histogram.
@@ -39,13 +33,12 @@ struct LatencyPane: Pane {
     /// The samples of the outline; nil if there is no earlier run.
     var earlierLatencies: LatencyHistogram? { earlierRun?.statistics.latencies(measure) }
 
-    /// True unless a value is *hidden*. The arrivals at real nodes (programs under test) are read
-    /// from their messages, and a hidden value has reached a node without appearing in them. The
-    /// stable latency needs only the clients' reads, so it is known even then.
+    /// True unless a value is *hidden*. The arrivals at real nodes are read from their messages,
+    /// and a hidden value has reached a node without appearing in them. The stable latency needs
+    /// only the clients' reads, so it is known even then.
     var areTrueLatenciesKnown: Bool { !snapshot.hasHiddenValues }
 
-    /// True if the run has the cluster and the load of Fly.io's challenges, standard tests
-    /// that limit the stable latency.
+    /// True if the run has the cluster and the load of the challenges.
     var isChallengeLoad: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
 
     /// True if the histogram is at most one bar, as after a single value. It is false if more bars

@@ -3,15 +3,11 @@ import Engine
 
 /// The dashboard's statistics view: latencies, traffic, the verdict, the path of a value and the
 /// trade-off of settings.
-///
-/// This file declares the panes and the keys; `StatisticsView+Layout.swift` places the panes. The
-/// *main pane* is the one that the user has asked for.
 enum StatisticsView: DashboardView {
     static let kind = ViewKind.statistics
 
     // MARK: Panes
 
-    /// The factories that make each pane from the dashboard's state.
     static let panes = [
         PaneFactory(.latency, smallScreenLabel: repliesLabel) { state, _ in
             latencyOrRepliesPane(in: state)
@@ -58,8 +54,8 @@ enum StatisticsView: DashboardView {
         cluster.snapshot.hasSpreadingWorkload ? nil : "replies"
     }
 
-    /// Returns a simulated cluster's results in the challenges, which are standard tests. Real
-    /// nodes, which are programs under test, get advice on their mistakes instead.
+    /// Returns a simulated cluster's results in the challenges. Real nodes get advice on their
+    /// mistakes instead.
     private static func challengeOrAdvicePane(in state: DashboardState) -> any Pane {
         guard let nodes = state.run.cluster.realNodes else {
             return ChallengePane(
@@ -76,8 +72,7 @@ enum StatisticsView: DashboardView {
 
     // MARK: Keys
 
-    /// The keys for selecting a point of the Pareto front: the settings in the trade-off chart that
-    /// no others beat in both latency and messages.
+    /// The keys for selecting a point of the Pareto front.
     private static let paretoActions: [Key: ParetoAction] = [
         .left: .choose(-1), .right: .choose(1), .enter: .run,
     ]
@@ -112,6 +107,98 @@ enum StatisticsView: DashboardView {
         guard state.run.views.mainPane == .tradeOff else { return false }
         let hasFront = state.paretoSearch.selectedCombination != nil
         return hasFront && ScreenLayout(state).hasFrame(for: .tradeOff)
+    }
+
+    // MARK: Layout
+
+    /// The narrowest screen on which the trade-off chart fits beside other panes.
+    private static let minColumnsForTradeOff = 96
+
+    static func layOut(_ layout: inout ScreenLayout) {
+        let isTradeOffMain = layout.content.mainPane == .tradeOff
+        if isTradeOffMain, layout.columns < minColumnsForTradeOff {
+            return layout.fillWithMainPane()
+        }
+
+        let claims = Claims(in: layout)
+
+        // From the trade-off chart, the user tries out settings and watches them on the map. Each
+        // new topology lengthens the table of topologies, so the map then has priority over it.
+        let mapAndTable =
+            isTradeOffMain
+            ? [claims.map, claims.topologyTable] : [claims.topologyTable, claims.map]
+
+        if !claims.hasPaneBesideMap {
+            let left = [claims.latency, claims.traffic, claims.topologyTable]
+            layout.layOutStacks([left, [claims.verdict, claims.map]])
+        } else if layout.isWide {
+            let left = [claims.latency, claims.traffic]
+            let middle = [claims.path, claims.value, claims.tradeOff]
+            let right = [claims.verdict] + mapAndTable
+            layout.layOutStacks([left, middle, right])
+        } else {
+            let left = [claims.latency, claims.traffic] + mapAndTable
+            let right = [claims.verdict, claims.path, claims.value, claims.tradeOff]
+            layout.layOutStacks([left, right])
+        }
+    }
+
+    /// The room that each pane asks for.
+    private struct Claims {
+        let latency: PaneClaim
+        let traffic: PaneClaim
+        let topologyTable: PaneClaim
+        let verdict: PaneClaim
+        let value: PaneClaim
+        let path: PaneClaim
+        let tradeOff: PaneClaim
+        let map = PaneClaim.map
+
+        /// False if no pane would fill a column of its own, which then goes to the map.
+        let hasPaneBesideMap: Bool
+
+        init(in layout: ScreenLayout) {
+            let content = layout.content
+
+            // A run that broadcasts no values has a pane of the nodes' replies in this place.
+            if let replyRows = content.replyPaneRows {
+                latency = PaneClaim(.latency, rows: min(max(2, replyRows), 12))
+            } else {
+                latency = PaneClaim(.latency, rows: 8, weight: 3)
+            }
+            // A value that does not stand out has a pane only if the user asks for it.
+            let hidesValue = !content.hasNotableValue && content.mainPane != .value
+            value = PaneClaim(
+                .value, rows: content.broadcastsValues && !hidesValue ? 6 : 0, weight: 2)
+            path = PaneClaim(.path, rows: content.hasPathPane ? PathPane.rows.usual : 0, weight: 1)
+
+            // Traffic is counted per client operation, unless the run `measuresDeliveries` of
+            // values to nodes. The pane then needs more rows, for a table of message kinds.
+            traffic = PaneClaim(.traffic, rows: content.measuresDeliveries ? 8 : 4, weight: 1)
+
+            let maxTableRows = max(4, layout.body.rows / 4)
+            topologyTable = PaneClaim(.topologies, rows: min(content.topologyRows, maxTableRows))
+
+            // The verdict appears together with the bar that announces the run's outcome.
+            let hasOutcomeBar = content.outcomeRows > 0
+            verdict = PaneClaim(.challenge, rows: hasOutcomeBar ? content.verdictRows : 0)
+
+            let hasTradeOff = showsTradeOff(in: layout)
+            tradeOff = PaneClaim(.tradeOff, rows: hasTradeOff ? 14 : 0, weight: 2)
+            hasPaneBesideMap = !hidesValue || hasTradeOff || content.hasPathPane
+        }
+    }
+
+    /// Returns true if the trade-off chart is one of the panes.
+    private static func showsTradeOff(in layout: ScreenLayout) -> Bool {
+        let content = layout.content
+        guard content.broadcastsValues, layout.columns >= minColumnsForTradeOff else {
+            return false
+        }
+        if content.mainPane == .tradeOff { return true }
+
+        // The chart counts per client operation, which does not suit a run that counts deliveries.
+        return content.hasTradeOff && !content.measuresDeliveries
     }
 }
 

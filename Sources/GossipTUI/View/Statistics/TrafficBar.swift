@@ -2,8 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// All messages as one bar that is divided by their outcomes, with a legend, for `TrafficPane`. A
-/// message's outcome is what it achieved: it is useful, for example, if it brought a new value.
+/// All messages as one bar that is divided by their `MessageOutcome`, with a legend, for
+/// `TrafficPane`.
 ///
 /// ```
 ///  █████████▒▒▒▒░░░░░░░▁▁▁▁▁│▁▁▁▁▁▁▁▁▁▁▁│▁▁

@@ -2,11 +2,10 @@ import Drawing
 import Engine
 import Text
 
-/// The mistakes of real nodes (programs under test) while they run, and then the verdict on them.
+/// The mistakes of real nodes while they run, and then the verdict on them.
 ///
-/// The pane draws on three sources. A *mistake* is something that one node did wrong. A
-/// *counterexample* is a set of client operations whose results break the required consistency. The
-/// *verdict* is the result of the whole run, once it has ended.
+/// A *counterexample* is a set of client operations whose results break the required consistency.
+/// The *verdict* is the result of the whole run, once it has ended.
 ///
 /// ```
 ///  VALID  every value that was acknowledged is there in the end.
@@ -115,7 +114,6 @@ struct VerdictPane: Pane {
         return .label(changeNote) + key + .label(" runs \(program) again.")
     }
 
-    /// Returns `text` in lines of the width of `area`.
     private func wrapped(_ text: String, _ style: Style = .label, in area: Rect) -> [StyledText] {
         text.wrapped(to: area.columns, style: style)
     }
