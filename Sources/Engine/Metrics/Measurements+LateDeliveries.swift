@@ -1,12 +1,4 @@
-/// The calls that feed the `LateDeliveryLog`. A *delivery* is the arrival of a value at a node, and
-/// the log calls it *late* if a fault has held it up. Only a watched run, such as the dashboard's,
-/// has that log.
-///
-/// The dashboard also shows the latencies of the values that had no late delivery at all. The
-/// `timelyLatencyBuffer` collects these while a value spreads, and discards them if one is late.
-///
-/// A *period* is the part of a run between two changes of settings. The *ledger* records which
-/// nodes hold each value.
+/// The calls that feed the `lateDeliveryLog` and the `timelyLatencyBuffer`.
 extension Measurements {
     /// Passes a change of settings, a dropped message or a fault to the log; crashes do not come
     /// this way. Call it after the ledger and the periods have recorded the event.
@@ -15,7 +7,7 @@ extension Measurements {
         switch event {
         case .changed(let change):
             // The log keeps how long values usually take. That no longer holds in a new period,
-            // unless only the *load* has changed: the timing of the clients' requests.
+            // unless only the load has changed.
             let hasPeriodJustBegun = periods.current.start == instant
             if hasPeriodJustBegun, !change.changesLoad { lateDeliveryLog?.resetUsualLatency() }
         case .dropped(let message, let reason):
@@ -28,9 +20,6 @@ extension Measurements {
 
     /// Passes to the log that `node` has learned `value`. Call it before the ledger records the new
     /// holder.
-    ///
-    /// The first node to learn a value *accepts* it, as its origin. Any later learning is a
-    /// delivery, which may be late.
     @inline(never)
     mutating func trackLateness(
         of value: ValueID, at node: NodeID, from source: NodeID?, instant: Instant
@@ -42,7 +31,6 @@ extension Measurements {
         }
     }
 
-    /// Starts the records of a new value, which only its origin `node` holds.
     private mutating func recordAcceptance(of value: ValueID, at node: NodeID, instant: Instant) {
         let spread = ValueSpread(
             value: value, origin: node, acceptedAt: instant, holders: NodeSet([node]))
@@ -50,7 +38,6 @@ extension Measurements {
         timelyLatencyBuffer.begin(value, nodeCount: ledger.nodeCount)
     }
 
-    /// Asks the log whether the delivery is late, and records its latency accordingly.
     private mutating func classifyDelivery(
         of value: ValueID, to node: NodeID, from source: NodeID?, at instant: Instant
     ) {

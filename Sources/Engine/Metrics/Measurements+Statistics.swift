@@ -1,10 +1,4 @@
 /// The statistics that reports and the dashboard read from the measurements.
-///
-/// A *period* is the part of a run between two changes of settings; see `PeriodLog`. A value is
-/// *accepted* when its first node learns it, and is *complete* while every live node holds it.
-///
-/// The `ledger` records the *holders* of each value: the nodes that have it. For speed, a
-/// simulation that nobody observes has a ledger that records only how many they are.
 extension Measurements {
     // MARK: One period
 
@@ -22,10 +16,10 @@ extension Measurements {
     }
 
     /// Returns `statistics(at:)`, adjusted so that a finished run with a single period shows the
-    /// same stable latencies as the test harness Maelstrom. The ledger must know the holders.
+    /// same stable latencies as Maelstrom. The ledger must know the holders.
     ///
-    /// A value's *stable latency* lasts until the last client read that lacked it. The period has
-    /// these latencies only for complete values, whereas Maelstrom can include incomplete ones.
+    /// The period has stable latencies only for complete values, whereas Maelstrom can include
+    /// incomplete ones.
     func statistics(at now: Instant, in phase: RunPhase) -> RunFigures {
         var statistics = statistics(at: now)
         let coversWholeRun = statistics.since == .zero
@@ -58,7 +52,6 @@ extension Measurements {
         statistics.slowestValue = period.slowest?.value
         statistics.missingAtDownNodesCount = ledger.countMissingAtDownNodes(among: period.values)
 
-        // Add the incomplete values.
         let candidates = period.values.clamped(to: searchStart..<Int.max)
         guard let oldest = ledger.firstIncomplete(among: candidates) else { return statistics }
         let age = now - oldest.acceptedAt
@@ -94,8 +87,7 @@ extension Measurements {
 
     /// The share of the whole run's due deliveries that have taken place; nil if none was due.
     ///
-    /// A *delivery* is the first arrival of a value at a node other than the one that accepted it.
-    /// It is *due* unless the receiver was down when the value was accepted.
+    /// A delivery is *due* unless the receiver was down when the value was accepted.
     var deliveredShare: Double? {
         let dueCount = countDueDeliveries()
 
@@ -116,4 +108,23 @@ extension Measurements {
         }
         return dueCount
     }
+
+    // MARK: Memory
+
+    // A watched run keeps copies of itself as checkpoints, and estimates their size with these.
+
+    /// Estimates the number of values whose records take memory of their own, because they are not
+    /// shared with `previous`, an earlier copy of these measurements.
+    func copiedValueCount(since previous: Measurements) -> Int {
+        // A crash updates the records of all values.
+        let hasCrashedSince = crashCount != previous.crashCount
+        if hasCrashedSince { return ledger.valueCount }
+
+        // Otherwise, usually only the newest records are copied: up to about a thousand.
+        let newestValueCount = 1_000
+        return min(ledger.valueCount, newestValueCount)
+    }
+
+    /// The bytes of the checker that one copy of the measurements does not share with the others.
+    var checkerBytes: Int { checker.unsharedBytes }
 }

@@ -12,8 +12,6 @@
 ///
 /// A fault begins no period in this sequence. Instead, `latestEpisode` counts the values a second
 /// time: those since the fault, and those before it under the same settings.
-///
-/// This file begins and ends the periods. Extensions assign latencies and messages to them.
 struct PeriodLog: Sendable {
     /// A period that a change has ended.
     struct EndedPeriod: Sendable {
@@ -112,7 +110,7 @@ struct PeriodLog: Sendable {
 
     /// Applies `update` to the period in which `value` was broadcast.
     @inline(__always)
-    mutating func updatePeriod(of value: ValueID, _ update: (inout RunPeriod) -> Void) {
+    private mutating func updatePeriod(of value: ValueID, _ update: (inout RunPeriod) -> Void) {
         if value.index >= firstValue {
             update(&current)
         } else if let index = ended.index(of: value) {
@@ -131,6 +129,112 @@ struct PeriodLog: Sendable {
     mutating func countTraffic(inEndedPeriod index: Int, _ count: (inout TrafficCounts) -> Void) {
         count(&ended[index].traffic)
         count(&endedTraffic)
+    }
+
+    // MARK: Traffic
+
+    enum PeriodID: Sendable {
+        case current
+        case ended(index: Int)
+    }
+
+    // The two `periodID` methods change nothing. They are marked `mutating` to use the log in
+    // place, because they are called for each message.
+
+    /// Returns the period in which `value` was broadcast.
+    @inline(__always)
+    mutating func periodID(of value: ValueID) -> PeriodID {
+        guard value.index < firstValue, let index = ended.index(of: value) else { return .current }
+        return .ended(index: index)
+    }
+
+    /// Returns the period to which a message belongs.
+    ///
+    /// A message with one value or a batch of values belongs to the period of its newest value,
+    /// even if it is sent as a repair. Any other message, including an empty batch, belongs to the
+    /// period in which it was sent.
+    @inline(__always)
+    mutating func periodID(ofMessage number: Int, with content: Message.Content) -> PeriodID {
+        guard let lastIndex = ended.indices.last else { return .current }
+        let newest: ValueID? =
+            switch content.payload {
+            case .one(let value): value
+            case .batch(let values): values.max()
+            case .all, .difference, .digest: nil
+            }
+        if let newest { return periodID(of: newest) }
+
+        let wasSentInEndedPeriod = number < ended[lastIndex].nextMessageNumber
+        guard wasSentInEndedPeriod,
+            let index = ended.firstIndex(where: { number < $0.nextMessageNumber })
+        else { return .current }
+        return .ended(index: index)
+    }
+
+    // MARK: Latencies
+
+    // The recording of latencies. After a fault has begun, a value may count a second time in
+    // `latestEpisode`, which has two periods of its own.
+
+    var deliveryLatencies: LatencyHistogram {
+        ended.reduce(current.deliveries) { sum, earlier in earlier.period.deliveries.adding(sum) }
+    }
+
+    var deliveryCount: Int { deliveryLatencies.count }
+
+    /// Records that `count` nodes got `value`.
+    @inline(__always)
+    mutating func recordDeliveries(_ count: Int, of value: ValueID, after latency: TimeSpan) {
+        updateOwnAndEpisodePeriods(of: value) { $0.recordDeliveries(count, after: latency) }
+    }
+
+    mutating func recordTimelyDelivery(of value: ValueID, after latency: TimeSpan) {
+        updateOwnAndEpisodePeriods(of: value) { $0.recordTimelyDelivery(after: latency) }
+    }
+
+    mutating func record(_ delivery: LateDeliveries.Delivery) {
+        updateOwnAndEpisodePeriods(of: delivery.value) { $0.recordLateDelivery() }
+        updateLatestEpisode { $0?.record(delivery) }
+    }
+
+    @inline(__always)
+    private mutating func updateOwnAndEpisodePeriods(
+        of value: ValueID, _ update: (inout RunPeriod) -> Void
+    ) {
+        updatePeriod(of: value, update)
+        updateLatestEpisode { $0?.updatePeriods(of: value, update) }
+    }
+
+    /// Records that a value has reached every live node at `instant`.
+    ///
+    /// - Parameters:
+    ///   - completion: The value, and the time that it took.
+    ///   - stableLatency: The time until the last client read that lacked the value.
+    ///   - timelyLatencies: The latencies of its deliveries if it is *timely*, which means known to
+    ///     be unaffected by faults; otherwise nil. A period keeps these apart, as a sample of how
+    ///     its settings perform without faults.
+    ///   - instant: The time of the completion.
+    mutating func record(
+        _ completion: RunPeriod.Completion, stableLatency: TimeSpan,
+        timelyLatencies: [TimeSpan]?, at instant: Instant
+    ) {
+        // A value that was broadcast on a grid and completed on a tree is no sample of the grid.
+        let haveSettingsChanged = completion.value.index < firstValueOfSettings
+        let unmixedSample = haveSettingsChanged ? nil : timelyLatencies
+        updatePeriod(of: completion.value) {
+            $0.record(completion, stableLatency: stableLatency, timelyLatencies: unmixedSample)
+        }
+
+        updateLatestEpisode { episode in
+            episode?.updatePeriods(of: completion.value) { period in
+                // The baseline has ended, and takes the same sample as above. The period since the
+                // fault runs on through changes of settings, so it takes a mixed sample too.
+                let isBaseline = period.hasEnded
+                let sample = isBaseline ? unmixedSample : timelyLatencies
+                period.record(completion, stableLatency: stableLatency, timelyLatencies: sample)
+            }
+            episode?.recordProgressSinceEnd(completion, at: instant)
+        }
     }
 }
 

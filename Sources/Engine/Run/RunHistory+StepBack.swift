@@ -1,11 +1,7 @@
-/// Stepping back in a history to the latest event of some kind, such as the arrival of a message.
-///
-/// A run cannot go backwards, but the history has *checkpoints*, stored states from which the run
-/// can be replayed. A step back replays the past to find the *moment* of the event (its time and
-/// its count of events), and then goes to that moment.
+/// Stepping back to the latest event of some kind. A run cannot go backwards, so a step back
+/// replays the past to find the moment of the event, and then goes to that moment.
 extension RunHistory {
-    /// Goes back to the latest event of the kind `milestone`: the arrival of a message, the sending
-    /// of a batch, or any event at all.
+    /// Goes back to the latest event of the kind `milestone`.
     ///
     /// The search goes back as far as the last checkpoint before `limit`. If it finds no such
     /// event, the method returns false and changes nothing.
@@ -21,7 +17,6 @@ extension RunHistory {
         stepBack(toLatest: .learnedValue, since: limit)
     }
 
-    /// The kind of event that a search looks for, on behalf of either method above.
     private enum EventKind {
         case milestone(WatchedRun.Milestone)
         case learnedValue

@@ -3,8 +3,7 @@
 ///
 /// The history keeps all commands with their moments, and some states as checkpoints. Any other
 /// state is computed by deterministic replay from a checkpoint. A *command* is an action of the
-/// user, such as a crash or a change of settings. An *instant* is a time on the simulated clock. A
-/// *moment* is an instant and a count of events, which tells apart the events of one instant.
+/// user, such as a crash or a change of settings.
 ///
 ///     beginning                run.moment               end
 ///         ●─────c────●──────c──────┼───●────c─────●──────┤     ● checkpoint, c command
@@ -15,13 +14,41 @@
 /// restore a checkpoint and run forward from it. A new command discards everything after the moment
 /// shown.
 ///
-/// Real nodes, which are programs under test, cannot be simulated again. Their history replays the
-/// events of a `Recording`.
+/// Real nodes cannot be simulated again. Their history replays the events of a `Recording`.
 public struct RunHistory: Sendable {
+    /// A command of the user and its moment. The scenario and the entries of a history are enough
+    /// to repeat its run.
+    ///
+    /// A command has two forms. The engine carries out a `LiveCommand`, which only this package can
+    /// see. Users of the library see a `ClusterCommand`, which can express less.
+    public struct Entry: Hashable, Sendable {
+        /// The moment at which the command was given.
+        public let moment: WatchedRun.Moment
+        /// The command, in the form in which the engine carries it out.
+        package let liveCommand: LiveCommand
+
+        /// The command in its public form. The public `Topology` lacks some of the engine's
+        /// topologies, and a change to one of those appears as a change to `grid`.
+        public var command: ClusterCommand { ClusterCommand(liveCommand) }
+
+        /// Creates an entry for `command`, given at `moment`.
+        public init(moment: WatchedRun.Moment, command: ClusterCommand) {
+            self.init(moment: moment, command: LiveCommand(command))
+        }
+
+        /// Creates an entry for a command in the engine's form. If a call fits both initializers,
+        /// the attribute makes the compiler choose the public one.
+        @_disfavoredOverload
+        package init(moment: WatchedRun.Moment, command: LiveCommand) {
+            self.moment = moment
+            liveCommand = command
+        }
+    }
+
     /// The run at the moment shown.
-    public internal(set) var run: WatchedRun
+    public private(set) var run: WatchedRun
     /// The end of the recorded run: the moment shown, or a later one.
-    public internal(set) var end: WatchedRun.Moment
+    public private(set) var end: WatchedRun.Moment
 
     /// The commands given, in order.
     public private(set) var entries: [Entry] = []
@@ -34,12 +61,12 @@ public struct RunHistory: Sendable {
         appliedCount < entries.count ? entries[appliedCount].moment : nil
     }
 
-    var checkpoints: RunCheckpoints
+    private(set) var checkpoints: RunCheckpoints
     /// The faults and changes that have been collected from the run, for `markedEvents`.
-    var markLog = RunMarks()
+    private var markLog = RunMarks()
 
     /// The events of real nodes; nil for a simulated cluster.
-    var recording: Recording?
+    private var recording: Recording?
 
     /// Creates a history of `scenario` at its start.
     public init(_ scenario: Scenario) { self.init(WatchedRun(scenario)) }
@@ -47,7 +74,6 @@ public struct RunHistory: Sendable {
     /// Creates the history of real nodes at its start, with all events recorded so far.
     public init(_ recording: Recording) {
         self.init(WatchedRun(recording))
-        // Keep the recording, and move `end` to where it ends.
         learn(of: recording)
     }
 
@@ -253,6 +279,68 @@ public struct RunHistory: Sendable {
         run.run(to: entries[appliedCount].moment)
         run.apply(entries[appliedCount].liveCommand)
         appliedCount += 1
+    }
+
+    // MARK: Real nodes
+
+    // The recording grows while the nodes run, so the history discards the oldest events.
+    //
+    //     start          beginning        run.moment           end
+    //       ┆╌╌ discarded ╌╌●───────●─────────┼──────●──────────┤     ● checkpoint
+    //
+    // A checkpoint holds no events, and gets them through `updateRecording`.
+
+    /// Replaces the recording of real nodes with a newer copy, and moves `end` to where that copy
+    /// ends. The moment shown stays.
+    public mutating func learn(of recording: Recording) {
+        markLog.collect(from: recording)
+        self.recording = recording
+        run.updateRecording(of: recording)
+        end = WatchedRun.Moment(instant: recording.end, eventCount: recording.events.count)
+    }
+
+    /// The minimum number of events of real nodes that stay in memory. The oldest are discarded at
+    /// about twice this number.
+    public static let keptEventCount = 500_000
+
+    /// Discards the oldest events of real nodes if there are more than twice `count`. If the moment
+    /// shown is discarded, the history moves to the earliest moment that remains.
+    public mutating func forgetOldest(keeping count: Int = keptEventCount) {
+        forgetOldest(keeping: count, ifMoreThan: 2 * count)
+    }
+
+    /// Like `forgetOldest(keeping:)`, but keeps the events that take about `bytes` of memory. Bytes
+    /// are the better limit, because events differ greatly in size: some hold a message's body.
+    package mutating func forgetOldest(keepingBytes bytes: Int) {
+        guard let count = recording?.newestEventCount(filling: bytes) else { return }
+        // Discarding takes a replay, so wait until there is an excess of an eighth.
+        let toleratedExcess = count / 8
+        forgetOldest(keeping: count, ifMoreThan: count + toleratedExcess)
+    }
+
+    private mutating func forgetOldest(keeping count: Int, ifMoreThan limit: Int) {
+        // A recording is closed once its nodes have ended. It no longer grows, and is left whole.
+        guard var recording, !recording.isClosed else { return }
+        guard recording.events.count - beginning.eventCount > limit else { return }
+
+        // The discarded events cannot be replayed, so the state after them becomes a checkpoint.
+        let firstKept = recording.events.count - count
+        let lastDiscarded = recording.events[firstKept - 1]
+        var start = checkpoints.lastOrBeginning { $0.run.moment.eventCount <= firstKept }.run
+        start.updateRecording(of: recording)
+        start.run(to: WatchedRun.Moment(instant: lastDiscarded.instant, eventCount: firstKept))
+
+        recording.forget(before: firstKept)
+        self.recording = recording
+        checkpoints.moveBeginning(to: start)
+
+        if run.moment < start.moment {
+            // The moment shown is gone. Show the new beginning, the first of the checkpoints.
+            restoreLastCheckpoint { $0.run.moment <= start.moment }
+        } else {
+            // Give `run` the shortened recording, or it would keep the old events in memory.
+            run.updateRecording(of: recording)
+        }
     }
 
     // MARK: Checkpoints

@@ -1,9 +1,5 @@
 extension RunReport {
     /// The spread of a run's values as it really happened, whatever the clients' reads have shown.
-    ///
-    /// A value is *accepted* when a node takes it from a client. A node is *live* unless it has
-    /// crashed and not restarted. The *judged nodes* are those that must hold every value at the
-    /// end: all nodes, or in some runs only the live ones.
     public struct Propagation: Sendable {
         /// The number of values that every judged node holds at the end.
         public let completeCount: Int

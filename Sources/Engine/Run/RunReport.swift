@@ -1,14 +1,12 @@
 /// The results of one run, from which the programs print their reports and compute most metrics.
 ///
-/// A report is built in two steps. The initializer takes what follows from the trace, the list of
-/// the run's events, which real nodes have too. For a simulated run, `addingSimulationResults` then
-/// adds what only the simulation knows, such as why a value is missing.
+/// A report is built in two steps. The initializer takes what follows from the trace, which real
+/// nodes have too. For a simulated run, `addingSimulationResults` then adds what only the
+/// simulation knows, such as why a value is missing.
 ///
-/// Two sets of nodes recur below:
-/// - The *live* nodes are those that are up: they have not crashed, or have restarted since.
-/// - The *judged* nodes are those that must hold every value at the end. These are all nodes, or
-///   only the live ones if the scenario `convergesOnLiveNodes`. That is the normal case in a *run
-///   until convergence*, which spreads one value and ends when the gossip does.
+/// The *judged* nodes are those that must hold every value at the end. These are all nodes, or only
+/// the live ones if the scenario `convergesOnLiveNodes`. That is the normal case in a *run until
+/// convergence*, which spreads one value and ends when the gossip does.
 public struct RunReport: Sendable {
     // MARK: The run
 
@@ -19,14 +17,14 @@ public struct RunReport: Sendable {
     /// The lifetime of the nodes: operations, recovery and the final reads.
     public let duration: TimeSpan
     /// The number of events that were simulated; 0 for real nodes.
-    package internal(set) var eventCount = 0
+    package private(set) var eventCount = 0
     /// The number of nodes by which the metrics per node are divided. A node that has been down
     /// since before the first value took no part in the run, and is not counted.
     let participantCount: Int
     /// The kinds of changes and faults that have occurred.
     let disturbances: Disturbances
-    /// The record of how the run followed its script, the scenario's timed commands.
-    package internal(set) var scriptResult = ScriptResult()
+    /// The record of how the run followed its script.
+    package private(set) var scriptResult = ScriptResult()
 
     /// True if the caller stopped the run before the end that its scenario has.
     package let isInterrupted: Bool
@@ -52,13 +50,13 @@ public struct RunReport: Sendable {
 
     // MARK: The spread of values
 
-    /// The spread as the checker of the test bench Maelstrom infers it from the clients' reads.
+    /// The spread as Maelstrom's checker infers it from the clients' reads.
     public let workload: SetFullResults
     /// The spread as it really happened.
     public let propagation: Propagation
     /// The value with the highest latency; nil if none has reached all nodes.
     package let slowestValue: ValueID?
-    /// The latencies of the *deliveries*, the arrivals of one value at one node.
+    /// The latencies of the deliveries.
     package let deliveryLatencies: LatencyHistogram
     /// The number of deliveries to judged nodes that never happened.
     let missedDeliveryCount: Int
@@ -67,7 +65,7 @@ public struct RunReport: Sendable {
     package let deliveredShare: Double?
     /// The figures by which epidemic protocols are usually judged, such as the number of rounds and
     /// the share of the nodes reached. Runs of other protocols get those that apply to them.
-    package internal(set) var epidemic = EpidemicResults()
+    package private(set) var epidemic = EpidemicResults()
     /// The time, the rounds and the messages until 90 % and 95 % of the live nodes had a value.
     private let coverages: (ninety: Coverage, ninetyFive: Coverage)
 
@@ -78,7 +76,7 @@ public struct RunReport: Sendable {
     /// - `valueCount` values were spreading at that time, and reached all live nodes later.
     ///
     /// It is nil unless one of those values had been spreading for unusually long at `instant`.
-    package internal(set) var forcedHealing: (instant: Instant, valueCount: Int)?
+    package private(set) var forcedHealing: (instant: Instant, valueCount: Int)?
 
     // MARK: Missing values
 
@@ -86,14 +84,14 @@ public struct RunReport: Sendable {
     /// `propagation.incomplete` has those that a judged node lacks, even if that node is down.
     let missingAtLiveNodesCount: Int
     /// The numbers of missing values by their states, such as blocked; empty for real nodes.
-    package internal(set) var missingValues: [ValueStates.StateCount] = []
+    package private(set) var missingValues: [ValueStates.StateCount] = []
     /// A missing value that is worth explaining to the user; nil if there is none.
-    package internal(set) var exampleMissingValue: ValueID?
+    package private(set) var exampleMissingValue: ValueID?
     /// True if messages with values still waited for a bandwidth limit at the end.
-    package internal(set) var hasQueuedValues = false
+    package private(set) var hasQueuedValues = false
     /// A timer that had yet to fire at the end, and might have sent the missing values; nil if
     /// there is none.
-    package internal(set) var timerDueAfterEnd: LateTimer?
+    package private(set) var timerDueAfterEnd: LateTimer?
 
     /// The number of missing values that no node spreads any more.
     package var stoppedValueCount: Int {
@@ -103,7 +101,7 @@ public struct RunReport: Sendable {
     // MARK: The protocol's own results
 
     /// The results that the protocol gives of itself; empty for real nodes.
-    package internal(set) var protocolReport = ProtocolReport()
+    package private(set) var protocolReport = ProtocolReport()
 
     /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues { protocolReport.metrics }
@@ -120,8 +118,7 @@ public struct RunReport: Sendable {
         return propagation.incomplete.isEmpty && workload.validity != .invalid && meetsProtocolGoal
     }
 
-    /// True if the *stable latencies*, which Maelstrom infers from the clients' reads, are zero
-    /// merely because no client read before the end.
+    /// True if the stable latencies are zero merely because no client read before the end.
     package var hasOnlyFinalReads: Bool {
         // At the end of a complete run, each node is read once.
         let readCount = traffic.operationCount - traffic.broadcastCount
@@ -197,5 +194,118 @@ public struct RunReport: Sendable {
         case .ninety: coverages.ninety
         case .ninetyFive: coverages.ninetyFive
         }
+    }
+
+    // MARK: The results of a simulation
+
+    /// Returns the report with the results that only the simulation of `cluster` knows. Pass
+    /// `measurements` if they were collected outside the cluster.
+    func addingSimulationResults(
+        of cluster: SimulatedCluster, _ states: ValueStates, _ measurements: Measurements? = nil
+    ) -> RunReport {
+        var report = self
+        report.scriptResult = cluster.scriptResult
+        report.eventCount = cluster.eventCount
+
+        report.addMissingValues(states, in: cluster)
+        report.addProtocolReport(of: cluster)
+        report.correctRounds()  // Reads `protocolReport`.
+        report.addEnding(of: cluster)  // Reads `missingValues`.
+        report.addForcedHealing(of: cluster, measurements)
+        return report
+    }
+
+    /// Adds the values that are missing, and the facts that may explain why.
+    private mutating func addMissingValues(_ states: ValueStates, in cluster: SimulatedCluster) {
+        missingValues = states.incompleteCountsByState
+
+        // Choose the example that most clearly shows a failure:
+        // 1. A value that the checker calls lost. In a partial run, it may merely be in flight.
+        // 2. A stranded value: it has stopped spreading, is blocked, or waits for a repair.
+        // 3. Any missing value.
+        let lost = isPartial ? nil : workload.lost.first
+        let stranded = states.incomplete.first(where: \.state.isStranded)?.value
+        let anyMissing = states.incomplete.first?.value
+        exampleMissingValue = lost ?? stranded ?? anyMissing
+
+        let hasIncompleteValues = !propagation.incomplete.isEmpty
+        hasQueuedValues = hasIncompleteValues && cluster.simulation.hasQueuedValues
+        if hasIncompleteValues { timerDueAfterEnd = cluster.timerDueAfterEnd }
+    }
+
+    private mutating func addProtocolReport(of cluster: SimulatedCluster) {
+        guard let monitor = cluster.simulation.convergence.monitor else { return }
+
+        var monitored = cluster.simulation.monitoredCluster(cluster.nodes)
+        monitored.broadcastCount = traffic.broadcastCount
+        monitored.disseminationCount = traffic.serverSendCount - traffic.repairSendCount
+        protocolReport = monitor.report(on: monitored)
+        protocolReport.name = monitored.broadcastProtocol.rule.name
+    }
+
+    /// Corrects `epidemic.rounds` in the two cases where its initial value, the number of gossip
+    /// rounds until all live nodes had a value, is not the number of rounds until convergence.
+    private mutating func correctRounds() {
+        let hasFailedToConverge =
+            scenario.convergesOnLiveNodes && !isPartial && !propagation.incomplete.isEmpty
+        if hasFailedToConverge {
+            // All live nodes may have had the value once, before one of them restarted without it.
+            epidemic.rounds = nil
+        } else if let progress = protocolReport.progress {
+            // A protocol with a goal of its own, such as push-sum, counts the rounds to that goal.
+            epidemic.rounds = progress.rounds.map(Double.init)
+        }
+    }
+
+    private mutating func addEnding(of cluster: SimulatedCluster) {
+        guard scenario.endsAtConvergence, !isPartial else { return }
+        epidemic.ending = cluster.simulation.convergence.ending ?? endingAtLimit(of: cluster)
+    }
+
+    /// Returns the ending of a run until convergence that went on until its time limit. The value
+    /// may still have reached all nodes or died out, for example if only redundant copies kept the
+    /// run going.
+    private func endingAtLimit(of cluster: SimulatedCluster) -> RunEnding {
+        let broadcastProtocol = cluster.simulation.currentScenario.broadcastProtocol
+
+        // We can tell the ending only if converging means that all live nodes have the value.
+        let hasOwnGoal = broadcastProtocol.traits.goal != nil
+        guard scenario.convergesOnLiveNodes, !hasOwnGoal else { return .limit }
+
+        if propagation.completeCount > 0 && propagation.incomplete.isEmpty { return .converged }
+
+        let hasDiedOut =
+            !broadcastProtocol.hasFullLossRepair && missingValues.allSatisfy(\.state.hasStopped)
+        return hasDiedOut ? .diedOut : .limit
+    }
+
+    /// Adds the warning that values may have got through only thanks to *forced healing*: when its
+    /// clients stop, a run normally ends the faults that are still active.
+    private mutating func addForcedHealing(
+        of cluster: SimulatedCluster, _ measurements: Measurements?
+    ) {
+        guard let healingTime = cluster.simulation.convergence.forcedHealingTime else { return }
+        let ledger = (measurements ?? cluster.simulation.measurements).ledger
+
+        // Count all values that were spreading at `healingTime` and reached all live nodes later.
+        // The count is 0 if none was overdue (unusually old), since nothing then points to a fault.
+        let valueCount = ledger.spreadingCountIfAnyOverdue(at: healingTime)
+        if valueCount > 0 { forcedHealing = (instant: healingTime, valueCount: valueCount) }
+    }
+}
+
+extension SimulatedCluster {
+    /// The report on the run so far. The cluster must have been created with `isTraceMeasured`.
+    var report: RunReport {
+        let states = valueStates
+        var report = RunReport(
+            on: simulation.measurements,
+            workload: simulation.measurements.workload(in: simulation.holdings),
+            of: simulation.initialScenario, digest: simulation.digest.value, at: now, in: phase
+        ).addingSimulationResults(of: self, states)
+        if simulation.isObserved {
+            report.valueCost = valueCost(of: report.traffic, since: .zero, states)
+        }
+        return report
     }
 }

@@ -2,9 +2,7 @@
 /// it draws. Besides the measurements, a snapshot shows the simulator's own state: messages in
 /// flight, active faults, pending batches and the state of the protocol.
 extension SimulatedCluster: WatchedCluster {
-    /// The scenario at the start of the run.
     var scenario: Scenario { simulation.initialScenario }
-    /// The scenario with the changes of settings made since.
     var current: Scenario { simulation.currentScenario }
     var digest: UInt64 { simulation.digest.value }
     var measurements: Measurements { simulation.measurements }
@@ -23,7 +21,6 @@ extension SimulatedCluster: WatchedCluster {
     /// The number of newest values that a protocol's monitor may inspect in a snapshot.
     private static let maxMonitoredValues = 1_000
 
-    /// Returns what the dashboard draws, with the spreads of the newest `valueCount` values.
     func snapshot(newest valueCount: Int) -> ClusterSnapshot {
         let inFlight = simulation.messagesInFlight(atMost: ClusterSnapshot.mostMessages)
         var snapshot = ClusterSnapshot(
@@ -49,8 +46,7 @@ extension SimulatedCluster: WatchedCluster {
         return snapshot
     }
 
-    /// Gives each message of `snapshot` the time that it waits in its sender's *uplink*, the queue
-    /// in which messages wait for a bandwidth limit.
+    /// Gives each message of `snapshot` the time that it waits in its sender's uplink.
     private func addQueuingDelays(to snapshot: inout ClusterSnapshot) {
         let uplinks = simulation.watchLog.uplinks
         guard !uplinks.isEmpty else { return }
@@ -61,8 +57,7 @@ extension SimulatedCluster: WatchedCluster {
         }
     }
 
-    /// Adds what the protocol reports about itself. That comes from its *monitor*, which inspects
-    /// all nodes at once; a protocol without a monitor adds nothing.
+    /// Adds what the protocol reports about itself; nothing if it has no monitor.
     private func addProtocolState(to snapshot: inout ClusterSnapshot) {
         guard let monitor = simulation.convergence.monitor else { return }
 
@@ -90,8 +85,7 @@ extension SimulatedCluster: WatchedCluster {
         snapshot.neighbors = protocolLinks
     }
 
-    /// Adds the topology of a protocol that the user has written in Python. Its nodes may choose
-    /// links, or just send to any node.
+    /// Adds the topology of a protocol file. Its nodes may choose links, or just send to any node.
     ///
     /// - Parameter linksOfAllNodes: The links that each node has chosen, even if it is down now;
     ///   nil if no node has chosen any.

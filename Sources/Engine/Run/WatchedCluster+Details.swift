@@ -78,7 +78,6 @@ extension WatchedCluster {
         -> ValueCost?
     {
         let ledger = measurements.ledger
-        // A cut is a fault that blocks links.
         let hasActiveCut = measurements.faults.cuts.last?.period.end == .distantFuture
 
         // The last nodes to learn a value may still forward it with their next batch. So a value
@@ -118,9 +117,8 @@ extension WatchedCluster {
         return cost
     }
 
-    /// Returns the mean number of *redundant copies*, those that reach a node which has the value
-    /// already. Values whose copies may still be arriving are subtracted from `traffic` first; the
-    /// result is nil if no value remains.
+    /// Returns the mean number of redundant copies. Values whose copies may still be arriving are
+    /// subtracted from `traffic` first; the result is nil if no value remains.
     private func redundantCopiesPerValue(
         of traffic: TrafficCounts, status: (ValueID) -> CostStatus
     ) -> Double? {
@@ -151,9 +149,7 @@ extension WatchedCluster {
 
     // MARK: Holders
 
-    /// Returns the accepted values in ascending ranges, where the same nodes hold all values of a
-    /// range. In a simulation, the first range has the oldest values that are *complete*, that is,
-    /// held by every live node. Of the other values, only the newest `limit` are included.
+    /// Implements `WatchedRun.heldRanges(limit:)`.
     func heldRanges(limit: Int) -> [HeldRange] {
         let ledger = measurements.ledger
 

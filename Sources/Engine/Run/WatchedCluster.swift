@@ -1,8 +1,7 @@
 /// The cluster behind a `WatchedRun`: a simulation, or the recorded trace of real nodes.
 ///
-/// In both cases, the measurements and the values that each node holds are computed from the trace,
-/// the list of the run's events. A snapshot of a simulation also reads the simulator's own state:
-/// pending batches, the state of the protocol, messages in flight and active faults.
+/// In both cases, the measurements and the values that each node holds are computed from the trace.
+/// A snapshot of a simulation also reads the simulator's own state.
 protocol WatchedCluster: Sendable {
     var now: Instant { get }
     /// The number of events that have happened.
@@ -12,15 +11,11 @@ protocol WatchedCluster: Sendable {
     var scenario: Scenario { get }
     /// The scenario with the changes made since.
     var current: Scenario { get }
-    /// A hash of the trace so far.
     var digest: UInt64 { get }
-    /// The counts and latencies from which reports are made.
     var measurements: Measurements { get }
-    /// The further records that only the dashboard needs, such as the latest events and messages.
     var watchLog: WatchLog { get }
     /// Entry i holds the nodes that node i sends to.
     var neighbors: [[NodeID]] { get }
-    /// The state of each accepted value, such as complete, in flight or blocked.
     var valueStates: ValueStates { get }
 
     /// Runs the next event. Returns false if there is none at `limit` or before.

@@ -98,8 +98,7 @@ extension WatchedRun {
     /// The missing values over the time of the `latestEpisode`.
     package var missingCurve: MissingCurve { cluster.measurements.missingCurve(before: now) }
 
-    /// Returns the present or the latest busy period of a node's *uplink*, the queue in which its
-    /// messages wait for a bandwidth limit.
+    /// Returns the present or the latest busy period of a node's uplink.
     package func uplink(of node: NodeID) -> Uplink {
         Uplink(cluster.watchLog.uplinks[node], ledger: cluster.measurements.ledger)
     }

@@ -1,7 +1,4 @@
 /// The dashboard's questions about single values and nodes, at the present moment of a run.
-///
-/// A value's *spread* says where it began and which nodes hold it. Its *arrivals* say when and
-/// from where it reached each node. The inner state of a node is known only in a simulation.
 extension WatchedRun {
     // MARK: Values
 
@@ -48,6 +45,66 @@ extension WatchedRun {
         return arrivals
     }
 
+    /// Returns when and from where `value` will have reached each node, unless the user intervenes.
+    /// Returns nil if no node has the value yet, or if its arrivals are too old to be kept.
+    ///
+    /// A copy of the run continues until all nodes have the value, until no node has learned it for
+    /// `patience`, or for about `eventLimit` events. For real nodes, it ends with the recording.
+    package func expectedArrivals(of value: ValueID, patience: TimeSpan, eventLimit: Int = 100_000)
+        -> ValueArrivals?
+    {
+        // The conditions for stopping are checked once per slice of this many events.
+        let sliceLength = 100
+        var future = self
+
+        for _ in 0..<eventLimit / sliceLength {
+            guard let latestArrival = future.cluster.watchLog.arrivals[value]?.arrivals.last?.at
+            else { break }
+            let hasReachedAll = future.cluster.spread(of: value).holderCount >= scenario.nodeCount
+            if hasReachedAll { break }
+
+            let deadline = latestArrival + patience
+            var stepCount = 0
+            while stepCount < sliceLength, future.step(until: deadline) { stepCount += 1 }
+            let hasNoEventBeforeDeadline = stepCount == 0
+            if hasNoEventBeforeDeadline { break }
+        }
+        return future.cluster.watchLog.arrivals[value]
+    }
+
+    // MARK: Redundant copies
+
+    /// The largest cluster whose redundant copies are listed. A larger map has no room for them.
+    private static let maxNodesWithRedundantCopies = 1_024
+    /// The time after its arrival at a node within which a flood has sent a value on.
+    private static let maxForwardingTime = TimeSpan.milliseconds(10)
+
+    /// Returns the redundant copies of a value that have arrived so far, oldest first. Anti-entropy
+    /// repeats every value for as long as the run lasts, so its copies are left out.
+    ///
+    /// Nil unless nodes flood the value without batches, and the log still has all its messages.
+    package func redundantCopies(of value: ValueArrivals) -> [RedundantCopy]? {
+        let scenario = currentScenario
+        let spreading = scenario.broadcastProtocol
+        guard !hasRealNodes, scenario.nodeCount <= Self.maxNodesWithRedundantCopies,
+            spreading.rule.floods, spreading.forwardsAtOnce, !scenario.hasSlowSenders
+        else { return nil }
+
+        let log = cluster.watchLog.messages
+        let isComplete = log.firstEvent(since: value.acceptedAt) > log.firstFullyKeptEvent
+        guard isComplete || !log.isTruncated else { return nil }
+
+        let lastArrival = value.arrivals[value.arrivals.count - 1].at
+        var copies: [RedundantCopy] = []
+        log.forEach(sentIn: value.acceptedAt...lastArrival + Self.maxForwardingTime) { record in
+            guard record.content.kind == .dissemination, record.fate == .delivered,
+                record.content.carries(value.value), !record.newValues.contains(value.value)
+            else { return }
+            copies.append(RedundantCopy(source: record.source, destination: record.destination))
+        }
+        return copies
+    }
+
     // MARK: Nodes
 
     /// Returns the fields and chosen links of a node; nil if it is down or real.
@@ -73,4 +130,10 @@ extension WatchedRun {
     /// Entry i has the numbers of messages that node i has sent and received. The counts start
     /// again when the topology, protocol, network or rate changes.
     public var loads: [NodeLoad] { cluster.watchLog.loads }
+}
+
+/// A message of a flood that has brought a value to a node which had it already.
+package struct RedundantCopy: Hashable, Sendable {
+    package let source: NodeID
+    package let destination: NodeID
 }

@@ -7,7 +7,7 @@ package struct MessageTrail: Hashable, Sendable {
     package enum Result: CaseIterable, Hashable, Sendable {
         /// It was a repair, and brought values that a fault had delayed.
         case repaired
-        /// It met a cut, a fault that blocks links.
+        /// It met a cut.
         case blockedByCut
         /// It brought its receiver a new value.
         case useful

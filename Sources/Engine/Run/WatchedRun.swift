@@ -1,12 +1,11 @@
 /// A running cluster as the dashboard shows it: a simulation, or the replay of a recording of real
 /// nodes. Only a simulation accepts commands.
 ///
-/// This type runs the cluster and answers questions about its present moment. Further queries,
-/// such as those on values, nodes and messages, are in extensions. A run only goes forward, but it
-/// is a value type, so `RunHistory` can keep copies as checkpoints for rewinding.
+/// A run only goes forward, but it is a value type, so `RunHistory` can keep copies as checkpoints
+/// for rewinding.
 ///
-/// A *protocol file* is a protocol that the user has written in Python, and that simulated nodes
-/// run.
+/// This file runs the cluster. Its extensions answer questions about the present moment: on values
+/// and nodes, on messages, on their trails, and on periods.
 public struct WatchedRun: Sendable {
     /// The kind of event at which the run stops when the user steps through it.
     public enum Milestone: Hashable, Sendable {
@@ -194,5 +193,36 @@ public struct WatchedRun: Sendable {
     package var printedLines: [(number: Int, line: NodeLogLine)] {
         let printed = cluster.watchLog.printedLines
         return (0..<printed.count).reversed().map { printed[age: $0] }
+    }
+
+    // MARK: Memory
+
+    /// Returns the approximate memory per value in a cluster of `nodeCount` nodes, in bytes,
+    /// measured as the growth of a long run.
+    public static func bytesPerValue(nodeCount: Int) -> Int { 300 + nodeCount / 2 }
+
+    /// Returns the approximate number of bytes that the run does not share with `previous`, an
+    /// earlier state of it. O(values + nodes + messages in flight).
+    ///
+    /// The constants are measured sizes. The protocol's state counts in full, as if none of it were
+    /// shared.
+    func estimatedBytes(notSharedWith previous: WatchedRun) -> Int {
+        let measurements = cluster.measurements
+        let nodeCount = scenario.nodeCount
+        let copiedCount = measurements.copiedValueCount(since: previous.cluster.measurements)
+
+        let journalBytes = 400_000 + journal.contentBytes
+        let nodeBytes = nodeCount * 250
+        // Value records and holdings both have one bit for each pair of a node and a value.
+        let valueRecordBytes = copiedCount * (250 + nodeCount / 8)
+        let holdingBytes = nodeCount * measurements.ledger.valueCount / 8
+        let arrivalBytes = cluster.watchLog.arrivals.bytes(
+            notSharedWith: previous.cluster.watchLog.arrivals)
+        let messageBytes = cluster.watchLog.messages.bytes(
+            notSharedWith: previous.cluster.watchLog.messages)
+        let protocolBytes = (cluster as? SimulatedCluster)?.protocolBytes ?? 0
+
+        return journalBytes + nodeBytes + valueRecordBytes + holdingBytes
+            + measurements.checkerBytes + arrivalBytes + messageBytes + protocolBytes
     }
 }

@@ -1,20 +1,8 @@
 /// Finding the nodes that faults keep from a value, and deciding at a fault's end which of them
 /// have lost time. A delivery to such a node usually counts as late, so that the dashboard can tell
 /// a fault's delay from a slow protocol.
-///
-/// Suppose that a value travels along n0 → n1 → n2 → n3, and a fault keeps it from n3: either the
-/// link from n2 is cut, or n3 has crashed. The value's `Entry` then lists n3 in these sets:
-///
-///     blocked           The fault is active.
-///     unblockedInTime   The link has healed, or n3 has restarted, before the value reached n2.
-///     expectedLate      The fault has ended, but only after the value had reached n2.
-///     arrivedLate       The value has reached n3, and was late.
-///
-/// The `routes` are the paths that values take without faults. They are *exact* if values take the
-/// shortest paths over known links; with random peers, for example, they are not. Shortest paths
-/// depend on the *origin*, the node where a value began, so each origin has its own `routeMap`.
 extension LateDeliveryLog {
-    /// Marks the nodes that the active faults, the `obstacles`, keep from a value as `blocked`.
+    /// Marks the nodes that the `obstacles` keep from a value as `blocked`.
     /// `instant` is the time at which the value begins, or a later one at which the faults change.
     /// In the second case, call `releaseBlockedNodes` first.
     mutating func markBlockedNodes(of spread: ValueSpread, at instant: Instant) {
@@ -66,7 +54,6 @@ extension LateDeliveryLog {
 
     /// Gives a value deadlines, after which a delivery counts as late even at an unblocked node.
     private mutating func setDeadlinesForAllNodes(of spread: ValueSpread, at instant: Instant) {
-        // A delivery is late if it takes longer than values usually do.
         setOverallDeadline(of: spread)
 
         // If the faults change while the value is under way, they are also blamed for each later

@@ -1,8 +1,5 @@
 extension LateDeliveryLog {
-    /// The effects of faults on one value. The log uses them to decide which *deliveries*, the
-    /// arrivals of the value at single nodes, are late.
-    ///
-    /// An entry records delays in two ways. `classifyDelivery` applies the rules for lateness.
+    /// The effects of faults on one value. An entry records delays in two ways.
     ///
     /// **By sets of nodes**, for the nodes that it finds behind a fault. Suppose that the value
     /// travels along n0 → n1 → n2 → n3, and the link from n2 to n3 is cut. Now n3 is `blocked`. If
@@ -30,7 +27,7 @@ extension LateDeliveryLog {
         var unblockedInTime = NodeSet()
         /// The nodes that have got the value, and got it late.
         var arrivedLate = NodeSet()
-        /// The version of the log's routes, the paths that values take, when `blocked` was set.
+        /// The log's `routeVersion` when `blocked` was set.
         var routeVersion = 0
 
         /// The nodes for which a present or an earlier fault delays the value. Some may have
@@ -65,7 +62,6 @@ extension LateDeliveryLog {
 
         // MARK: Queries
 
-        /// Returns true if `node` is one of the `delayedNodes`.
         func isDelayed(_ node: NodeID) -> Bool {
             blocked.contains(node) || expectedLate.contains(node)
         }
@@ -103,13 +99,11 @@ extension LateDeliveryLog {
             blocked = NodeSet()
         }
 
-        /// Removes `nodes` from the `delayedNodes`.
         mutating func removeFromDelayed(_ nodes: NodeSet) {
             blocked = blocked.subtracting(nodes)
             expectedLate = expectedLate.subtracting(nodes)
         }
 
-        /// Records that the value has arrived at `node`.
         mutating func recordDelivery(to node: NodeID, isLate: Bool, at instant: Instant) {
             if isLate {
                 arrivedLate.insert(node)

@@ -1,8 +1,8 @@
 /// The paths that values take while nothing goes wrong, as far as they are known. They consist of
 /// the links that the protocol reports that it uses, or else of the topology's links.
 ///
-/// `LateDeliveryLog` compares them with the active faults, its `Obstacles`, to find the nodes that
-/// a fault keeps waiting. It does so through a `RouteMap` for the origin of each value.
+/// `LateDeliveryLog` compares them with the `Obstacles`, through a `RouteMap` for the origin of
+/// each value.
 struct Routes: Equatable, Sendable {
     /// The time that a value takes over the routes.
     struct Pace: Equatable, Sendable {

@@ -16,8 +16,7 @@ public struct Carrier: Hashable, Sendable {
 
     /// The circumstances under which a node sent a message.
     package struct Departure: Hashable, Sendable {
-        /// The time that the message spent in its sender's *uplink*, the queue in which messages
-        /// wait if the bandwidth is limited.
+        /// The time that the message spent in its sender's uplink.
         package var transmission = Transmission()
         /// The messages that were in the uplink before it.
         package var queueAhead = QueueAhead()

@@ -1,7 +1,5 @@
 extension ValueJourney {
-    /// The circumstances under which the *carriers* in flight were sent. A carrier is a message
-    /// with the journey's value. Its `Departure` notes, for example, how long it spent in the
-    /// *uplink*, its sender's outgoing queue under a bandwidth limit, and behind which messages.
+    /// The circumstances under which the carriers in flight were sent.
     ///
     /// Those facts are known when the carrier is sent, but the journey needs them when it arrives
     /// or is lost. So they are kept here from `sendCarrier` until `takeDeparture`.
@@ -60,7 +58,6 @@ extension ValueJourney {
         private static func protocolExchangeName(
             of content: Message.Content, under broadcastProtocol: BroadcastProtocol
         ) -> String? {
-            // The *verb* is the type of a control message.
             guard content.kind != .dissemination, let verb = content.controlMessage?.verb else {
                 return nil
             }

@@ -1,5 +1,4 @@
-/// The records that a `ValueJourney` keeps about its one value. A `Carrier` is a message with that
-/// value.
+/// The records that a journey keeps about its value.
 extension ValueJourney {
     /// The client's request to broadcast the value.
     public struct Broadcast: Hashable, Sendable {
@@ -41,7 +40,7 @@ extension ValueJourney {
     public struct Forerunner: Hashable, Sendable {
         /// The sender.
         public let source: NodeID
-        /// The time that clogs (faults that slow links) added to its latency.
+        /// The time that clogs added to its latency.
         public let delay: TimeSpan
     }
 

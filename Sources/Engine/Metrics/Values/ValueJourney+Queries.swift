@@ -1,9 +1,5 @@
 /// The answers that a journey derives from the events so far: which nodes hold its value, by which
 /// path the value came, and why the other nodes lack it.
-///
-/// A `Carrier` is a message with the value. A `Learning` is the event in which a node got the
-/// value, from a carrier or from a client. A node forgets the value when it crashes, and may learn
-/// it again later.
 extension ValueJourney {
     /// The number of nodes in the cluster.
     public var nodeCount: Int { nodes.count }
@@ -40,7 +36,7 @@ extension ValueJourney {
         return path.reversed()
     }
 
-    /// Returns the time that clogs (faults that slow links) added to the latency of `carrier`.
+    /// Returns the time that clogs added to the latency of `carrier`.
     public func delay(of carrier: Carrier) -> TimeSpan {
         clogs.delay(ofMessage: carrier.number, from: carrier.source, to: carrier.destination)
     }
@@ -54,8 +50,8 @@ extension ValueJourney {
                 underWayCount: nodes[index].underWayCount)
         }
 
-        // Give each absence the lost messages (`mishaps`) that were meant for its node. If the node
-        // has forgotten the value in a crash, messages that were lost before that do not count.
+        // If a node has forgotten the value in a crash, the messages that were lost before that do
+        // not count.
         var indexOfNode = [Int?](repeating: nil, count: nodes.count)
         for (index, absence) in absences.enumerated() { indexOfNode[absence.node.index] = index }
         for mishap in mishaps {

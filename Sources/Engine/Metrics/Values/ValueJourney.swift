@@ -2,29 +2,26 @@
 /// the outcome of the messages that carried it, and the reads that showed it or missed it. The
 /// `explain` command puts it into words.
 ///
-/// `fold` takes the events of the run in order. It passes those of messages to
-/// `ValueJourney+Messages.swift`, and those of nodes to `ValueJourney+Nodes.swift`.
-///
 /// A *carrier* is a message with the value. A *learning* is the event in which a node gets the
 /// value. Each learning points to that of its sender, and so the learnings form the broadcast tree.
 ///
 /// The journey keeps no list of all messages. Its size depends on the nodes, the faults, the events
 /// of the value, the messages queued at their senders, and the number of earlier values.
+///
+/// This file follows the run. The types of its records are in `ValueJourney+Facts.swift`, and the
+/// answers derived from them in `ValueJourney+Queries.swift`.
 public struct ValueJourney: Sendable {
-    /// The value.
     public let value: ValueID
 
     // MARK: The run
 
     /// The time of the last event.
     public private(set) var now = Instant.zero
-    /// The phase of the run.
     public private(set) var phase = RunPhase.operating
     /// The scenario with its changes so far; nil if it is not known.
     private(set) var scenario: Scenario?
     /// The faults of the run, and the nodes that may have missed a value in a dropped message.
     package private(set) var faults = FaultLog()
-    /// The *clogs*: faults that have added a delay to links.
     private(set) var clogs = ClogLog()
 
     // MARK: The clients' requests
@@ -35,51 +32,46 @@ public struct ValueJourney: Sendable {
     public private(set) var broadcast: Broadcast?
     /// The `scenario` at the time of that request; nil before, and if it is not known.
     package private(set) var scenarioAtBroadcast: Scenario?
-    /// The checker that judges the value by the clients' reads.
-    var checker: SingleValueChecker
+    private(set) var checker: SingleValueChecker
 
     // MARK: All messages, with or without the value
 
     /// The number of messages sent.
-    var sentCount = 0
+    private var sentCount = 0
     /// The number of messages between nodes that arrived.
-    public internal(set) var deliveryCount = 0
+    public private(set) var deliveryCount = 0
     /// True if a message has carried this value or another.
-    package internal(set) var hasSentValues = false
+    package private(set) var hasSentValues = false
     /// The newest of all values that nodes have accepted from clients.
-    private(set) var newestValue = ValueID(0)
+    private var newestValue = ValueID(0)
 
     // MARK: The carriers
 
     /// The counts of carriers, by outcome.
-    public internal(set) var carriers = CarrierCounts()
+    public private(set) var carriers = CarrierCounts()
     /// The carriers that were lost on their way to a node that lacked the value, in order.
-    public internal(set) var mishaps: [Mishap] = []
+    public private(set) var mishaps: [Mishap] = []
     /// The message numbers of the carriers that the network duplicated, ascending.
-    public internal(set) var duplicates: [Int] = []
-    /// The last carrier that arrived.
-    var latestCarrier: Carrier?
-    /// The *departure* of each carrier in flight: the circumstances of its sending, such as its
-    /// wait in the *uplink*, the sender's outgoing queue under a bandwidth limit.
-    var departures = Departures()
+    public private(set) var duplicates: [Int] = []
+    private var latestCarrier: Carrier?
+    private var departures = Departures()
 
     // MARK: The nodes
 
-    /// The state of each node, by index.
-    var nodes: [NodeRecord]
+    private(set) var nodes: [NodeRecord]
     /// The number of nodes that are not down.
-    var liveCount: Int
+    private var liveCount: Int
     /// The number of nodes that hold the value now.
-    public internal(set) var heldCount = 0
+    public private(set) var heldCount = 0
     /// The learnings, in order of time.
-    public internal(set) var learnings: [Learning] = []
+    public private(set) var learnings: [Learning] = []
     /// The event by which every live node held the value for the first time; nil before.
-    public internal(set) var completion: Completion?
+    public private(set) var completion: Completion?
     /// The informed nodes and the messages over time; nil until a node has accepted the value.
-    package internal(set) var curve: SpreadCurve?
+    package private(set) var curve: SpreadCurve?
     /// The times during which nodes were paused or down, without outages that ended before the
     /// value was broadcast.
-    public internal(set) var outages: OutageLog
+    public private(set) var outages: OutageLog
 
     // MARK: Results that `Experiment.journey(of:while:)` fills in when the run has ended
 
@@ -112,7 +104,7 @@ public struct ValueJourney: Sendable {
     }
 
     /// True once a client has asked for the broadcast of the value.
-    var hasBeenBroadcast: Bool { broadcast != nil }
+    private var hasBeenBroadcast: Bool { broadcast != nil }
 
     /// Records the next event of the run.
     package mutating func fold(_ event: RunEvent, at instant: Instant) {
@@ -178,5 +170,212 @@ public struct ValueJourney: Sendable {
     private mutating func recordTimeOut(of operation: ClientOperation) {
         checker.recordFailure()
         if operation.action == .broadcast(value) { broadcast?.gaveUpAt = now }
+    }
+
+    // MARK: Messages
+
+    private mutating func recordSending(of message: Message) {
+        sentCount += 1
+        countInCurve(message)
+        hasSentValues = hasSentValues || message.content.valueCount > 0
+
+        guard message.content.carries(value) else {
+            // Other messages take up the uplink too, and may delay a carrier.
+            departures.sendOther(message)
+            return
+        }
+
+        var carrier = Carrier(message)
+        if let scenario {
+            carrier.departure = departures.sendCarrier(message, under: scenario.broadcastProtocol)
+        }
+        carriers.countSent(carrier)
+        countUnderWay(1, to: carrier.destination)
+        creditSender(of: carrier)
+    }
+
+    /// Adds `change` to the number of carriers in flight to `receiver`, if that is a node.
+    @inline(__always)
+    private mutating func countUnderWay(_ change: Int, to receiver: NodeID) {
+        if isNode(receiver) { nodes[receiver.index].underWayCount += change }
+    }
+
+    /// Counts `carrier` in its sender's latest learning.
+    @inline(__always)
+    private mutating func creditSender(of carrier: Carrier) {
+        guard isNode(carrier.source), let index = nodes[carrier.source.index].latestLearningIndex
+        else { return }
+        learnings[index].sentCount += 1
+    }
+
+    /// Counts a message in `curve` if the message is *charged* to this value.
+    ///
+    /// Each message is charged to one value. A message that disseminates a list of values is
+    /// charged to the first in the list, and any other message to the newest value.
+    @inline(__always)
+    private mutating func countInCurve(_ message: Message) {
+        let chargedValue = message.content.chargedValue ?? newestValue
+        if chargedValue == value { curve?.countSent(at: now) }
+    }
+
+    private mutating func recordDuplication(of message: Message) {
+        guard message.content.carries(value) else { return }
+        carriers.duplicateCount += 1
+        countUnderWay(1, to: message.destination)
+        duplicates.append(message.number)
+    }
+
+    private mutating func recordDelivery(of message: Message) {
+        deliveryCount += 1
+        recordIfFirstAtThisInstant(message)
+
+        guard message.content.carries(value) else { return }
+        carriers.deliveredCount += 1
+        countUnderWay(-1, to: message.destination)
+        latestCarrier = endFlight(of: message)
+    }
+
+    /// Remembers `message` as a possible `Forerunner` if it is the first to reach its receiver at
+    /// this instant.
+    @inline(__always)
+    private mutating func recordIfFirstAtThisInstant(_ message: Message) {
+        guard isNode(message.destination) else { return }
+
+        let receiver = message.destination.index
+        let isFirst = nodes[receiver].possibleForerunner?.at != now
+        guard isFirst else { return }
+        nodes[receiver].possibleForerunner = MessageArrival(
+            at: now, number: message.number, source: message.source)
+    }
+
+    private mutating func recordDrop(of message: Message, _ reason: DropReason) {
+        guard message.content.carries(value) else { return }
+        let carrier = endFlight(of: message)
+        carriers.countDropped(reason)
+        countUnderWay(-1, to: carrier.destination)
+        if isNode(carrier.destination), !isHeld(by: carrier.destination) {
+            mishaps.append(Mishap(carrier: carrier, reason: reason, at: now))
+        }
+    }
+
+    /// Returns `message`, which has arrived or is lost, as a carrier with its departure.
+    private mutating func endFlight(of message: Message) -> Carrier {
+        var carrier = Carrier(message)
+        if let departure = departures.takeDeparture(of: message, at: now, duplicates: duplicates) {
+            carrier.departure = departure
+        }
+        return carrier
+    }
+
+    // MARK: Nodes
+
+    struct NodeRecord: Sendable {
+        /// The index in `learnings` of the node's latest learning; nil if it has none.
+        var latestLearningIndex: Int?
+        /// The number of carriers in flight to the node, duplicates included.
+        var underWayCount = 0
+        /// The first message, with or without the value, of the latest instant at which messages
+        /// reached the node; nil before any has. See `forerunner(of:at:)`.
+        var possibleForerunner: MessageArrival?
+    }
+
+    struct MessageArrival: Sendable {
+        let at: Instant
+        let number: Int
+        let source: NodeID
+    }
+
+    /// Returns false for a service that real nodes call, such as the key-value store `lin-kv`.
+    /// Services are numbered after the nodes. They hold no values, and have no `NodeRecord`.
+    @inline(__always)
+    private func isNode(_ address: NodeID) -> Bool { address.index < nodes.count }
+
+    /// Records that `node` has learned the value: from the node `source` or, if that is nil, from
+    /// a client.
+    private mutating func recordLearning(at node: NodeID, from source: NodeID?) {
+        // In the trace, a learning follows the arrival of the carrier that caused it.
+        let isFromClient = source == nil
+        let carrier = isFromClient ? nil : latestCarrier
+        let parent = carrier.flatMap { learningIndex(of: $0.source, asOf: $0.sentAt) }
+        let learning = Learning(
+            node: node, at: now, carrier: carrier, parent: parent,
+            hop: parent.map { learnings[$0].hop + 1 } ?? 0,
+            behind: forerunner(of: carrier, at: node))
+        nodes[node.index].latestLearningIndex = learnings.count
+        learnings.append(learning)
+
+        if carrier != nil { carriers.usefulCount += 1 }
+        checker.learn(at: node)
+        heldCount += 1
+
+        if curve == nil {
+            let clock = scenario.flatMap { RoundClock($0.broadcastProtocol) }
+            curve = SpreadCurve(start: now, clock: clock)
+        }
+        extendCurve()
+        if heldCount == liveCount { recordCompletion(byLearning: learnings.count - 1) }
+    }
+
+    /// Returns the index of the last learning of `node` at or before `instant`. A node has several
+    /// learnings if it loses the value in a crash and learns it again.
+    private func learningIndex(of node: NodeID, asOf instant: Instant) -> Int? {
+        guard isNode(node), let latest = nodes[node.index].latestLearningIndex else { return nil }
+        if learnings[latest].at <= instant { return latest }
+        return learnings[..<latest].lastIndex { $0.node == node && $0.at <= instant }
+    }
+
+    /// Returns the message behind which the value may have waited at `node`; nil if there is none.
+    /// The value came in `carrier` or, if that is nil, in a client's request. The suspect is the
+    /// first message that reached `node` at this instant, unless that is the carrier itself.
+    private func forerunner(of carrier: Carrier?, at node: NodeID) -> Forerunner? {
+        guard let first = nodes[node.index].possibleForerunner, first.at == now else { return nil }
+        if let carrier, carrier.number == first.number { return nil }
+
+        let delay = clogs.delay(ofMessage: first.number, from: first.source, to: node)
+        return Forerunner(source: first.source, delay: delay)
+    }
+
+    private mutating func recordChange(_ change: NodeChange, of changed: NodeSet) {
+        switch change {
+        case .killed: crash(changed)
+        case .paused: outages.begin(changed, .paused, at: now, keepsPast: hasBeenBroadcast)
+        case .resumed: outages.end(changed, at: now, keepsPast: hasBeenBroadcast)
+        case .restarted:
+            liveCount += changed.count
+            extendCurve()
+            outages.end(changed, at: now, keepsPast: hasBeenBroadcast)
+        }
+    }
+
+    private mutating func crash(_ crashed: NodeSet) {
+        outages.begin(crashed, .down, at: now, keepsPast: hasBeenBroadcast)
+
+        // Tell the checker before the nodes forget the value, because it may ask who holds it.
+        checker.crash(crashed, holders: findHolders)
+
+        liveCount -= crashed.count
+        for node in crashed where isHeld(by: node) {
+            if let index = nodes[node.index].latestLearningIndex {
+                learnings[index].forgottenAt = now
+            }
+            heldCount -= 1
+        }
+        extendCurve()
+
+        // The crashed nodes may have been the last ones that lacked the value.
+        if heldCount == liveCount && heldCount > 0 { recordCompletion(byCrashOf: crashed) }
+    }
+
+    private mutating func extendCurve() {
+        curve?.record(informedCount: heldCount, liveCount: liveCount, at: now)
+    }
+
+    /// Records that every live node holds the value, unless that has happened before.
+    private mutating func recordCompletion(
+        byLearning learning: Int? = nil, byCrashOf crashed: NodeSet = NodeSet()
+    ) {
+        guard completion == nil else { return }
+        completion = Completion(
+            at: now, learning: learning, crashed: crashed, downNodes: outages.downNodes)
     }
 }

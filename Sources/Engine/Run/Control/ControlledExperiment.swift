@@ -37,7 +37,6 @@ package struct ControlledExperiment: Sendable {
     /// The largest cluster for an experiment.
     private static let maxNodeCount = 20_000
 
-    /// The runs of the two sides.
     private(set) var runs: PairedRun
     /// Earlier states of `runs`.
     private var checkpoints = ExperimentCheckpoints()

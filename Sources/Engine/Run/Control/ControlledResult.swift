@@ -1,13 +1,9 @@
 /// The latencies and costs of the same values with and without a change of settings, which the
 /// dashboard draws as a comparison.
 ///
-/// A `ControlledExperiment` simulates the values on two *sides*:
-///
-///     baseline    has the old setting
-///     changed     has the new setting, and so repeats the *live run* that the user watches
-///
-/// The simulation is ahead of the live run, so it already has the final `ValueRecord` of each value
-/// that is added here. A result shows those records as of one moment of the live run.
+/// A `ControlledExperiment` simulates ahead of the live run, so it already has the final
+/// `ValueRecord` of each value that is added here. A result shows those records as of one moment of
+/// the live run.
 package struct ControlledResult: Hashable, Sendable {
     /// The figures of one side.
     package struct SideResult: Hashable, Sendable {
@@ -136,8 +132,8 @@ extension ControlledResult.SideResult {
 }
 
 extension RunPeriod {
-    /// Records a complete value as *timely*: no fault has delayed it. Its single deliveries are
-    /// recorded separately, so none is passed here.
+    /// Records a complete value as timely. Its single deliveries are recorded separately, so none
+    /// is passed here.
     fileprivate mutating func recordTimely(_ completion: Completion, stableLatency: TimeSpan) {
         record(completion, stableLatency: stableLatency, timelyLatencies: [])
     }

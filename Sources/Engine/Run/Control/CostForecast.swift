@@ -1,10 +1,9 @@
 /// The choice of the values over which a `ControlledExperiment` counts messages, when it compares
 /// the costs of two settings.
 ///
-/// The few values that the user has seen since the change would give an erratic count. So
-/// `PairedRun` simulates ahead of the user's clock, and collects the finished values in groups.
-/// The *forecast* is the first `groupCount` of them. It grows until it has enough values, or until
-/// it has used up its allowance of *work*, the events and messages that were simulated.
+/// The *forecast* is the first `groupCount` groups of the `PairedRun`. It grows until it has enough
+/// values, or until it has used up its allowance of *work*, the events and messages that were
+/// simulated.
 struct CostForecast: Sendable {
     /// At 50 values per second, these span 5 seconds: one whole interval of the usual anti-entropy.
     private static let maxValueCount = 250

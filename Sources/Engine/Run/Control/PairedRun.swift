@@ -1,7 +1,6 @@
-/// The two sides of a `ControlledExperiment`, which measures the effect of a changed setting. The
-/// *changed* side is a copy of the live run that the user watches, and the *baseline* keeps the old
-/// setting. They are simulated side by side in small steps, and after each *slice* of simulated
-/// time, the values that have finished on both sides become `valueGroups`.
+/// The two sides of a `ControlledExperiment`. They are simulated side by side in small steps, and
+/// after each *slice* of simulated time, the values that have finished on both sides become
+/// `valueGroups`.
 ///
 /// Both get the same commands, except for the change. From the change on, the baseline has no
 /// clients of its own: it gets each request of the changed side, at the same time and the same
@@ -19,40 +18,55 @@
 /// already passed. The experiment then resumes a saved copy whose `horizon` is before that time,
 /// or starts again if it has none.
 ///
-/// This file advances the two sides. Its extensions apply the commands and collect the groups.
+/// Some members that only read are `mutating`, or an unoptimized build would copy the clusters.
 struct PairedRun: Sendable {
+    /// Values that were requested in quick succession, with their final records on both sides. If
+    /// nodes batch, clients may send values in bursts. A group enters a comparison as a whole, to
+    /// keep a burst together.
+    struct ValueGroup: Sendable {
+        /// The records on each side; never empty, and oldest first.
+        let records: Pair<[ValueRecord]>
+        /// The cost of these and all earlier values, except those of the *warm-up*: the first
+        /// groups under a rapid load, while the traffic is still building up. The last group of a
+        /// run includes them, because it pays for the traffic as it ebbs.
+        let cumulativeCosts: Pair<SpreadingCost>
+
+        var start: Instant { records.changed[0].requestedAt }
+        /// The time of the last delivery on the changed side.
+        var lastDeliveryTime: Instant { records.changed.map(\.lastDeliveryAt).reduce(start, max) }
+    }
+
     /// The simulated time between two looks for finished values.
     private static let slice = TimeSpan.milliseconds(100)
-    /// The number of values and the `work` (events and messages) at which the sides halt.
-    /// They bound the memory, and the time that it takes to catch up after a seek.
+    /// The longest time for which a group waits for the next value to begin.
+    private static let longestGap = TimeSpan.seconds(60)
+    /// The number of values and the `work` at which the sides halt. They bound the memory, and the
+    /// time that it takes to catch up after a seek.
     static let limit = (valueCount: 2_000, work: 4_000_000)
 
     let change: SettingChange
     // The sides are not in a `Pair`, or an unoptimized build would copy both clusters to read one.
-    @Indirect var baseline: ExperimentSide
-    @Indirect var changed: ExperimentSide
+    @Indirect private var baseline: ExperimentSide
+    @Indirect private var changed: ExperimentSide
     /// The number of the history's commands that have been applied.
     private(set) var appliedCommandCount: Int
     /// The end of the present slice. Nothing later has been simulated.
     private(set) var horizon: Instant
 
-    /// The finished values that have met no fault, oldest first. Values that were requested in
-    /// quick succession share a group.
-    var valueGroups: [ValueGroup] = []
+    /// The finished values that have met no fault, oldest first.
+    private(set) var valueGroups: [ValueGroup] = []
     /// The number of values in `valueGroups`.
-    var valueCount = 0
+    private var valueCount = 0
     /// The start of the first value that was omitted from `valueGroups`; nil if none was.
-    var firstOmissionTime: Instant?
+    private(set) var firstOmissionTime: Instant?
     /// The start of the oldest value that is not yet in a group or omitted. If there is no such
     /// value, it is the end of the last finished slice.
-    var collectedUntil = Instant.zero
-    /// The number of leading `valueGroups` from which the screen predicts the messages per value,
-    /// and whether that number may still grow. The extensions keep it up to date.
-    var costForecast = CostForecast()
+    private(set) var collectedUntil = Instant.zero
+    private(set) var costForecast = CostForecast()
 
-    /// True if the sides will go no further: they have reached the `limit`, or a protocol file (a
-    /// protocol that the user has written in Python) has failed.
-    var isHalted = false
+    /// True if the sides will go no further: they have reached the `limit`, or a protocol file has
+    /// failed.
+    private(set) var isHalted = false
     /// The `work` that was done before the comparison began, and does not count for the `limit`.
     private var workAtChange = 0
 
@@ -96,6 +110,8 @@ struct PairedRun: Sendable {
         if isNewRun { beginRecording() }
     }
 
+    // MARK: Advancing
+
     /// Does a bounded amount of work. `commands` are those of the history, from its start.
     mutating func step(through commands: [RunHistory.Entry]) {
         advance(through: commands)
@@ -134,9 +150,7 @@ struct PairedRun: Sendable {
     }
 
     /// The events and messages so far. Slices count too, so that an idle run reaches the `limit`.
-    ///
-    /// The getter is mutating, or an unoptimized build would copy the clusters.
-    var work: Int {
+    private var work: Int {
         mutating get {
             changed.work + baseline.work + Int(horizon.microseconds / Self.slice.microseconds)
         }
@@ -144,16 +158,13 @@ struct PairedRun: Sendable {
 
     /// Starts the comparison. From now on, each side records the course of its values, and the
     /// baseline gets its requests from the changed side.
-    mutating func beginRecording() {
+    private mutating func beginRecording() {
         baseline.cluster.stopClientRequests()
         changed.recorder.isRecording = true
         baseline.recorder.isRecording = true
         workAtChange = work
     }
 
-    // MARK: Slices
-
-    /// Takes the groups that have finished in this slice, and moves the horizon to the next slice.
     private mutating func endSlice() {
         let now = horizon
         horizon = now + Self.slice
@@ -168,5 +179,212 @@ struct PairedRun: Sendable {
         // Both recorders queue their requests, but only the changed side's are handed over.
         baseline.recorder.requests = []
         collectFinishedGroups(at: now)
+    }
+
+    // MARK: Commands
+
+    /// Applies `command`, which has `index` in the history of the run. The changed side gets every
+    /// command. So does the baseline before the change. From then on, it gets only those that leave
+    /// its old setting in place, like faults.
+    private mutating func apply(_ command: LiveCommand, at index: Int) {
+        changed.apply(command)
+        let isBeforeChange = index < change.commandIndices.lowerBound
+        if isBeforeChange {
+            baseline.apply(command)
+            return
+        }
+
+        if let counterpart = counterpart(of: command) { baseline.apply(counterpart) }
+        reopenCollection()
+
+        // A broadcast only adds a value. The rest concerns commands that alter the cluster.
+        if case .broadcast = command { return }
+        renewForecastAllowance()
+
+        // A change may consist of several commands. The comparison begins after the last.
+        let isLastOfChange = index == change.commandIndices.upperBound - 1
+        if isLastOfChange {
+            synchronizeSides()
+            beginRecording()
+        }
+    }
+
+    /// Returns the command that the baseline gets in place of `command`; nil if it gets none.
+    private mutating func counterpart(of command: LiveCommand) -> LiveCommand? {
+        switch command {
+        // The baseline has no clients of its own. It repeats the requests of the changed side.
+        case .broadcast, .change(.rate), .change(.pace): return nil
+        // Such a command, like "drop", is meant for a message of the changed side.
+        case .message: return nil
+        // The baseline keeps the topology and network from before `change`. If the user changes
+        // them again, that too becomes part of the difference between the sides.
+        case .change(.overlay), .change(.network): return nil
+        case .change(.broadcastProtocol): return protocolChangeForBaseline()
+        case .change(.nemesis), .partition, .strike, .heal, .healLinks, .restart, .resume:
+            return command
+        }
+    }
+
+    /// Returns the command that updates the baseline's protocol after the changed side has switched
+    /// its own; nil if none is needed.
+    ///
+    /// `baselineScenario(for:)` decides which protocol the baseline should have. That is its old
+    /// one, unless the user has added anti-entropy to the same rule of spreading, such as flooding.
+    /// The baseline then gets the anti-entropy too.
+    private mutating func protocolChangeForBaseline() -> LiveCommand? {
+        let dueProtocol = change.baselineScenario(for: changed.cluster.current).broadcastProtocol
+        let isNew = dueProtocol != baseline.cluster.current.broadcastProtocol
+        return isNew ? .change(.broadcastProtocol(dueProtocol)) : nil
+    }
+
+    /// Notes that there may be new values to collect from now on. A broadcast starts one, and so
+    /// may another command, such as one that raises the clients' rate from 0.
+    private mutating func reopenCollection() {
+        costForecast.isComplete = false
+        collectedUntil = min(collectedUntil, changed.cluster.now)
+    }
+
+    /// Gives the forecast a fresh allowance of `work`.
+    ///
+    /// Values that meet a fault are not compared, so a long partition can use up the allowance for
+    /// nothing. Any command that alters the cluster is treated as the possible end of such a fault.
+    private mutating func renewForecastAllowance() {
+        costForecast.renewWorkAllowance(workSoFar: work)
+    }
+
+    /// Gives the running nodes of both sides the same random numbers and aligns their batch timers,
+    /// so that the sides differ less by chance, for example in their choice of peers.
+    private mutating func synchronizeSides() {
+        let changedCluster = changed.cluster
+        baseline.cluster.synchronizeNodes(with: changedCluster)
+    }
+
+    // MARK: Collecting finished values
+
+    // Each side keeps a `ValueRecord` for each of its values, oldest first. The baseline repeats
+    // the requests of the changed side, so the records at the same index are those of the same
+    // value. Once the oldest records are final on both sides, they are removed and become a
+    // `ValueGroup`. They are omitted instead if one has met a fault, or if the baseline ended
+    // before their requests.
+
+    /// Takes all groups that have finished by `now`, the end of a slice of simulated time.
+    private mutating func collectFinishedGroups(at now: Instant) {
+        // A value may never reach all nodes. Make its record final once it has stopped or stalled.
+        changed.giveUpIdleValues(at: now)
+        baseline.giveUpIdleValues(at: now)
+        while !isHalted, takeOldestGroup(at: now) {}
+
+        // Tell the experiment how far the groups reach, so that it knows when to stop simulating.
+        let oldestUncollected = changed.recorder.records.first?.requestedAt
+        collectedUntil = oldestUncollected ?? now
+        costForecast.isComplete = !canForecastGrow
+    }
+
+    /// Turns the oldest records into a group, or omits them. Returns false if they may yet change.
+    private mutating func takeOldestGroup(at now: Instant) -> Bool {
+        guard let start = changed.recorder.records.first?.requestedAt else { return false }
+
+        // A group has the values that begin within a short span, usually that of one burst. Under a
+        // heavy load the first span is longer, so that a comparison starts with enough values.
+        let end = start + changed.valueGroupSpan(isFirstGroup: valueGroups.isEmpty)
+        let count = changed.recorder.records.prefix { $0.requestedAt < end }.count
+
+        // Periodic messages, such as those of anti-entropy, are charged to the newest value. So the
+        // cost of a group keeps growing until a later value begins.
+        let hasLaterValue = count < changed.recorder.records.count
+        let hasWholeCost = hasLaterValue || !expectsRequests || now > start + Self.longestGap
+
+        // Values have *settled* once they have stopped spreading, and their last nodes have had the
+        // time to send their own batches.
+        guard hasWholeCost, changed.haveOldestValuesSettled(count, at: now),
+            baseline.haveOldestValuesSettled(count, at: now)
+        else { return false }
+
+        let records = Pair(
+            baseline: baseline.takeRecords(count), changed: changed.takeRecords(count))
+        let isDisturbed = records.both.joined().contains { $0.outcome == .disturbed }
+        // The baseline has too few records if its run was over before a request came.
+        let isBaselineShort = records.baseline.count != count
+        if isDisturbed || isBaselineShort {
+            firstOmissionTime = firstOmissionTime ?? start
+        } else {
+            addGroup(of: records, beginningAt: start)
+        }
+        return true
+    }
+
+    /// Appends a group, and counts it towards the costs, the forecast and the limit of values.
+    private mutating func addGroup(of records: Pair<[ValueRecord]>, beginningAt start: Instant) {
+        let isWarmUp = isInWarmUp(start)
+        extendForecastToNextGroup(isWarmUp: isWarmUp)
+
+        var costs = valueGroups.last?.cumulativeCosts ?? Pair { _ in SpreadingCost() }
+        var counted = isWarmUp ? [] : [records]
+        let isLast = changed.recorder.records.isEmpty && !expectsRequests
+        if isLast {
+            costs = Pair { _ in SpreadingCost() }
+            counted = valueGroups.map(\.records) + [records]
+        }
+        for group in counted {
+            for record in group.baseline { costs.baseline.add(record.cost) }
+            for record in group.changed { costs.changed.add(record.cost) }
+        }
+
+        valueGroups.append(ValueGroup(records: records, cumulativeCosts: costs))
+        valueCount += records.changed.count
+        isHalted = valueCount >= Self.limit.valueCount
+    }
+
+    /// Returns true if a group that begins at `start` belongs to the warm-up. Only a *stream* has
+    /// one, a load whose values follow each other at a short fixed interval. It lasts until the
+    /// first group has made its last delivery on both sides.
+    private mutating func isInWarmUp(_ start: Instant) -> Bool {
+        guard changed.recorder.conditions.isStream else { return false }
+        guard let first = valueGroups.first else { return true }
+        let firstRecords = first.records.both.joined()
+        return firstRecords.contains { record in record.lastDeliveryAt > start }
+    }
+
+    /// True if requests are still to come that would add to the groups or to their costs.
+    private var expectsRequests: Bool {
+        mutating get {
+            let phase = changed.cluster.simulation.phase
+
+            // With requests at random times, the screen may show the cost per client request. Each
+            // side may end its run with reads of its own, which are charged to the newest value.
+            // So wait until both sides have finished.
+            let awaitsFinalReads =
+                changed.cluster.simulation.currentScenario.workload.sendsAtRandomTimes
+            if awaitsFinalReads {
+                return phase != .finished || baseline.cluster.simulation.phase != .finished
+            }
+
+            // Otherwise, only the clients of the changed side matter.
+            return phase == .operating && changed.cluster.simulation.nextOperationTime != nil
+        }
+    }
+
+    // MARK: The forecast
+
+    private var hasRoomInForecast: Bool {
+        mutating get {
+            let countedValues = valueGroups.last?.cumulativeCosts.changed.valueCount ?? 0
+            return costForecast.hasRoom(afterValues: countedValues, work: work)
+        }
+    }
+
+    /// Includes the group that is about to be appended in the forecast, if there is room.
+    private mutating func extendForecastToNextGroup(isWarmUp: Bool) {
+        // The costs of the warm-up are not counted, so neither is the work that it has taken.
+        if isWarmUp { costForecast.renewWorkAllowance(workSoFar: work) }
+        if hasRoomInForecast { costForecast.groupCount = valueGroups.count + 1 }
+    }
+
+    /// True if the forecast has room, and further values may come to fill it.
+    private var canForecastGrow: Bool {
+        mutating get {
+            let hasUncollectedValues = !changed.recorder.records.isEmpty
+            return hasRoomInForecast && (hasUncollectedValues || expectsRequests)
+        }
     }
 }
