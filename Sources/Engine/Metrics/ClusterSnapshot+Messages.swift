@@ -1,10 +1,7 @@
-/// The listing of a snapshot's messages in flight. Each gets a *role*, its use to the receiver, and
-/// a *fate*, which tells whether a fault will stop it. A `Transfer` is a message with its time of
-/// arrival.
+/// The listing of a snapshot's messages in flight.
 extension ClusterSnapshot {
-    /// A limit on the work of `role`. A message with several values is useful if it carries an
-    /// *incomplete* value, one that some live node lacks, to a node without it. Only this many of
-    /// the newest incomplete values are tried.
+    /// A limit on the work of `role`: for a message with several values, only this many of the
+    /// newest incomplete values are tried.
     private static let mostSearchedValues = 1_000
 
     /// Sets `messages` to the `transfers`, soonest arrival first, each with its role and its fate.
@@ -28,7 +25,6 @@ extension ClusterSnapshot {
         }
     }
 
-    /// Returns the outcome for a message if the active faults last.
     private func fate(of transfer: Transfer) -> InFlightMessage.Fate {
         let message = transfer.message
         let willBeCut =
@@ -43,8 +39,6 @@ extension ClusterSnapshot {
         }
     }
 
-    /// Returns the role of `message`. `incomplete` are values that some live node lacks, and
-    /// `ledger` knows the holders of every value.
     private func role(
         of message: Message, _ incomplete: ArraySlice<ValueStates.Entry>, in ledger: SpreadLedger
     ) -> InFlightMessage.Role {

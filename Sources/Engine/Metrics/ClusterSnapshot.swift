@@ -1,19 +1,17 @@
 /// The visible state of a running cluster at one instant. It does not change as the run continues.
 ///
-/// The dashboard draws from snapshots, which look the same for a simulated cluster and for *real
-/// nodes*, the programs under test. The initializer takes the basic facts; the cluster then sets
-/// the other properties that apply to it.
+/// The dashboard draws from snapshots, which look the same for a simulated cluster and for real
+/// nodes. The initializer takes the basic facts; the cluster then sets the other properties that
+/// apply to it.
 public struct ClusterSnapshot: Hashable, Sendable {
     /// The simulated time of the snapshot.
     public var now: Instant
     /// The phase of the run.
     public var phase: RunPhase
-    /// The scenario, with the current topology, protocol, network, rate and nemesis (the schedule
-    /// of automatic faults).
+    /// The scenario, with the current topology, protocol, network, rate and nemesis.
     public var scenario: Scenario
     /// Entry i holds the nodes that node i sends to.
     public var neighbors: [[NodeID]]
-    /// The blocked links.
     public var blockedLinks: BlockedLinks
     /// Entry i is the side of the partition that node i is on; all zeros without a partition.
     public var sides: [Int]
@@ -48,9 +46,8 @@ public struct ClusterSnapshot: Hashable, Sendable {
     package var disturbances = Disturbances()
     /// The names of the nodes.
     public var names = NodeNames()
-    /// The topology that real nodes or a protocol file (a protocol that the user has written) use
-    /// in place of the topology that they were given; nil if there is none, or if it is not
-    /// recognized.
+    /// The topology that real nodes or a protocol file use in place of the topology that they were
+    /// given; nil if there is none, or if it is not recognized.
     package var observedOverlay: Overlay?
     /// True if real nodes have sent messages over links that their topology does not have, or if a
     /// protocol file never reads its neighbours.
@@ -123,9 +120,7 @@ public struct ClusterSnapshot: Hashable, Sendable {
         self.faults = faults
         self.isHealable = isHealable
     }
-}
 
-extension ClusterSnapshot {
     /// The nodes that have crashed, and have not restarted.
     package var downNodes: NodeSet {
         NodeSet(nodeStates.indices.filter { nodeStates[$0] == .down }.map(NodeID.init))
@@ -150,5 +145,25 @@ extension ClusterSnapshot {
             valueStates.incomplete[index].missingNodes = missingNodes
             outdatedNodes = outdatedNodes.union(missingNodes)
         }
+    }
+
+    /// Returns the deliveries that have not happened, of the values with the numbers `values`.
+    /// O(incomplete values).
+    package func backlog(of values: Range<Int>) -> Backlog {
+        let liveCount = nodeStates.count { $0 != .down }
+        var backlog = Backlog()
+        for entry in valueStates.incomplete where values.contains(entry.value.index) {
+            backlog.add(entry, liveCount: liveCount, isRunOver: phase == .finished)
+        }
+        return backlog
+    }
+
+    /// True if a fault is in the way of values: a blocked link, a paused node or a crashed node.
+    ///
+    /// A paused node always counts, because it is live and values must still reach it. A crashed
+    /// node needs no values, so it counts only if it keeps one from other nodes.
+    package var hasBlockingFault: Bool {
+        !blockedLinks.isEmpty || nodeStates.contains(.paused)
+            || valueStates.incomplete.contains { $0.state == .blocked(by: .crash) }
     }
 }

@@ -35,7 +35,6 @@ public struct LatencyHistogram: Hashable, Sendable {
     /// All latencies, ascending. Nil if the histogram is not exact, or is no longer exact because
     /// it has more than `exactLimit` latencies.
     private var exactLatencies: [TimeSpan]?
-    /// True while the quantiles come from `exactLatencies`.
     private var isExact: Bool { exactLatencies != nil }
     /// The number of latencies recorded.
     public private(set) var count = 0
@@ -135,8 +134,8 @@ public struct LatencyHistogram: Hashable, Sendable {
         exactLatencies = kept
     }
 
-    /// Returns a quantile, such as the median for a `share` of 0.5. It follows the rule of the test
-    /// harness Maelstrom: of the n sorted latencies, take index min(n - 1, floor(n * share)).
+    /// Returns a quantile, such as the median for a `share` of 0.5. It follows Maelstrom's rule: of
+    /// the n sorted latencies, take index min(n - 1, floor(n * share)).
     ///
     /// `share` is in 0...1. Returns nil if the histogram is empty. O(buckets).
     public func quantile(_ share: Double) -> TimeSpan? {
@@ -166,7 +165,6 @@ public struct LatencyHistogram: Hashable, Sendable {
         return bars
     }
 
-    /// Returns the index of the bucket for a latency.
     @inline(__always)
     private func bucket(of microseconds: Int) -> Int {
         // Below 2 * 2^precision, which is 256 by default, each microsecond has its own bucket.

@@ -92,8 +92,7 @@ extension Measurements {
         let dueCount = countDueDeliveries()
 
         // A node that was down may *catch up* after its restart. Those deliveries were not due.
-        let countInAllPeriods = periods.deliveryCount
-        let deliveredCount = countInAllPeriods - deliveryStopwatch.catchUpDeliveryCount
+        let deliveredCount = periods.deliveryCount - deliveryStopwatch.catchUpDeliveryCount
         return dueCount > 0 ? min(1, Double(deliveredCount) / Double(dueCount)) : nil
     }
 

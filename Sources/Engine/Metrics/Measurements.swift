@@ -7,14 +7,14 @@
 ///
 ///     traffic             the counts of messages and operations
 ///     ledger              which nodes hold each value, and when it became complete
-///     checker             the verdict of the test harness Maelstrom on the clients' reads
+///     checker             Maelstrom's verdict on the clients' reads
 ///     periods             the latencies and the traffic of the current and the ended periods
 ///     faults              the cuts, outages and dropped messages
 ///     lateDeliveryLog     which deliveries are late
 ///
-/// This file records the messages, the values, the faults and the clients' operations. For a
-/// *watched* run, such as the dashboard's, `Measurements+LateDeliveries.swift` and
-/// `Measurements+Episodes.swift` add the effects of faults. The statistics only read.
+/// This file records the messages, the values, the faults and the clients' operations.
+/// `Measurements+LateDeliveries.swift` and `Measurements+Episodes.swift` add what faults have cost,
+/// for a *watched* run such as the dashboard's. `Measurements+Statistics.swift` only reads.
 public struct Measurements: Sendable {
     /// The values that each node holds, and the time that each value took to spread.
     public private(set) var ledger: SpreadLedger
@@ -26,6 +26,9 @@ public struct Measurements: Sendable {
 
     private(set) var faults = FaultLog()
     private(set) var duplicated = DuplicatedMessages()
+
+    // The recording of late deliveries and of episodes changes these four parts, and no others.
+
     var periods: PeriodLog
     /// Nil unless the run is watched.
     var lateDeliveryLog: LateDeliveryLog?
@@ -132,6 +135,7 @@ public struct Measurements: Sendable {
         }
     }
 
+    /// Changes the outcome of the message that arrived last.
     @inline(__always)
     mutating func setLatestOutcome(_ outcome: MessageOutcome) {
         guard let arrival = latestArrival, arrival.outcome != outcome else { return }
@@ -174,7 +178,7 @@ public struct Measurements: Sendable {
         checker.learn(value, at: node)
         recordDelivery(of: value, to: node, at: instant)
 
-        // This asks the ledger whether the value is new, so the ledger is updated last.
+        // `trackLateness` asks the ledger whether the value is new, so the ledger is updated last.
         if lateDeliveryLog != nil {
             sampleMissingValues(before: instant)
             trackLateness(of: value, at: node, from: source, instant: instant)

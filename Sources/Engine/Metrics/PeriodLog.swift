@@ -242,8 +242,8 @@ extension LiveChange {
     /// Returns true if the statistics start again when a run of `scenario` gets this change.
     ///
     /// They do for new settings or a new load, because an average over two configurations describes
-    /// neither. They do not for a change of the random faults (the *nemesis*), or one that only
-    /// adds anti-entropy as a repair, so that the latencies before a fault remain for comparison.
+    /// neither. They do not for a change of the nemesis, or one that only adds anti-entropy as a
+    /// repair, so that the latencies before a fault remain for comparison.
     package func restartsStatistics(in scenario: Scenario) -> Bool {
         switch self {
         case .nemesis: return false

@@ -1,9 +1,6 @@
 /// The statistics of a run since its last change of settings or load: its traffic, its latencies,
 /// and the values that some live node lacks. `Measurements.statistics` computes them, and a
 /// `ClusterSnapshot` carries them to the dashboard. Below, "since then" means since that change.
-///
-/// A value is *accepted* when its first node gets it from a client. A *delivery* is the arrival of
-/// the value at one other node.
 public struct RunFigures: Hashable, Sendable {
     /// The time of the last change of topology, protocol, network or rate; the start of the run if
     /// there was none.
@@ -20,15 +17,14 @@ public struct RunFigures: Hashable, Sendable {
     public var propagation = LatencyHistogram()
     /// The time from accepting a value until its delivery, for each delivery of those values.
     package var deliveryLatencies = LatencyHistogram()
-    /// The number of deliveries that a fault has made late; 0 unless the run is watched, as on the
-    /// dashboard.
+    /// The number of late deliveries; 0 unless the run is watched.
     package var lateDeliveryCount = 0
     /// The number of nodes that take part. A node does not count if it was down when the first
     /// value of the whole run was accepted, and has not restarted.
     var nodeCount = 0
-    /// The *stable latencies*, as the test harness Maelstrom measures them: each ends with the last
-    /// client read that lacked the value. Reads only sample the nodes, so a stable latency is
-    /// usually shorter than the propagation latency.
+    /// The stable latencies, each of which ends with the last client read that lacked the value.
+    /// Reads only sample the nodes, so a stable latency is usually shorter than the propagation
+    /// latency.
     ///
     /// This normally covers the same values as `propagation`. When a watched run without changes
     /// has finished, it is replaced by the latencies of Maelstrom's report, which can also cover

@@ -2,13 +2,11 @@
 /// period at each change of settings, and the dashboard compares periods.
 ///
 /// A value counts in the period in which it was broadcast, however late it arrives. So a period
-/// still gets latencies after its end. A *delivery* is the arrival of a value at one node, and a
-/// value is *complete* once every live node holds it. There are three kinds of latency:
+/// still gets latencies after its end. There are three kinds of latency:
 ///
 /// * `deliveries`: from the start of a value until one node has it;
 /// * `propagation`: from the start of a value until it is complete;
-/// * `stable`: the measure of the test harness Maelstrom, which ends with the last client read that
-///   lacked the value.
+/// * `stable`: Maelstrom's measure, which ends with the last client read that lacked the value.
 package struct RunPeriod: Hashable, Sendable {
     /// A value that has reached every live node, and the time that it took.
     package struct Completion: Hashable, Sendable {
@@ -16,8 +14,8 @@ package struct RunPeriod: Hashable, Sendable {
         package let latency: TimeSpan
     }
 
-    /// The latencies that faults have not affected. A delivery is *late* if a fault has held it up,
-    /// and a complete value is *undisturbed* if none of its deliveries was late.
+    /// The latencies that faults have not affected. A complete value is *undisturbed* if none of
+    /// its deliveries was late.
     ///
     /// A `LateDeliveryLog` decides what is late. In a run without one, these latencies are empty.
     package struct TimelyLatencies: Hashable, Sendable {
@@ -28,7 +26,6 @@ package struct RunPeriod: Hashable, Sendable {
 
         /// The latencies of their deliveries.
         fileprivate(set) var deliveriesOfUndisturbedValues = LatencyHistogram()
-        /// The times until every live node had a value.
         package fileprivate(set) var propagation = LatencyHistogram(isExact: true)
         /// Maelstrom's stable latencies, only from periods in which clients send at random times.
         /// Paced clients do not read, so their values would all seem to take 0 ms.
@@ -43,11 +40,8 @@ package struct RunPeriod: Hashable, Sendable {
     /// The numbers of its values. The upper bound is `Int.max` until the period ends.
     package private(set) var values: Range<Int>
 
-    /// The times until each other node had a value.
     package private(set) var deliveries = LatencyHistogram()
-    /// The times until every live node had a value.
     package private(set) var propagation: LatencyHistogram
-    /// Maelstrom's stable latencies of the same values.
     package private(set) var stable: LatencyHistogram
 
     /// The value with the longest propagation latency.

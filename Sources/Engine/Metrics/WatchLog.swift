@@ -6,10 +6,7 @@
 /// through `recordSending`, `recordDelivery` and `recordLearning`.
 ///
 /// The order of events matters: the delivery of a message is followed by one learning for each new
-/// value in it. A message that brings a new value is *useful*.
-///
-/// A *period* begins with a change of topology, protocol, network or rate. A *protocol file* is a
-/// protocol that is not built in.
+/// value in it.
 struct WatchLog: Sendable {
     /// The latest events, which are numbered from the start of the run.
     private(set) var journal = Journal()
@@ -18,9 +15,7 @@ struct WatchLog: Sendable {
     /// The messages of each node in the present period.
     private(set) var loads: [NodeLoad]
     private(set) var arrivals = ArrivalLog()
-    /// The *uplinks*: the outgoing queues of the nodes under a bandwidth limit.
     private(set) var uplinks = UplinkLog()
-    /// The messages that it took to spread each value.
     private(set) var costs = CostLog()
     private(set) var redundancy: RedundancyLog
     /// The scenario in force, which tells whether a change begins a period.

@@ -3,10 +3,8 @@ extension SetFullChecker {
     /// The checker stores no replies, and needs this log to infer what that read showed: the
     /// values that the node holds now, without its unread values.
     ///
-    /// The *history* is the sequence of the clients' requests and replies, which are numbered from
-    /// 0. It serves as the clock that tells whether a read or a learning came first.
+    /// The history serves as the clock that tells whether a read or a learning came first.
     struct UnreadLog: Sendable {
-        /// A record that `node` learned `value`.
         private struct Learning: Sendable {
             let node: NodeID
             let value: ValueID
@@ -29,7 +27,6 @@ extension SetFullChecker {
 
         init(nodeCount: Int) { readCompletions = Array(repeating: Self.noRead, count: nodeCount) }
 
-        /// An estimate of the size in memory.
         var estimatedBytes: Int { learnings.capacity * MemoryLayout<Learning>.stride }
 
         /// Entry i holds the unread values of node i.
@@ -49,7 +46,6 @@ extension SetFullChecker {
             return index == Self.noRead ? nil : index
         }
 
-        /// Records that `node` has answered a read, with the history index `completion`.
         @inline(__always)
         mutating func recordRead(at node: NodeID, completion: Int32) {
             readCompletions[node.index] = completion
@@ -72,7 +68,6 @@ extension SetFullChecker {
             return completion < learning.historyCount
         }
 
-        /// Removes the obsolete entries of `learnings` in place, and sets the next `learningLimit`.
         private mutating func removeObsoleteLearnings() {
             var keptCount = 0
             for learning in learnings where isUnread(learning) {

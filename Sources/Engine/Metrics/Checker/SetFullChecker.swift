@@ -1,6 +1,5 @@
-/// The checker with which the test harness Maelstrom judges a broadcast run. It has the names and
-/// rules of Jepsen's "set-full", and judges by the clients' reads, each of which returns all values
-/// of one node.
+/// The checker with which Maelstrom judges a broadcast run. It has the names and rules of Jepsen's
+/// "set-full", and judges by the clients' reads, each of which returns all values of one node.
 ///
 /// A value is *known* to the clients once its broadcast, or a read that shows it, has completed.
 /// The reads at all nodes together, in the order of their invocations, give the verdict:
@@ -34,10 +33,8 @@
 /// The *history* is the sequence of the clients' invocations (requests) and completions (replies).
 /// A *history index* is a position in it.
 struct SetFullChecker: Sendable {
-    /// Returns the nodes that hold a value.
     typealias Holders = (ValueID) -> NodeSet
 
-    /// The fact that `node` holds `value`.
     private struct Holding: Sendable {
         let node: NodeID
         let value: ValueID
@@ -54,15 +51,13 @@ struct SetFullChecker: Sendable {
 
     /// The number of invocations and completions so far.
     private var historyCount: Int32 = 0
-    /// The three facts of each value, as far as they have been recorded. Recording a read twice is
-    /// harmless.
-    private(set) var readsByValue = ValueTable<ValueReads>()
+    /// The three facts of each value, as far as they have been recorded: an entry may lack each
+    /// node's latest read, which `reads(holders:)` adds. Recording a read twice is harmless.
+    private var readsByValue = ValueTable<ValueReads>()
     /// Entry i is for node i.
     private var readStates: [ReadState]
     /// True if a client has ever got the reply to a read.
     private var hasReads = false
-    /// The values that each node has learned since its latest read, and that this read thus lacked.
-    /// The log tells the order of a learning and a read by their places in the history.
     private var learnedSinceRead: UnreadLog
 
     /// The values that clients do not know yet, each paired with every node that holds it. A read
@@ -189,8 +184,7 @@ struct SetFullChecker: Sendable {
 
     // MARK: Queries
 
-    /// Returns the latest read of each node that has one.
-    func latestReadsOfAllNodes() -> ValueReads.LatestReads {
+    private func latestReadsOfAllNodes() -> ValueReads.LatestReads {
         ValueReads.LatestReads(
             of: readStates.compactMap(\.latestRead), learnedSinceRead: learnedSinceRead.valuesByNode
         )
@@ -199,4 +193,40 @@ struct SetFullChecker: Sendable {
     /// An estimate of the bytes that each copy of the checker needs for itself. It leaves out
     /// `readsByValue`, which copies share.
     var unsharedBytes: Int { learnedSinceRead.estimatedBytes }
+
+    /// Returns the `ValueReads` of each value as of now. `holders` gives the nodes that hold a
+    /// value, which tells if their latest reads showed it. O(nodes × values).
+    func reads(holders: Holders) -> [ValueReads] {
+        let latestReads = latestReadsOfAllNodes()
+        return readsByValue.indices.map { index in
+            var reads = readsByValue[index]
+            let value = ValueID(index)
+            reads.recordLatestReads(latestReads, of: value, holders: holders(value))
+            return reads
+        }
+    }
+
+    /// Returns the stable latency of a value that every live node holds. As in Maelstrom's report,
+    /// it is rounded down to whole milliseconds.
+    ///
+    /// Only reads that lacked the value affect the latency. Each node's last such read is already
+    /// recorded, since the node has either learned the value or crashed.
+    func stableLatency(ofComplete value: ValueID) -> TimeSpan {
+        .milliseconds(readsByValue[value.index].stableLatency.microseconds / 1_000)
+    }
+
+    /// Returns the results as if the run ended now. O(nodes × values).
+    func results(holders: Holders) -> SetFullResults {
+        var results = SetFullResults(attemptCount: readsByValue.count)
+        for (index, reads) in reads(holders: holders).enumerated() {
+            switch reads.verdict {
+            case .stable(let latency):
+                results.stableLatencies.append(Int(latency.microseconds / 1_000))
+            case .lost: results.lost.append(ValueID(index))
+            case .neverRead: results.neverReadCount += 1
+            }
+        }
+        results.stableLatencies.sort()
+        return results
+    }
 }

@@ -1,11 +1,5 @@
-/// The client reads that determine Maelstrom's verdict on one value. `SetFullChecker` keeps them
-/// for each value.
-///
-/// A value is *known* once its broadcast, or a read that shows it, has completed. Events are
-/// ordered by their *history index*: their position among all requests and replies of clients.
-///
-/// A node keeps its values until it crashes, so its reads first lack the value, and then show it.
-/// Only the last of each kind matters. The checker therefore records just a node's latest read:
+/// The client reads that determine Maelstrom's verdict on one value. `SetFullChecker` explains the
+/// rules, and why it records just a node's latest read:
 ///
 /// * with `recordAbsence` when the node learns the value, since that read was its last without it;
 /// * with `recordLatestReads` when the node crashes, or when verdicts are needed.
@@ -99,7 +93,6 @@ public struct ValueReads: Sendable {
         }
     }
 
-    /// True if the broadcast of the value began before the event at `historyIndex`.
     func wasBroadcast(before historyIndex: Int32) -> Bool { broadcastIndex < historyIndex }
 
     /// Records each of the `latest` reads as present or absent. A node's read showed `value` if the
@@ -123,7 +116,6 @@ public struct ValueReads: Sendable {
         }
     }
 
-    /// Records a read that showed the value.
     private mutating func recordPresence(_ read: Read) {
         if read.invocation > lastPresentIndex { lastPresent = read }
     }
@@ -137,12 +129,10 @@ extension ValueReads {
         /// Entry i holds the values that node i has learned since its latest read. There is an
         /// entry for every node of the cluster.
         let learnedSinceRead: [ValueSet]
-        /// The union of `learnedSinceRead`.
         let learnedSinceReadAtAnyNode: ValueSet
         /// The read that was invoked last; nil if there is none.
         let newest: ValueReads.Read?
 
-        /// The number of nodes in the cluster.
         var nodeCount: Int { learnedSinceRead.count }
 
         init(of reads: [ValueReads.Read], learnedSinceRead: [ValueSet]) {

@@ -1,5 +1,5 @@
-/// The delays that clogs added to the messages of a run. A *clog* is a fault that adds a fixed
-/// delay to some links. A `ValueJourney` keeps this log, to explain a slow hop.
+/// The delays that clogs added to the messages of a run. A `ValueJourney` keeps this log, to
+/// explain a slow hop.
 ///
 /// Messages are numbered in sending order, so the log stores nothing per message. For each change
 /// of the clogs, it stores the number of the first message that was sent after the change.
@@ -10,7 +10,6 @@ struct ClogLog: Sendable {
         let clogs: [Fault]
     }
 
-    /// The stretches, oldest first.
     private var stretches: [Stretch] = []
 
     /// Records that `faults` are the active link faults from message `number` on.

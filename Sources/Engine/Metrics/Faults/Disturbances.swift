@@ -1,8 +1,7 @@
 /// The kinds of changes and faults that have occurred in a run, whether or not they are over.
-/// `Measurements` records them. A challenge uses them to judge whether a run met its conditions.
+/// A challenge uses them to judge whether a run met its conditions.
 ///
-/// A *cut* is a set of blocked links. A *separation* is the time for which one cut leaves some node
-/// without any path to another node.
+/// A *separation* is the time for which one cut leaves some node without any path to another node.
 package struct Disturbances: Hashable, Sendable {
     /// True if a setting was changed.
     package private(set) var hasChanges = false

@@ -1,21 +1,82 @@
 /// The cuts, crashes, pauses and dropped messages of a run, which say why a value was late or lost.
 ///
-/// `Measurements` and `ValueJourney` each keep a log, and pass it events through `record`. It has
-/// two main queries: `stoppedState` says why a value no longer spreads, and `blockage`, in
-/// `FaultLog+Blockage.swift`, finds the fault to blame for a slow hop.
-///
-/// A *cut* is a set of blocked links, and an *outage* is a crash or a pause of one node.
+/// There are two main queries: `stoppedState` says why a value no longer spreads, and `blockage`
+/// finds the fault to blame for a slow hop. An *outage* is a crash or a pause of one node.
 package struct FaultLog: Sendable {
     /// The duration of one cut, pause or crash.
     package struct Period: Hashable, Sendable {
-        /// The kind of fault.
         package let obstacle: ValueState.Obstacle
         package let start: Instant
         /// `distantFuture` while the fault lasts.
-        package internal(set) var end = Instant.distantFuture
+        package fileprivate(set) var end = Instant.distantFuture
 
-        /// True while the fault lasts.
         var isOngoing: Bool { end == .distantFuture }
+    }
+
+    /// The number of nodes from which a cut must separate a node, for that node to be described as
+    /// cut off: half of the cluster, or all other nodes.
+    package enum Isolation: Sendable {
+        case fromHalf
+        case fromAll
+    }
+
+    /// A set of blocked links with its time. To explain a blocked link to the user, it picks the
+    /// end that is better described as "cut off".
+    package struct Cut: Sendable {
+        package let links: BlockedLinks
+        package fileprivate(set) var period: Period
+        /// Entry i is the number of destinations whose blocked sources are `links.sourceSets[i]`.
+        private var destinationCounts: [Int]
+
+        init(_ links: BlockedLinks, from start: Instant) {
+            self.links = links
+            period = Period(obstacle: .cut, start: start)
+            destinationCounts = Array(repeating: 0, count: links.sourceSets.count)
+            for index in links.sourceSetIndex where index >= 0 {
+                destinationCounts[Int(index)] += 1
+            }
+        }
+
+        /// Returns the end of a blocked link that should be described as cut off: the end that is
+        /// separated from more nodes or, in a tie, the destination. Returns nil if neither end is
+        /// separated from as many nodes as `isolation` requires.
+        fileprivate func isolatedEnd(
+            from source: NodeID, to destination: NodeID, _ isolation: Isolation
+        )
+            -> NodeID?
+        {
+            let nodeCount = links.sourceSetIndex.count
+            let destinationSeparation = countOfNodes(unableToReach: destination)
+            let sourceSeparation = countOfNodes(unreachableFrom: source)
+
+            switch isolation {
+            case .fromAll:
+                let otherNodeCount = nodeCount - 1
+                if destinationSeparation >= otherNodeCount { return destination }
+                return sourceSeparation >= otherNodeCount ? source : nil
+            case .fromHalf:
+                let half = (nodeCount + 1) / 2
+                guard max(destinationSeparation, sourceSeparation) >= half else { return nil }
+
+                // The halves of an odd number of nodes differ by one node, which counts as a tie.
+                let isSourceMoreIsolated = sourceSeparation > destinationSeparation + 1
+                return isSourceMoreIsolated ? source : destination
+            }
+        }
+
+        /// Returns the number of blocked links into `destination`, which must have at least one.
+        private func countOfNodes(unableToReach destination: NodeID) -> Int {
+            links.sourceSets[Int(links.sourceSetIndex[destination.index])].count
+        }
+
+        /// Returns the number of blocked links out of `source`.
+        private func countOfNodes(unreachableFrom source: NodeID) -> Int {
+            var count = 0
+            for (sources, destinationCount) in zip(links.sourceSets, destinationCounts) {
+                if sources.contains(source) { count += destinationCount }
+            }
+            return count
+        }
     }
 
     /// The nodes that may have missed one value because messages were dropped for one reason.
@@ -128,7 +189,6 @@ package struct FaultLog: Sendable {
         return outage.obstacle == .crash && instant < outage.end
     }
 
-    /// The crashes of all nodes.
     var crashes: [Period] { outages.joined().filter { $0.obstacle == .crash } }
 
     // MARK: Explanations
@@ -171,6 +231,56 @@ package struct FaultLog: Sendable {
         // The crash ends with the restart.
         return crash.isOngoing ? crash.start >= start : crash.end > start
     }
+
+    // MARK: Blocked links
+
+    // "n3 was cut off" is easier to read than "the link from n1 to n3 was cut". So these queries
+    // name a blocked link's *isolated node*, if it has one: an end that the cut separates from as
+    // many nodes as the caller's `Isolation` requires.
+
+    /// Returns the fault to blame for a slow hop, with the node that it struck. `times` is the
+    /// duration of the hop, in which `source` had a value that `destination` lacked.
+    ///
+    /// The candidates are the cuts of the link and the outages of the two nodes. The one that
+    /// overlaps `times` the most is blamed, provided that it covers more than a quarter of `times`;
+    /// otherwise the result is nil. For a cut, `node` is the link's isolated node, if it has one.
+    package func blockage(
+        from source: NodeID, to destination: NodeID, during times: ClosedRange<Instant>,
+        isolation: Isolation = .fromHalf
+    ) -> (node: NodeID?, period: Period)? {
+        var candidates = blockedPeriods(from: source, to: destination, isolation: isolation)
+        for node in [destination, source] { candidates += outages(of: node).map { (node, $0) } }
+
+        let longest = candidates.max {
+            $0.period.overlap(with: times) < $1.period.overlap(with: times)
+        }
+        guard let longest else { return nil }
+        let duration = times.upperBound - times.lowerBound
+        let coversQuarter = longest.period.overlap(with: times) * 4 > duration
+        return coversQuarter ? longest : nil
+    }
+
+    /// Returns the periods in which the link from `source` to `destination` was blocked, oldest
+    /// first. Cuts that follow each other without a gap form one period.
+    ///
+    /// `node` is the link's isolated node. It is nil unless the same node was isolated throughout
+    /// the period.
+    package func blockedPeriods(from source: NodeID, to destination: NodeID, isolation: Isolation)
+        -> [(node: NodeID?, period: Period)]
+    {
+        var periods: [(node: NodeID?, period: Period)] = []
+        for cut in cuts where cut.links.contains(from: source, to: destination) {
+            let isolatedNode = cut.isolatedEnd(from: source, to: destination, isolation)
+            if let last = periods.last, last.period.end == cut.period.start {
+                // One cut has replaced another without a break, so join their periods.
+                if last.node != isolatedNode { periods[periods.count - 1].node = nil }
+                periods[periods.count - 1].period.end = cut.period.end
+            } else {
+                periods.append((isolatedNode, cut.period))
+            }
+        }
+        return periods
+    }
 }
 
 extension ValueState.Obstacle {
@@ -181,5 +291,12 @@ extension ValueState.Obstacle {
         case .pause: "paused"
         case .crash: "down"
         }
+    }
+}
+
+extension FaultLog.Period {
+    /// Returns the length of the overlap with `times`; negative if there is a gap between them.
+    fileprivate func overlap(with times: ClosedRange<Instant>) -> TimeSpan {
+        min(end, times.upperBound) - max(start, times.lowerBound)
     }
 }

@@ -91,8 +91,7 @@ struct LateDeliveryLog: Sendable {
 
     private func isRecovering(_ ledger: SpreadLedger) -> Bool {
         // Values are numbered from 0. If 40 existed at the start, the recovery waits for 0...39.
-        let oldestIncompleteValue = ledger.firstPossiblyIncomplete
-        return oldestIncompleteValue < valueCountAtRecoveryStart
+        ledger.firstPossiblyIncomplete < valueCountAtRecoveryStart
     }
 
     // MARK: Changes of the faults

@@ -1,11 +1,9 @@
 /// The delivery latencies of the values that are still spreading, and have had no late delivery so
-/// far. A *delivery* is the arrival of a value at one node. It is *late* if a fault has held it up.
+/// far.
 ///
-/// The dashboard has a histogram of the latencies before a cut (a network partition), which shows
-/// only values without any late delivery.
-///
-/// Whether a value qualifies is not settled until it is *complete*: held by every live node. So
-/// `Measurements` collects the value's latencies here in the meantime:
+/// The dashboard's histogram of the latencies before a fault shows only values without any late
+/// delivery. Whether a value qualifies is not settled until it is complete, so `Measurements`
+/// collects its latencies here in the meantime:
 ///
 /// 1. `begin` starts an empty list, with room for a latency from each node.
 /// 2. `record` adds each delivery. The first late delivery discards the list for good.
@@ -31,7 +29,6 @@ struct TimelyLatencyBuffer: Sendable {
             latencies?.reserveCapacity(nodeCount)
         }
 
-        // Discard the list of the value that is now too old.
         let expiredIndex = value.index - Self.keptValueCount
         if expiredIndex >= 0 { table.update(expiredIndex) { $0 = nil } }
     }
@@ -44,7 +41,6 @@ struct TimelyLatencyBuffer: Sendable {
         }
     }
 
-    /// Removes and returns the latencies of `value`.
     mutating func take(_ value: ValueID) -> [TimeSpan]? {
         guard value.index < table.count else { return nil }
         return table.update(value.index) { $0.take() }

@@ -1,6 +1,5 @@
 /// The measurements of a run whose nodes are divided into groups, such as data centres. They add
-/// results for each group to the usual `measurements`, whose `ledger` knows the holders of each
-/// value. `Experiment` passes each event of the run to `fold`, and then reads the `report`.
+/// results for each group to the usual `measurements`.
 ///
 /// For each group, they count the messages to every group, and measure two times:
 ///
@@ -8,7 +7,6 @@
 /// * the *catch-up* after a fault, until the group has the values that it missed. A catch-up starts
 ///   when a cut heals, or when nodes restart or resume. A crash in the group cancels it.
 struct GroupMeasurements: Sendable {
-    /// The catch-up of a group after a fault: the wait for the values that it missed.
     private struct CatchUp {
         /// The end of the fault.
         let start: Instant
@@ -48,7 +46,6 @@ struct GroupMeasurements: Sendable {
     /// True while some link is blocked.
     private var isCut = false
 
-    /// Creates measurements of a run of `scenario`, whose nodes are in the groups of `division`.
     init(_ scenario: Scenario, in division: NamedGroups) {
         self.division = division
         measurements = Measurements(
@@ -67,7 +64,6 @@ struct GroupMeasurements: Sendable {
         gracePeriod = allowanceForFlight + allowanceForBatch
     }
 
-    /// The report on the groups so far.
     var report: GroupReport {
         var groups = groups
         for (group, shortfall) in shortfalls(ofValuesAcceptedBy: .distantFuture).enumerated() {
@@ -176,7 +172,6 @@ struct GroupMeasurements: Sendable {
             }
         }
 
-        // A crash cancels the catch-up of its group.
         for group in groups.indices where hasCrash[group] { catchUps[group] = nil }
     }
 

@@ -1,6 +1,5 @@
 /// The results of a run for each group of nodes, such as a data centre. The groups come from the
-/// run's *latency map*, which gives the latencies between them. `GroupMeasurements` computes the
-/// results.
+/// run's latency map.
 package struct GroupReport: Sendable {
     /// The results of one group.
     package struct Group: Sendable {

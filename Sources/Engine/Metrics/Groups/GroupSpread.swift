@@ -1,5 +1,4 @@
 /// The progress of one value: the number of nodes in each group that hold it.
-/// `GroupMeasurements` keeps one for each value of a run whose nodes are divided into groups.
 ///
 /// The value is *complete* in a group from the first moment at which all live nodes of the group
 /// hold it. After that, its holders in the group are no longer counted.
@@ -30,7 +29,6 @@ struct GroupSpread: Sendable {
         return markIfComplete(in: group, of: liveCount, at: instant)
     }
 
-    /// Removes a holder in `group`.
     mutating func forget(in group: Int) {
         guard !isComplete(in: group) else { return }
         holderCounts[group] -= 1

@@ -30,7 +30,6 @@ struct DetectorLog {
     /// a crash.
     var detectionTime: Double? { crashes.values.map(\.detectionTime).max() }
 
-    /// Records a sample of the member lists.
     mutating func record(_ matrix: MembershipMatrix, at now: Instant) {
         // The crashes come first, because they tell a true death from a false one.
         recordCrashes(in: matrix, at: now)
@@ -53,7 +52,7 @@ struct DetectorLog {
     /// Records the nodes that are down, and whether all live nodes have declared them dead.
     private mutating func recordCrashes(in matrix: MembershipMatrix, at now: Instant) {
         for index in matrix.rows.indices {
-            // A row is the member list of one node. A node that is down has no list.
+            // A node that is down has no row.
             let isDown = matrix.rows[index] == nil
             guard isDown else { continue }
 

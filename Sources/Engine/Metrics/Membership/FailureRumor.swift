@@ -1,8 +1,7 @@
 /// The spread of a suspicion about one node, and of its refutation, through the cluster.
-/// `SuspicionLog` keeps the latest rumours, and the dashboard draws them.
 ///
-/// The rumour is about `node`. The nodes that hear it are its *observers*. An *outage* is a crash
-/// or a pause of `node`; a node can also be suspected wrongly, without an outage.
+/// The rumour is about `node`. The nodes that hear it are its *observers*. It follows a crash or a
+/// pause of `node`, the *outage*, unless the node is suspected wrongly.
 package struct FailureRumor: Hashable, Sendable {
     /// The latest status that an observer has heard for the node, such as suspect or dead.
     package struct Belief: Hashable, Sendable {

@@ -32,7 +32,7 @@ package struct MembershipMatrix: Hashable, Sendable {
     package let probes: [IndirectProbe]
     /// The union of all rows: the nodes that at least one node suspects, or has declared dead.
     package let unionOfRows: Row
-    /// The sides of a *split brain*, in which each live node has declared all nodes of the other
+    /// The sides of a split brain, in which each live node has declared all nodes of the other
     /// sides dead. Each side is ascending, and the sides are in the order of their first nodes.
     /// Empty if there is no split brain.
     package let splitBrainSides: [[NodeID]]

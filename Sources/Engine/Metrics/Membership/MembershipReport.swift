@@ -7,9 +7,6 @@ package struct ProbeTraffic: Hashable, Sendable {
 
 /// The detection times and false positives of a cluster's failure detector. They are computed after
 /// a run, by comparing what the nodes believed with the actual outages, both in a `MembershipLog`.
-///
-/// A `StatusChange` says that one node, the *observer* `by`, now considers another `node` alive,
-/// suspect or dead.
 package struct MembershipReport: Sendable {
     /// The detection of a crash. Times are measured from the crash, and are nil if that stage was
     /// not reached. A node *knows* of the crash once it has declared the crashed node dead.
@@ -56,7 +53,6 @@ package struct MembershipReport: Sendable {
 
     // MARK: Crashes
 
-    /// Returns the detection of the crash of `node` at `start`.
     private static func crash(
         of node: NodeID, at start: Instant, _ changes: [StatusChange], _ outages: OutageTimes
     ) -> Crash {

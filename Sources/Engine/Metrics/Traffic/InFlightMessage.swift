@@ -27,14 +27,11 @@ public struct InFlightMessage: Hashable, Sendable {
 
     /// The message.
     public let message: Message
-    /// The usefulness of the message to its receiver.
     public var role: Role
     /// The arrival time if the message does arrive; in the past if it is waiting at its receiver.
     public var arrivesAt: Instant
-    /// The outcome for the message if the active faults last.
     public var fate: Fate
-    /// The time for which the message waits in its sender's *uplink*, the queue of outgoing
-    /// messages under a bandwidth limit.
+    /// The time for which the message waits in its sender's uplink.
     package var queuingDelay = TimeSpan.zero
 
     /// Creates a message in flight; by default it will arrive.
@@ -81,7 +78,7 @@ public struct InFlightMessage: Hashable, Sendable {
     }
 }
 
-/// A message between nodes that has not arrived, as a cluster lists it. `ClusterSnapshot.add` turns
+/// A message between nodes that has not arrived, as a cluster lists it. A `ClusterSnapshot` turns
 /// it into an `InFlightMessage`.
 struct Transfer {
     let message: Message

@@ -53,7 +53,6 @@ package struct KindCounts: Hashable, Sendable {
         }
     }
 
-    /// Adds one message to the entry of `kind`, which it creates if necessary.
     private mutating func add(kind: String, bytes: Int) {
         if entries.isEmpty || entries[latestIndex].kind != kind {
             if let index = entries.firstIndex(where: { $0.kind == kind }) {
@@ -94,8 +93,8 @@ extension TrafficCounts {
         Double(antiEntropyCount) / Double(max(1, serverSendCount))
     }
 
-    /// The messages between nodes ("servers"), including duplicates, that have neither arrived nor
-    /// been dropped.
+    /// The messages between nodes, including duplicates, that have neither arrived nor been
+    /// dropped.
     var inFlightCount: Int {
         serverSendCount + duplicateCount - serverReceiveCount - cutCount - lostCount - downCount
     }

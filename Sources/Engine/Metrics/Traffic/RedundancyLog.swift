@@ -1,5 +1,4 @@
-/// The redundant copies of the newest values at each node: messages that brought the node a value
-/// that it already had. They are counted for the dashboard.
+/// The redundant copies of the newest values at each node, for the dashboard.
 ///
 /// When a message arrives, it is not known yet whether the node needs its values. So
 /// `countDelivery` counts each copy as redundant, and `countUseful` takes a copy back when the node
@@ -14,7 +13,6 @@ struct RedundancyLog: Sendable {
     private static let maxNodeCount = 1_024
     /// The largest size of `countsByNode`. A larger cluster therefore has rows for fewer values.
     private static let maxCounterCount = 32_768
-    /// The largest number of `newestValues`.
     private static let newestValueLimit = 32
 
     private let nodeCount: Int
@@ -24,7 +22,6 @@ struct RedundancyLog: Sendable {
     private var countsByNode: [UInt16] = []
     /// A ring with the copies of each of the `newestValues` at all nodes together.
     private var totals = [Int](repeating: 0, count: newestValueLimit)
-    /// The number of values so far.
     private var valueCount = 0
 
     init(nodeCount: Int) {

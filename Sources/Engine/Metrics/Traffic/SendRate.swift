@@ -1,5 +1,4 @@
-/// The messages sent in each quarter of a second, for the last 30 s. `Measurements` keeps them for
-/// `RunFigures.sentPerQuarterSecond`.
+/// The messages sent in each quarter of a second, for the last 30 s.
 struct SendRate: Hashable, Sendable {
     private static let quarter = TimeSpan.milliseconds(250)
     /// The number of quarters that are kept, which make 30 s.

@@ -102,7 +102,6 @@ public struct TrafficCounts: Hashable, Sendable {
         operationCount == 0 ? nil : Double(count) / Double(operationCount)
     }
 
-    /// Adds a sent message between nodes with its bytes.
     mutating func countSent(_ content: Message.Content, bytes: Int) {
         // Huge sets of huge values could overflow `sentBytes`, so it stops at half of `Int.max`.
         let maxSentBytes = 1 << 62
@@ -174,11 +173,8 @@ public struct TrafficCounts: Hashable, Sendable {
 /// which nodes forwarded the value. The simulator's fast path for floods collects these counts, and
 /// then passes them to the measurements all at once.
 struct RelayCounts {
-    /// The number of messages that arrived.
     var arrivedCount = 0
-    /// The number of arrived messages that were useful: new to their receivers.
     var usefulCount = 0
-    /// The number of messages that were sent.
     var sentCount = 0
     /// The total of the digits in the sender and receiver numbers of the sent messages. Each digit
     /// is one byte on the wire.

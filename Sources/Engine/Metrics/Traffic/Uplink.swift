@@ -1,5 +1,4 @@
-/// The messages with values in a node's uplink, as the dashboard lists them. The *uplink* is the
-/// node's outgoing connection, in which messages queue under a bandwidth limit.
+/// The messages with values in a node's uplink, as the dashboard lists them.
 ///
 /// The messages are those of the present *busy period*, a time without a break in sending, or of
 /// the latest such period while the uplink is idle. `UplinkLog` records them. Each of these

@@ -1,11 +1,9 @@
-/// The latest busy period of each node's uplink: its outgoing connection, in which messages queue
-/// under a bandwidth limit. `WatchLog` keeps this log, and the dashboard shows a period as an
-/// `Uplink`. A period is often over before a user could read it, so it is kept until the node's
-/// next period begins.
+/// The latest busy period of each node's uplink, which the dashboard shows as an `Uplink`. A period
+/// is often over before a user could read it, so it is kept until the node's next period begins.
 ///
 /// Each message is passed to `add` when it is sent, and to `finish` when it arrives or is lost. A
-/// message with values is called a *copy*. A period consists of copies alone. Other messages take
-/// time in the uplink too, but the dashboard does not list them.
+/// period consists of *copies* alone, the messages with values. Other messages take time in the
+/// uplink too, but the dashboard does not list them.
 ///
 /// The copies of a long period fall into three parts:
 ///
@@ -24,7 +22,6 @@ struct UplinkLog: Sendable {
         /// The number of copies that have been discarded from the front of `copies`.
         var discardedCount = 0
 
-        /// The indices in `copies` of the listed copies.
         fileprivate var listedIndices: Range<Int> {
             copies.indices.prefix(Uplink.maxListedCopyCount)
         }
@@ -96,7 +93,6 @@ struct UplinkLog: Sendable {
         let isIdle = periods[node].end <= now
         if isIdle { periods[node] = BusyPeriod(start: now) }
 
-        // In a long period, discard the oldest copies, if they have left.
         while periods[node].copies.count >= Self.discardThreshold,
             let first = periods[node].copies.first, first.end <= now
         {
@@ -130,9 +126,8 @@ struct UplinkLog: Sendable {
         periods[source.index].copies[index].finishedAt = now
     }
 
-    /// Records `message` if it is a *notice*: a control message with which a peer declines values,
-    /// such as GossipSub's IDONTWANT ("I have these already"). The dashboard shows it with the
-    /// copies for which it came too late.
+    /// Records `message` if it is an `Uplink.DeclineNotice`. The dashboard shows it with the copies
+    /// for which it came too late.
     ///
     /// A listed copy from the node to the peer gets the notice if
     ///
@@ -148,7 +143,6 @@ struct UplinkLog: Sendable {
         for index in periods[node.index].listedIndices {
             guard periods[node.index].copies[index].message.destination == peer else { continue }
             let copy = periods[node.index].copies[index]
-            // `finishedAt` is `distantFuture` until the copy arrives or is lost.
             let wasUnderWay = message.sentAt <= copy.finishedAt
             guard copy.notice == nil, wasUnderWay else { continue }
             guard copy.message.content.values.allSatisfy(control.namedValues.contains) else {

@@ -1,4 +1,4 @@
-/// The messages that were in an uplink, a node's outgoing queue, when another message joined it.
+/// The messages that were in an uplink when another message joined it.
 package struct QueueAhead: Hashable, Sendable {
     /// The messages that carried the same value as the new message.
     package fileprivate(set) var copyCount = 0
@@ -15,7 +15,6 @@ package struct QueueAhead: Hashable, Sendable {
 /// times again, by passing each message through a `BandwidthLimiter` as the simulation did. There
 /// are two limits: one for all messages of a node, and one for each link.
 struct UplinkReplay: Sendable {
-    /// A message in an uplink.
     private struct Entry: Sendable {
         let destination: NodeID
         /// True if the message carries the value that the journey follows.
@@ -67,8 +66,7 @@ struct UplinkReplay: Sendable {
         return ahead
     }
 
-    /// Queues a message, and returns the time that it spends in the uplink. `isCarrier` is true if
-    /// it carries the value that the journey follows.
+    /// Queues a message, and returns the time that it spends in the uplink.
     mutating func send(_ message: Message, isCarrier: Bool) -> Transmission {
         let source = message.source
         let destination = message.destination
@@ -78,7 +76,6 @@ struct UplinkReplay: Sendable {
         let timeUnderNodeLimit =
             nodeLimiter?.transmit(size, from: source, to: destination, at: now).total ?? .zero
 
-        // Forget the oldest messages, if they have left.
         while let first = queues[source.index].first, first.end <= now {
             queues[source.index].removeFirst()
         }

@@ -30,7 +30,6 @@ struct UsedLinks: Sendable {
         used = Array(repeating: NodeSet(), count: nodeCount)
     }
 
-    /// Records that `message` went over its link.
     mutating func recordUse(_ message: Message, at now: Instant) {
         let source = message.source
         let destination = message.destination

@@ -1,9 +1,9 @@
 /// The number of messages per value, without the values that are still spreading. `CostLog`
-/// computes it, for the dashboard and for reports.
+/// computes it.
 package struct ValueCost: Hashable, Sendable {
     /// The number of messages per value.
     package var messageCount: Double
-    /// The number of useful messages per value: messages that brought their receiver a new value.
+    /// The number of useful messages per value.
     package var usefulCount: Double
     /// The number of messages per value that belong to anti-entropy.
     package var gossipCount = 0.0

@@ -1,5 +1,4 @@
 /// The arrivals of the newest values of a run: when and from whom each node learned them.
-/// `WatchLog` keeps them for the dashboard.
 struct ArrivalLog: Sendable {
     /// The maximum number of arrivals kept. Beyond that, those of the oldest values are removed.
     /// A rewind to an earlier time brings back the arrivals that were kept at that time.
@@ -18,7 +17,7 @@ struct ArrivalLog: Sendable {
         arrivals[value.index].append(arrival)
         arrivalCount += 1
 
-        // Remove the oldest values until the rest fits, but always keep the newest value.
+        // The newest value always stays.
         while arrivalCount > Self.capacity && arrivals.count > 1 {
             arrivalCount -= arrivals[arrivals.startIndex].count
             // `popFirst` only moves the start of the slice, and leaves the entry in its storage.

@@ -38,7 +38,6 @@ package struct Coverage: Hashable, Sendable {
     /// The number of values that have reached the level.
     package private(set) var reachedCount = 0
 
-    /// The clock that converts times to rounds; nil unless gossip runs in rounds.
     private let clock: RoundClock?
 
     // The sums over the values that have reached the level.

@@ -1,5 +1,4 @@
-/// Computes the latency of each *delivery*: the time from the acceptance of a value at its first
-/// node until another node learns it. `Measurements` puts the results into histograms.
+/// Computes the latency of each delivery, from the acceptance of its value.
 ///
 /// Only the first arrival at a node is a delivery. If the node loses the value in a crash and then
 /// learns it again, the second arrival does not count.
@@ -19,7 +18,6 @@ struct DeliveryStopwatch: Sendable {
     {
         while value.index >= acceptanceTimes.count { acceptanceTimes.append(nil) }
         guard let acceptedAt = acceptanceTimes[value.index] else {
-            // The first node to learn a value has accepted it from a client.
             acceptanceTimes.update(value.index) { $0 = instant }
             return nil
         }
@@ -39,7 +37,6 @@ struct DeliveryStopwatch: Sendable {
         max(.zero, instant - (acceptanceTimes[value.index] ?? instant))
     }
 
-    /// Records that `node` crashed while it held `values`.
     mutating func crash(_ node: NodeID, holding values: ValueSet) {
         while node.index >= lostValues.count { lostValues.append(ValueSet()) }
         for value in values.subtracting(lostValues[node.index]) {

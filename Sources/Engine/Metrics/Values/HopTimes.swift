@@ -1,5 +1,5 @@
-/// The parts of a *hop*: the time from when one node learned a value until the next node learned it
-/// from that node. The `explain` command and the dashboard show them for the path of a value.
+/// The parts of a hop, from when one node learned a value until the next node learned it from that
+/// node. The `explain` command and the dashboard show them for the path of a value.
 ///
 ///     knownAt               sentAt                          arrivedAt
 ///        ├ validation ┼ waiting ┼ queue ┼ upload ┼ flight ┼ pause ┤
@@ -23,7 +23,6 @@ package struct HopTimes: Hashable, Sendable {
         case pause
     }
 
-    // The time of each part.
     private var validation = TimeSpan.zero
     private var waiting = TimeSpan.zero
     private var queue = TimeSpan.zero

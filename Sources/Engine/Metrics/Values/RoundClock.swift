@@ -1,5 +1,4 @@
-/// Converts times into rounds, for a protocol in which nodes gossip once per interval. `Coverage`
-/// and `SpreadCurve` use it to give their results in rounds.
+/// Converts times into rounds, for a protocol in which nodes gossip once per interval.
 ///
 /// If rounds are *synchronous*, all nodes begin them at the multiples of the interval. Otherwise
 /// each node has its own timer, so the clock counts intervals from the start of the value. With an

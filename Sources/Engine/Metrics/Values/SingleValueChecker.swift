@@ -1,5 +1,4 @@
-/// Judges one value by the clients' reads, as the test harness Maelstrom does. A `ValueJourney`
-/// uses it for the value that it follows.
+/// Judges one value by the clients' reads, as Maelstrom does, for a `ValueJourney`.
 ///
 /// It wraps a `SetFullChecker`, the checker for all values, and tells it only of the reads and of
 /// this value's broadcast. Other events of clients are *skipped*: they take their place in the
@@ -25,7 +24,6 @@ struct SingleValueChecker: Sendable {
 
     // MARK: Nodes
 
-    /// Records that `node` has learned the value.
     mutating func learn(at node: NodeID) { checker.learn(Self.onlyValue, at: node) }
 
     /// Records that `nodes` crashed. `holders` returns the nodes that held the value until then.

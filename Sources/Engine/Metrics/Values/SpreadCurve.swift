@@ -14,8 +14,7 @@ package struct SpreadCurve: Sendable {
         package let time: TimeSpan
         package fileprivate(set) var informedCount = 0
         package fileprivate(set) var liveCount = 0
-        /// The messages so far that are charged to the value. Dissemination is usually charged to
-        /// the first value in the message, and other messages to the newest value of the run.
+        /// The messages so far that are charged to the value; see `CostLog`.
         package fileprivate(set) var messageCount = 0
     }
 
@@ -46,7 +45,6 @@ package struct SpreadCurve: Sendable {
         allPoints[shownPointCount - 1].liveCount = liveCount
     }
 
-    /// Counts a message towards the value.
     mutating func countSent(at instant: Instant) {
         messageCount += 1
 

@@ -1,7 +1,4 @@
-/// The questions that reports and the dashboard ask about how long values took to spread.
-///
-/// A value is *accepted* once its first node has learned it from a client, and *complete* while
-/// every live node holds it. Its *latency* is the time from its acceptance to its first completion.
+/// The time that values took to spread.
 extension SpreadLedger {
     /// Returns true if `value`, which some node must have accepted, first became complete by `end`.
     func hasCompleted(_ value: ValueID, by end: Instant) -> Bool {

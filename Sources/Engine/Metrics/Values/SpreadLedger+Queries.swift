@@ -1,10 +1,4 @@
-/// The questions that reports and the dashboard ask about which nodes hold which values.
-///
-/// A value is *accepted* once its first node, the *origin*, has learned it from a client.
-///
-/// For speed, a ledger can be created with `keepsHolders: false`. It then records how many nodes
-/// hold each value, but not which. Its counts and times are right, but the sets from
-/// `holders(of:)`, `values(at:)` and `spread(of:)` are empty.
+/// The holders of values.
 extension SpreadLedger {
     // MARK: Values and their holders
 
@@ -40,7 +34,6 @@ extension SpreadLedger {
             holders: entry.holders, holderCount: keepsHolders ? entry.holderCount : 0)
     }
 
-    /// The times at which values were accepted.
     var acceptanceTimes: [Instant] {
         entries.indices.filter { isAccepted(ValueID($0)) }.map { entries[$0].acceptedAt }
     }
@@ -93,7 +86,6 @@ extension SpreadLedger {
         }
     }
 
-    /// True if the value with the number `index` is accepted, and some live node lacks it.
     private func isIncomplete(_ index: Int) -> Bool {
         let entry = entries[index]
         return entry.isAccepted && entry.holderCount < liveCount
@@ -107,7 +99,6 @@ extension SpreadLedger {
     /// so this is 0 while any node is down.
     public var completeCount: Int { count(heldBy: nodeCount) }
 
-    /// Returns the number of values that exactly `holderCount` nodes hold.
     func count(heldBy holderCount: Int) -> Int {
         entries.indices.count { entries[$0].holderCount == holderCount }
     }

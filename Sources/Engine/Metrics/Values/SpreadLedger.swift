@@ -15,7 +15,6 @@ public struct SpreadLedger: Sendable {
         var acceptedAt = Instant.zero
         /// The nodes that hold the value; empty if they are only counted.
         var holders = NodeSet()
-        /// The number of nodes that hold the value.
         var holderCount = 0
         /// The time from acceptance until every live node held the value for the first time; nil
         /// before.
@@ -60,7 +59,8 @@ public struct SpreadLedger: Sendable {
 
     let nodeCount: Int
     /// True if the ledger keeps the set of holders of each value. Otherwise it only counts them,
-    /// and the simulation keeps the sets in its `Holdings`.
+    /// for speed, and the simulation keeps the sets in its `Holdings`. Counts and times are then
+    /// right, but the sets from `holders(of:)`, `values(at:)` and `spread(of:)` are empty.
     let keepsHolders: Bool
     private(set) var liveCount: Int {
         didSet { thresholds = Thresholds(liveCount: liveCount) }
@@ -147,7 +147,6 @@ public struct SpreadLedger: Sendable {
             return nil
         }
 
-        // Move the bound past the values that are complete now.
         while firstPossiblyIncomplete < entries.count
             && entries[firstPossiblyIncomplete].holderCount == liveCount
         {

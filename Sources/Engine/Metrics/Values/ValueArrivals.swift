@@ -1,8 +1,8 @@
 /// The arrivals of one value at the nodes that learned it. The dashboard draws the value's
 /// broadcast tree from them, and `ArrivalLog` keeps them for the newest values.
 ///
-/// The first arrival is at the *origin*, the node that accepted the value from a client. An arrival
-/// from another node names its sender, so a path is found by going back from sender to sender.
+/// The first arrival is at the origin. An arrival from another node names its sender, so a path is
+/// found by going back from sender to sender.
 public struct ValueArrivals: Hashable, Sendable {
     /// An event in which a node learned the value.
     ///
@@ -25,7 +25,7 @@ public struct ValueArrivals: Hashable, Sendable {
         /// The time of the event.
         public let at: Instant
 
-        /// The time that the message spent in its sender's outgoing queue, and in the upload.
+        /// The time that the message spent in its sender's uplink.
         package internal(set) var transmission: Transmission {
             get {
                 var transmission = Transmission(

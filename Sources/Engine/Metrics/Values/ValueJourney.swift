@@ -208,10 +208,7 @@ public struct ValueJourney: Sendable {
         learnings[index].sentCount += 1
     }
 
-    /// Counts a message in `curve` if the message is *charged* to this value.
-    ///
-    /// Each message is charged to one value. A message that disseminates a list of values is
-    /// charged to the first in the list, and any other message to the newest value.
+    /// Counts a message in `curve` if the message is charged to this value; see `CostLog`.
     @inline(__always)
     private mutating func countInCurve(_ message: Message) {
         let chargedValue = message.content.chargedValue ?? newestValue

@@ -13,7 +13,7 @@ package struct ValueStates: Hashable, Sendable {
         package var state: ValueState
         /// The nodes to which a message is bringing it.
         package internal(set) var receiversOfMessagesInFlight = NodeSet()
-        /// The live nodes at which the value is *missing*: a fault has kept it from them, or it no
+        /// The live nodes at which the value is missing: a fault has kept it from them, or it no
         /// longer spreads by itself. Only a snapshot sets them.
         package internal(set) var missingNodes = NodeSet()
 
