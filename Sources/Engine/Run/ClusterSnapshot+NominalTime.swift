@@ -7,8 +7,8 @@
 ///
 /// The methods below leave two kinds of times as measured:
 ///
-/// * Those of a run with the cluster and load of *challenges* 3d and 3e, standard tests whose
-///   limits on latency include the jitter.
+/// * Those of a run with the cluster and load of challenges 3d and 3e, whose limits on latency
+/// include the jitter.
 /// * Those of a long path on which the value may have waited, such as for a repair. The tolerance
 ///   grows with each hop, so on a long path it could hide the wait.
 extension ClusterSnapshot {
@@ -38,12 +38,10 @@ extension ClusterSnapshot {
             return path.nominalDuration(in: scenario)
         }
 
-        // Otherwise, show it like any other latency, rounded or as measured.
         let lastArrival = path.arrivals[path.arrivals.count - 1]
         return roundedToWholeHops(lastArrival.at - path.acceptedAt)
     }
 
-    /// Returns true in a challenge, and for a long path on which the value may have waited.
     private func keepsMeasuredTime(isLongPath: Bool, under settings: Scenario) -> Bool {
         let isChallenge = ChallengeLimits.areMeant(for: settings)
         return isChallenge || (isLongPath && mayHaveWaited(under: settings))

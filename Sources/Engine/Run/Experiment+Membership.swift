@@ -1,9 +1,4 @@
-/// Extra runs that measure a protocol's failure detector, which tells each node which other nodes
-/// are alive (the *membership*).
-///
-/// The detector probes one node in each `probeInterval`. A node that does not answer is suspected,
-/// and is declared dead after a time-out. Faults have three sources: the scenario's list of
-/// `faults`, its `script` of timed commands, and its `nemesis`, which causes random faults.
+/// Extra runs that measure a protocol's failure detector.
 extension Experiment {
     /// Runs only the failure detector, with the scenario's faults but no clients, and returns the
     /// report. Faults without an end last until the run is over.
@@ -91,8 +86,7 @@ extension Scenario {
     private var membershipRepairTime: TimeSpan {
         let areLastingCrashes = faults.allSatisfy { scheduled in
             guard case .kill = scheduled.fault else { return false }
-            let isLasting = scheduled.end == nil
-            return isLasting
+            return scheduled.end == nil
         }
         if areLastingCrashes, scriptedCommands.allSatisfy(\.command.needsNoRepair) { return .zero }
 
@@ -102,8 +96,7 @@ extension Scenario {
 }
 
 extension LiveCommand {
-    /// True if the command crashes nodes, or neither begins nor ends a fault. (`strike` begins a
-    /// fault.)
+    /// True if the command crashes nodes, or neither begins nor ends a fault.
     fileprivate var needsNoRepair: Bool {
         switch self {
         case .strike(.kill), .broadcast, .change, .message: true

@@ -2,9 +2,6 @@
 ///
 /// Nobody can intervene in it or rewind it; `WatchedRun` is the interactive counterpart. Each
 /// method simulates the scenario again from its start.
-///
-/// A run produces a *trace*, the sequence of its events. Results are built by *folding* in one
-/// event after another. The *digest* is a hash of the trace.
 public struct Experiment: Sendable {
     let scenario: Scenario
 
@@ -63,8 +60,7 @@ public struct Experiment: Sendable {
             value: value, origin: acceptance.node, acceptedAt: acceptance.at,
             holders: cluster.simulation.holdings.holders(of: value))
 
-        // Find the state in which the value ended, such as complete or still in flight. The survey
-        // covers this one value, and needs its spread only if a live node lacks it.
+        // The survey covers this one value, and needs its spread only if a live node lacks it.
         let liveNodeCount = scenario.nodeCount - journey.outages.downNodes.count
         let isComplete = spread.holderCount == liveNodeCount
         let incompleteSpreads = isComplete ? [] : [spread]
@@ -86,10 +82,9 @@ public struct Experiment: Sendable {
             preconditionFailure("an experiment needs a workload with a time limit")
         }
 
-        // The run advances in slices, and calls `isWanted` after each. A slice is a thousandth of
-        // the run, but at most 100 ms. The extra microsecond keeps it from being zero.
-        let maxSliceMicroseconds: Int64 = 100_000
-        let slice = TimeSpan(microseconds: min(length / 1_000 + 1, maxSliceMicroseconds))
+        // Short enough to call `isWanted` often in a large cluster, and long enough to keep a short
+        // run fast. The extra microsecond keeps the slice from being zero.
+        let slice = min(.microseconds(length / 1_000 + 1), TimeSpan.milliseconds(100))
 
         var cluster = SimulatedCluster(scenario, isTraceMeasured: receiver == nil)
         var end = Instant.zero

@@ -138,7 +138,6 @@ private struct CoinTossTail {
     }
 }
 
-/// Returns 2 to the power of `exponent`.
 private func pow2(_ exponent: Int) -> Double {
     Double(sign: .plus, exponent: exponent, significand: 1)
 }

@@ -1,13 +1,12 @@
 extension MeteredRun {
-    /// The part of a run's estimated cost that depends on its protocol and topology. Costs are in
-    /// *steps*, each of which stands for a few nanoseconds.
+    /// The part of a run's estimated cost that depends on its protocol and topology.
     struct ProtocolCosts: Sendable {
         /// The steps that a node spends on visiting its peers each time one of its timers fires.
         private(set) var peerStepsPerTimer = 0
         /// The searches of a node's lists that are charged when a timer fires: the mean number of
         /// neighbours if the protocol keeps a mesh of peers, and otherwise 0.
         private(set) var searchesPerTimer = 0
-        /// True if the nodes keep version vectors, which have an entry for each origin of values.
+        /// True if the nodes keep version vectors.
         private(set) var usesVectors = false
     }
 }

@@ -162,7 +162,6 @@ package struct MeteredRun: Sendable {
 
     // MARK: Results
 
-    /// Returns the report on the run so far.
     package mutating func report() -> RunReport {
         steps += 2_000 + 50 * nodeCount + 4 * inFlightCount + valueSteps
         return cluster.report
@@ -244,8 +243,7 @@ package struct MeteredRun: Sendable {
         if activity >= nextListMeasurement { measureListLength() }
 
         let inFlightCount = inFlightCount
-        // A *version vector* summarizes a node's values, with one entry for each *origin*, a node
-        // at which a value has started. We assume that values start at different nodes.
+        // A version vector has an entry for each origin. We assume that the origins all differ.
         let originCount = protocolCosts.usesVectors ? min(counted.valueCount, nodeCount) : 0
         chargeMessages(since: old, inFlightCount: inFlightCount)
         chargeValues(since: old, originCount: originCount)

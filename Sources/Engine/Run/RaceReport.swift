@@ -1,4 +1,4 @@
-/// The results of a *race*: two scenarios, the contenders `a` and `b`, run under the same seeds and
+/// The results of a race: two scenarios, the contenders `a` and `b`, run under the same seeds and
 /// compared seed by seed.
 ///
 /// The two runs under one seed are a `Heat`. A `Comparison` summarizes one metric over all heats,
@@ -73,8 +73,7 @@ public struct RaceReport: Sendable {
     public let requestedCount: Int
     /// The runs under the seeds that both finished, by ascending seeds.
     public let heats: [Heat]
-    /// The challenge (a standard test with limits on cost and latency) by which the user has asked
-    /// to judge the runs; nil for none.
+    /// The challenge by which the user has asked to judge the runs; nil for none.
     package var chosenChallenge: BroadcastChallenge?
 
     /// Creates the report on `heats`, in any order.

@@ -1,5 +1,4 @@
-/// The winner of a race, and the reasons. A race (`RaceReport`) runs two scenarios, the sides `a`
-/// and `b`, under the same seeds, and compares their cost and speed.
+/// The winner of a race, and the reasons.
 public struct RaceVerdict: Hashable, Sendable {
     /// The sides that have no invalid run, such as a run in which a value missed a node.
     public let complete: [RaceReport.Side]

@@ -1,8 +1,8 @@
 /// The custom metrics of a protocol over time, as one curve for each metric.
 ///
-/// A protocol written in Python can record numbers at its nodes, and mark nodes. The protocol's
-/// monitor turns these into metrics, and samples them during the run. The dashboard and the NDJSON
-/// trace show the curves.
+/// A protocol file can record numbers at its nodes, and mark nodes. The protocol's monitor turns
+/// these into metrics, and samples them during the run. The dashboard and the NDJSON trace show the
+/// curves.
 package struct RecordedCurves: Sendable {
     /// The times of the samples, ascending. The last one is the run's present.
     package let instants: [Instant]
@@ -11,7 +11,6 @@ package struct RecordedCurves: Sendable {
 
     /// Creates the curves of `cluster`; nil if it has kept no samples, or has nothing to show.
     init?(_ cluster: SimulatedCluster) {
-        // `monitoredCluster` is the view of the cluster that a monitor reads.
         let monitored = cluster.simulation.monitoredCluster(cluster.nodes)
         guard let monitor = cluster.simulation.convergence.monitor else { return nil }
         let samples = monitor.metricSamples(of: monitored)

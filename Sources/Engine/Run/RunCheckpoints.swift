@@ -52,21 +52,18 @@ struct RunCheckpoints: Sendable {
     /// The minimum simulated time between the checkpoints in `all`.
     private(set) var interval = shortestInterval
 
-    /// Creates the list with `start` as its only checkpoint.
     init(start: WatchedRun) {
         all = [Checkpoint(start, commandCount: 0, after: nil)]
     }
 
     var count: Int { all.count + nearby.count }
 
-    /// The approximate size of all checkpoints.
     var bytes: Int { all.reduce(nearbyBytes) { $0 + $1.bytes } }
 
     private var nearbyBytes: Int { nearby.reduce(0) { $0 + $1.bytes } }
 
     private var isOverLimit: Bool { count > Self.maxCount || bytes > Self.maxBytes }
 
-    /// The moment of the first checkpoint.
     var beginning: WatchedRun.Moment { all[0].run.moment }
 
     /// Returns the latest checkpoint that matches, or the first checkpoint if none does.

@@ -1,5 +1,5 @@
 /// A small summary of a `RunReport`. It is kept of each run where many runs are compared: in a
-/// series (one scenario under many seeds), a sweep (many scenarios) or a race.
+/// series, a sweep or a race.
 ///
 /// `isValid` means only "not judged invalid". A run *ends early* if its script stops it before it
 /// can be judged, so such a run is valid. It has still failed if it had a *stopped value*, one that
@@ -30,8 +30,9 @@ public struct RunOutcome: Hashable, Sendable {
     /// The values of `Metric.storedInOutcomes`, in that order. An element is nil if there was
     /// nothing to measure, or if the run comes from a file without it.
     let storedMetricValues: [Double?]
-    /// Further values that the user has asked for, by keys such as `reached at 1.5`. A missing key
-    /// means "not measured", and a nil value means "there was nothing to measure".
+    /// The values of further quantities that the user has asked for, by keys such as `reached at
+    /// 1.5`. A missing key means "not measured", and a nil value means "there was nothing to
+    /// measure".
     package var readings: [String: Double?] = [:]
     /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues = [:]
@@ -46,8 +47,7 @@ public struct RunOutcome: Hashable, Sendable {
     /// True if some values reached all nodes only after the run had ended the remaining faults.
     /// Files do not store this.
     package private(set) var neededForcedHealing = false
-    /// True if the *stable latencies*, which the test bench Maelstrom infers from clients' reads,
-    /// are zero merely because no client read before the end. Files do not store this.
+    /// See `RunReport.hasOnlyFinalReads`. Files do not store this.
     package private(set) var hasOnlyFinalReads = false
     /// The script's commands for single messages, such as dropping one, whose message was never
     /// sent. Files do not store them.
@@ -87,7 +87,6 @@ public struct RunOutcome: Hashable, Sendable {
 
     /// Returns the value of `quantity`; nil if it is neither stored nor among the `readings`.
     package func value(of quantity: Quantity) -> Double? {
-        // A quantity such as `max / median` has several operands. Any other is its own operand.
         quantity.value { operand in
             // Testing for `isEmpty` first saves building the key.
             if !readings.isEmpty, let reading = readings[operand.readingKey] { return reading }
@@ -98,8 +97,8 @@ public struct RunOutcome: Hashable, Sendable {
         }
     }
 
-    /// True if two metrics have a value: `msgs/op` and the maximum stable latency. The
-    /// *challenges*, which are standard tests, set limits on both.
+    /// True if two metrics have a value: `msgs/op` and the maximum stable latency. The challenges
+    /// set limits on both.
     public var isMeasured: Bool { isMeasured(by: .maxStableLatency) }
 
     /// True if both `msgs/op` and the metric `latency` have a value.
@@ -111,6 +110,60 @@ public struct RunOutcome: Hashable, Sendable {
     /// not pass the challenge, because the run may be shorter or easier than the challenge demands.
     public func isWithin(_ limits: ChallengeLimits) -> Bool {
         isValid && !endsEarly && isMeasured && limits.excesses(in: self).isEmpty
+    }
+
+    // MARK: Readings
+
+    /// Summarizes `report`, and adds readings for `quantities`. If the report lacks some of them,
+    /// the run is simulated again. That simulation is cancelled as soon as `isWanted` returns
+    /// false, and the result is then nil.
+    package init?(_ report: RunReport, measuring quantities: [Quantity], while isWanted: () -> Bool)
+    {
+        self.init(report)
+
+        for quantity in unmeasured(among: quantities) where quantity.isInReport {
+            setReading(quantity.metric.value(in: report), of: quantity)
+        }
+        guard measure(quantities, in: report.scenario, while: isWanted) else { return nil }
+    }
+
+    /// Repeats the run of `scenario` if some of `quantities` have not been measured. It calls
+    /// `isWanted` regularly, and gives up and returns false if that returns false.
+    package mutating func measure(
+        _ quantities: [Quantity], in scenario: Scenario, while isWanted: () -> Bool
+    ) -> Bool {
+        let lacking = unmeasured(among: quantities)
+        guard !lacking.isEmpty else { return true }
+
+        guard let values = Experiment(scenario).readings(of: lacking, while: isWanted) else {
+            return false
+        }
+
+        for quantity in lacking {
+            setReading(values[quantity], of: quantity)
+        }
+        return true
+    }
+
+    /// Returns true if `operand` has an entry in `readings`, or is a standard metric with a value.
+    package func hasMeasured(_ operand: Quantity) -> Bool {
+        readings.keys.contains(operand.readingKey) || value(of: operand) != nil
+    }
+
+    /// Enters `value` in `readings`, even if it is nil.
+    private mutating func setReading(_ value: Double?, of operand: Quantity) {
+        readings.updateValue(value, forKey: operand.readingKey)
+    }
+
+    /// Returns the operands that have yet to be measured for `quantities`.
+    private func unmeasured(among quantities: [Quantity]) -> [Quantity] {
+        let operands = quantities.flatMap(\.operands)
+
+        // The caller may show an operand, or test a goal on it, such as `latency <= 500`. These can
+        // need different readings: if a value has missed a node, `latency` leaves that value out,
+        // but the goal reads a variant that counts it as infinitely late.
+        let needed = operands.flatMap { operand in [operand, quantityForGoal(operand)] }
+        return needed.filter { !hasMeasured($0) }
     }
 }
 
@@ -162,5 +215,22 @@ extension [RunOutcome] {
     /// Returns the mean of `metric` over the runs that have it.
     package func mean(of metric: Metric) -> MeanEstimate {
         MeanEstimate(of: compactMap { metric.value(in: $0) })
+    }
+}
+
+extension Quantity {
+    /// The name of the quantity among the readings of a run: `detect`, `reached at 1.5`.
+    package var readingKey: String {
+        instant.map { "\(metric.name) at \($0.sinceStart.inSeconds)" } ?? metric.name
+    }
+
+    /// True if the report on a finished run has the value.
+    fileprivate var isInReport: Bool {
+        // A sample is read from the running cluster, which the report does not keep.
+        if case .sample = metric.formula { return false }
+        // The runs that are summarized here do not count each value's messages separately.
+        if metric.subject == .valueCosts { return false }
+
+        return instant == nil
     }
 }

@@ -149,8 +149,7 @@ public struct RunReport: Sendable {
         participantCount = measurements.participantCount
         deliveredShare = measurements.deliveredShare
 
-        let allValues = 0..<Int.max
-        missingAtLiveNodesCount = ledger.incompleteCount(among: allValues)
+        missingAtLiveNodesCount = ledger.incompleteCount(among: 0..<Int.max)
         slowestValue = ledger.slowestValue
 
         let judgesOnlyLiveNodes = scenario.convergesOnLiveNodes

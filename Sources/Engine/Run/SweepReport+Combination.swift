@@ -1,6 +1,5 @@
 extension SweepReport {
-    /// One scenario of a sweep, with its runs, which differ only in their seeds. A sweep compares
-    /// such combinations of settings on two axes, or judges them in a *challenge*, a standard test.
+    /// One scenario of a sweep, with its runs, which differ only in their seeds.
     public struct Combination: Sendable {
         /// The scenario, with the seed of the first run.
         public let scenario: Scenario
@@ -53,7 +52,7 @@ extension SweepReport {
         // MARK: In a challenge
 
         /// The number of runs that have both quantities that challenges limit: messages per
-        /// operation, and the latency that clients' reads show. The sweep's axes play no part here.
+        /// operation, and the stable latency. The sweep's axes play no part here.
         public var measuredCount: Int { outcomes.count(where: \.isMeasured) }
 
         /// True if no run has failed, and all have both quantities that challenges limit.

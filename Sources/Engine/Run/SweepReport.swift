@@ -1,13 +1,10 @@
-/// The results of a *sweep*: several scenarios, each run under several seeds.
+/// The results of a sweep.
 ///
 /// Each scenario with its runs is a `Combination`. The report compares the combinations on two
 /// `axes`, by default latency and messages per operation, and finds the best trade-offs (`front`)
 /// and the cheapest combination that meets a challenge (`cheapest`).
 ///
-/// The challenges are the exercises 3a to 3e of Gossip Glomers, which the test bench Maelstrom
-/// judges. Only 3d and 3e have *limits*, and these two prescribe the same cluster and load. They
-/// limit the messages per operation and the *stable latency*: the time that a value takes to
-/// spread, as Maelstrom estimates it from the clients' reads.
+/// Only challenges 3d and 3e have limits, and these two prescribe the same cluster and load.
 public struct SweepReport: Sendable {
     /// The two quantities by which combinations are compared.
     package struct Axes: Hashable, Sendable {

@@ -1,5 +1,5 @@
-/// A run that hands out its trace, the list of all its events, in pieces instead of keeping it.
-/// `gossip-lab trace` uses it to write traces that need not fit into memory.
+/// A run that hands out its trace in pieces instead of keeping it. `gossip-lab trace` uses it to
+/// write traces that need not fit into memory.
 ///
 /// Call `nextPiece` until it returns nil.
 public struct TracedRun: Sendable {
@@ -26,7 +26,7 @@ public struct TracedRun: Sendable {
     /// A hash of the trace returned so far.
     public var digest: UInt64 { cluster.simulation.digest.value }
 
-    /// The numbers that a protocol written in Python has recorded so far; nil if there are none.
+    /// The numbers that a protocol file has recorded so far; nil if there are none.
     package var recordedCurves: RecordedCurves? { RecordedCurves(cluster) }
 
     /// The course of the scenario's script so far.
@@ -45,7 +45,6 @@ public struct TracedRun: Sendable {
         let isOver = cluster.nextInstant == nil
         if isOver { return nil }
 
-        // The simulation buffers its events until `takeTrace` removes them.
         for _ in 0..<Self.maxSteps {
             let isPieceFull = cluster.simulation.bufferedTrace.count >= pieceLength
             if isPieceFull { break }

@@ -1,7 +1,7 @@
 /// A line that the dashboard's map briefly draws for a message that was too quick to be seen in
 /// flight, because it took less than one frame.
 ///
-/// A *repair* is a message that makes up for losses, such as those of anti-entropy.
+/// The trails of repairs come from the `RepairLog`.
 package struct MessageTrail: Hashable, Sendable {
     /// The fate of the message, most important first.
     package enum Result: CaseIterable, Hashable, Sendable {

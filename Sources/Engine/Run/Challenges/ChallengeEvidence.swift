@@ -1,13 +1,6 @@
 /// The facts about a run by which a challenge is judged. Reports, stored outcomes, dashboard
 /// snapshots and tests of real nodes are all converted to this form, so that `ChallengeRules`
 /// judges them alike.
-///
-/// A *failure* is a condition that the run has missed. A *gap* is a reason why the run cannot show
-/// whether it meets a condition.
-///
-/// Some challenges set upper limits on three metrics: the messages per operation, and the median
-/// and maximum *stable latency*. A value's stable latency is the time until the clients' reads
-/// stop missing it; it is 0 if no read has missed the value.
 package struct ChallengeEvidence {
     let scenario: Scenario
     /// The changes and faults that have occurred.

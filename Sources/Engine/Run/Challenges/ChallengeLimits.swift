@@ -1,8 +1,7 @@
 /// The limits of one of the two efficiency challenges, 3d and 3e, of Gossip Glomers.
 ///
-/// They are for 25 nodes, links of 100 ms and 100 operations per second. The latencies are *stable
-/// latencies*: Maelstrom's estimates, from the clients' reads, of the time until all nodes have a
-/// value.
+/// They are for 25 nodes, links of 100 ms and 100 operations per second. The latencies are stable
+/// latencies.
 public struct ChallengeLimits: Hashable, Sendable {
     /// A statistic of a run that is not below its limit.
     public struct Excess: Hashable, Sendable {

@@ -1,5 +1,4 @@
-/// The conditions of one of the Gossip Glomers challenges, a series of exercises in distributed
-/// systems with names such as 3d. Every program takes its verdict from `verdict(on:)`.
+/// The conditions of a challenge. Every program takes its verdict from `verdict(on:)`.
 ///
 /// The rules compare a run with the run that the challenge requires. Each difference that keeps the
 /// run from being judged, such as too few nodes, is a *gap*. A missed condition is a *failure*.
@@ -21,9 +20,9 @@ package struct ChallengeRules: Sendable {
     package static let minSeparation = TimeSpan.seconds(1)
 
     /// The run that the challenge's command describes.
-    let requiredScenario: Scenario
+    private let requiredScenario: Scenario
     private let limits: ChallengeLimits?
-    var hasLimits: Bool { limits != nil }
+    private var hasLimits: Bool { limits != nil }
 
     package init(_ scenario: Scenario, limits: ChallengeLimits?) {
         requiredScenario = scenario
@@ -67,7 +66,7 @@ package struct ChallengeRules: Sendable {
         let certainExcesses = excesses.filter { !run.busyMachineMayExplain($0) }
         var findings = Findings(failures: certainExcesses.map { .excess($0) })
 
-        // On a busy machine, real (not simulated) nodes run late. That can cause or hide an excess.
+        // On a busy machine, real nodes run late. That can cause or hide an excess.
         if let lateness = run.lateness {
             let excused = excesses.filter { !certainExcesses.contains($0) }
             let doubtful = doubtfulMetrics(
@@ -94,11 +93,7 @@ package struct ChallengeRules: Sendable {
         hasRequiredTimes || run.isUnfinished
     }
 
-    /// Returns the metrics that have kept their limits, but perhaps only thanks to `lateness`, the
-    /// time that real nodes have lost on a busy machine.
-    ///
-    /// For example, late nodes miss ticks of their timers, so more values share a batch, and fewer
-    /// messages are sent.
+    /// Returns the metrics that have kept their limits, but perhaps only thanks to `lateness`.
     private func doubtfulMetrics(
         under limits: ChallengeLimits, lateness: MachineLateness,
         measuring value: (Metric) -> Double?
@@ -109,10 +104,88 @@ package struct ChallengeRules: Sendable {
         })
         return worstCase.map(\.metric).filter { !exceeded.contains($0) }
     }
+
+    // MARK: Gaps in the setup
+
+    /// Returns true if `value` is at least `required` or, in a challenge with limits, equal to it.
+    private func suffices<Value: Comparable>(_ value: Value, for required: Value) -> Bool {
+        hasLimits ? value == required : value >= required
+    }
+
+    /// Returns the differences in the cluster's size, the clients and the links.
+    func gapsInClusterAndLoad(of scenario: Scenario) -> [Gap] {
+        var gaps: [Gap] = []
+        let workload = scenario.workload
+        if !suffices(scenario.nodeCount, for: requiredScenario.nodeCount) {
+            gaps.append(.nodeCount(scenario.nodeCount, required: requiredScenario.nodeCount))
+        }
+
+        if scenario.endsAtConvergence {
+            gaps.append(.option("until-converged"))
+        } else if workload.isPaced {
+            // The clients follow a schedule instead of the rate. Name the option that has set it.
+            gaps.append(.option(workload.pauseAfterSpread != nil ? "rest" : "value-interval"))
+        } else if !suffices(workload.rate, for: requiredScenario.workload.rate) {
+            gaps.append(.rate(workload.rate, required: requiredScenario.workload.rate))
+        }
+
+        // Without a `clientCount`, there is one client per node.
+        let requiredClients = requiredScenario.workload.clientCount ?? requiredScenario.nodeCount
+        let requiredClientsPerNode = requiredClients / requiredScenario.nodeCount
+        let clientCount = workload.clientCount ?? scenario.nodeCount
+        if !suffices(clientCount, for: requiredClientsPerNode * scenario.nodeCount) {
+            gaps.append(.option("concurrency"))
+        }
+
+        // Only a challenge with limits prescribes the latency of the links.
+        let network = scenario.network
+        let requiredLatency = requiredScenario.network.latency
+        if hasLimits, network.latency != requiredLatency || !network.hasSingleMeanLatency {
+            let hasOtherDistribution = network.latency.distribution != requiredLatency.distribution
+            gaps.append(.option(hasOtherDistribution ? "latency-dist" : "latency"))
+        }
+        return gaps
+    }
+
+    /// Returns the differences in the clients' working time, and in the recovery period.
+    private func gapsInTime(of scenario: Scenario) -> [Gap] {
+        var gaps: [Gap] = []
+        let duration = scenario.workload.timeLimit.map { $0 - scenario.workload.warmUp }
+        if let limit = requiredScenario.workload.timeLimit, !suffices(duration ?? .zero, for: limit)
+        {
+            gaps.append(.duration(duration, required: limit))
+        }
+
+        // Unlike the other settings, the recovery period is a harder test if it is shorter.
+        let isRecoveryAcceptable =
+            hasLimits
+            ? scenario.recovery == requiredScenario.recovery
+            : scenario.recovery <= requiredScenario.recovery
+        if !isRecoveryAcceptable {
+            gaps.append(.recovery(scenario.recovery, required: requiredScenario.recovery))
+        }
+        return gaps
+    }
+
+    /// Returns a gap if a challenge with limits has met faults, or if a challenge with partitions
+    /// has not been tested by one.
+    private func gapsInFaults(of run: ChallengeEvidence) -> [Gap] {
+        let scenario = run.scenario
+        if hasLimits {
+            let hasFaults =
+                scenario.hasFaults || scenario.network.loss > 0 || run.disturbances.hasFaults
+            return hasFaults ? [.faults] : []
+        }
+
+        let isRequired = requiredScenario.nemesis.families.contains(.partition)
+        let isTested =
+            scenario.nemesis.families.contains(.partition)
+            && run.disturbances.longestSeparation >= Self.minSeparation
+        return isRequired && !isTested ? [.noPartitions] : []
+    }
 }
 
 extension ChallengeEvidence {
-    /// True if the run has not reached its end.
     fileprivate var isUnfinished: Bool { gaps.contains(.unfinished) }
 
     /// True if a command-line option, such as the latency, differs from the challenge's.

@@ -1,4 +1,4 @@
-/// The result of a run in one of the Gossip Glomers challenges, as `ChallengeRules` decides it.
+/// The result of a run in a challenge, as `ChallengeRules` decides it.
 ///
 /// Real nodes, unlike simulated ones, are measured on a machine that may be busy with other work.
 /// `MachineLateness` is the time that they lost that way, which can leave a limit undecided.

@@ -1,7 +1,7 @@
 /// The time that a run of real nodes has lost, because its machine was busy or suspended.
 ///
-/// The *tester*, the program that drives the nodes and plays their clients, records these delays.
-/// Lost time distorts a challenge's metrics in both directions. Take the messages per operation:
+/// The tester records these delays. Lost time distorts a challenge's metrics in both directions.
+/// Take the messages per operation:
 ///
 /// * While the tester is held up, clients make no operations, but the nodes' timers may keep
 ///   sending. The figure rises, and a good design can miss the limit (`canExplain`).

@@ -3,8 +3,8 @@
 /// curve beside the measured runs.
 ///
 /// It models two designs, and is not a lower bound. Either each node sends its clients' values
-/// directly to all others, or all values go through one node, the *hub*. In both, a sender works in
-/// *cycles*: it is idle until it gets a new value, waits for more, and then sends one batch.
+/// directly to all others, or all values go through a hub. In both, a sender works in *cycles*: it
+/// is idle until it gets a new value, waits for more, and then sends one batch.
 ///
 ///     ├──── idle ────┼──── wait ────┤
 ///                first value      batch

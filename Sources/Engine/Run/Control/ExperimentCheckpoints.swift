@@ -8,7 +8,6 @@ struct ExperimentCheckpoints: Sendable {
     /// The least simulated time between two checkpoints.
     private static let interval = TimeSpan.seconds(1)
 
-    /// The checkpoints, oldest first.
     private var states: [PairedRun] = []
 
     /// Keeps a copy of `runs` if there is room, and if they have advanced by the `interval`.

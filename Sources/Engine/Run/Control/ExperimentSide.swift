@@ -8,7 +8,7 @@
 /// cuts, pauses and the like, and the user's commands for single messages, such as "drop the next
 /// message from n1 to n2". A node that stays down is no fault: both sides have one node less.
 ///
-/// Some methods that only read are `mutating`, or an unoptimized build would copy `cluster`.
+/// Some members that only read are `mutating`, or an unoptimized build would copy `cluster`.
 struct ExperimentSide: Sendable {
     /// The time without a delivery after which the side checks whether a value can still spread.
     private static let idleTime = TimeSpan.milliseconds(500)
@@ -22,7 +22,6 @@ struct ExperimentSide: Sendable {
 
     var cluster: SimulatedCluster
     var recorder: ValueRecorder
-    /// The entry of `eventLimits` for this cluster's protocol.
     private let eventLimit: Int
 
     /// Continues a copy of the dashboard's cluster, without the measurements that only the
@@ -33,7 +32,6 @@ struct ExperimentSide: Sendable {
         self.init(cluster, checker: watched.measurements.checker)
     }
 
-    /// Starts `scenario`.
     init(_ scenario: Scenario) {
         self.init(
             SimulatedCluster(scenario, isTraceMeasured: false),
@@ -72,7 +70,6 @@ struct ExperimentSide: Sendable {
         return true
     }
 
-    /// Carries out a command of the user.
     mutating func apply(_ command: LiveCommand) {
         cluster.apply(command)
         readTrace()
@@ -97,7 +94,6 @@ struct ExperimentSide: Sendable {
         let forwardsValues = !broadcastProtocol.rule.sendsNothing
         let antiEntropyBesideForwarding = forwardsValues ? broadcastProtocol.antiEntropy : nil
 
-        // In a *stream*, the clients send values at a short fixed interval.
         let isStream = cluster.simulation.currentScenario.workload.isRapidlyPaced
 
         recorder.conditions = ValueRecorder.Conditions(
@@ -136,7 +132,6 @@ struct ExperimentSide: Sendable {
         }
     }
 
-    /// Returns the state of each value of `records`, such as in flight or blocked.
     private mutating func surveyStates(of records: [ValueRecord]) -> ValueStates {
         // `requestedAt` stands in for `acceptedAt`. The survey needs the exact time only to look up
         // past faults, and we give it an empty `FaultLog`.
@@ -181,5 +176,31 @@ struct ExperimentSide: Sendable {
         let taken = Array(recorder.records.prefix(count))
         recorder.records.removeFirst(taken.count)
         return taken
+    }
+
+    // MARK: Work and groups
+
+    /// The number of events and messages so far.
+    var work: Int {
+        mutating get { cluster.simulation.eventCount + cluster.simulation.messageCount }
+    }
+
+    /// Returns the time within which values must begin to be in the same group. That is usually
+    /// the length of a *burst*, the values that clients send together to give nodes a batch.
+    ///
+    /// Under a heavy load, the first group is longer. A comparison of only a few values could name
+    /// a different winner from frame to frame.
+    mutating func valueGroupSpan(isFirstGroup: Bool) -> TimeSpan {
+        let workload = cluster.simulation.currentScenario.workload
+        let burstLength = ValuePacer.burst.gap * Int64(Workload.burstSize)
+
+        // Under load, values overlap: they come either at random times, or in a stream with a short
+        // fixed interval.
+        let heavyValuesPerSecond = 10.0
+        let isHeavyLoad = workload.mayOverlapValues && workload.valueRate >= heavyValuesPerSecond
+        guard isFirstGroup, isHeavyLoad else { return burstLength }
+
+        // Values at random times get a longer span than a stream.
+        return workload.sendsAtRandomTimes ? .milliseconds(500) : .milliseconds(200)
     }
 }

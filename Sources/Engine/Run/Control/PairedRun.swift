@@ -26,9 +26,8 @@ struct PairedRun: Sendable {
     struct ValueGroup: Sendable {
         /// The records on each side; never empty, and oldest first.
         let records: Pair<[ValueRecord]>
-        /// The cost of these and all earlier values, except those of the *warm-up*: the first
-        /// groups under a rapid load, while the traffic is still building up. The last group of a
-        /// run includes them, because it pays for the traffic as it ebbs.
+        /// The cost of these and all earlier values, except those of the warm-up. The last
+        /// group of a run includes them, because it pays for the traffic as it ebbs.
         let cumulativeCosts: Pair<SpreadingCost>
 
         var start: Instant { records.changed[0].requestedAt }

@@ -1,6 +1,4 @@
-/// The course and the cost of one value on one side of a `ControlledExperiment`, which runs the
-/// same values with and without a change of settings. The side with the change repeats the *live
-/// run*, which the user watches, and is simulated ahead of it.
+/// The course and the cost of one value on one side of a `ControlledExperiment`.
 ///
 /// `ValueRecorder` creates the record at the client's request, and adds each delivery. The outcome
 /// starts as `spreading` and changes at most once. A value that has stopped or stalled is *given
@@ -31,11 +29,9 @@ struct ValueRecord: Hashable, Sendable {
     var acceptedAt: Instant?
     /// The latencies of its deliveries, ascending.
     var latencies: [TimeSpan] = []
-    /// The last latency as the test harness Maelstrom estimates it from the clients' reads; zero
-    /// until the value is complete.
+    /// Zero until the value is complete.
     var stableLatency = TimeSpan.zero
-    /// The nodes whose path from the origin includes a message of anti-entropy, the periodic repair
-    /// of missed values.
+    /// The nodes whose path from the origin includes a message of anti-entropy.
     var reachedByAntiEntropy = NodeSet()
     /// True if the path to the latest node that got the value includes anti-entropy.
     var isLastByAntiEntropy = false

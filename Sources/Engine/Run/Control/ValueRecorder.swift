@@ -1,9 +1,8 @@
 /// Reads the trace of a simulated cluster, and keeps a `ValueRecord`, with latencies and costs, for
 /// each value that is broadcast while `isRecording`.
 ///
-/// To measure the effect of a changed setting, two copies of a cluster get the same requests: one
-/// *side* has the old setting, and one the new. Each side owns a recorder. It passes every event to
-/// `fold`, keeps `conditions` up to date, and takes finished `records` from the front.
+/// Each `ExperimentSide` owns a recorder. It passes every event to `fold`, keeps `conditions` up to
+/// date, and takes finished `records` from the front.
 ///
 /// Some methods that only read are `mutating`, or an unoptimized build may copy the recorder.
 struct ValueRecorder: Sendable {
@@ -13,8 +12,7 @@ struct ValueRecorder: Sendable {
         /// True if a fault is active. A node that stays down does not count: both sides then
         /// simply have one node less.
         var hasFault = false
-        /// The periodic exchange that repairs what the *dissemination*, the forwarding of new
-        /// values, has missed; nil if there is none, or if values spread by anti-entropy alone.
+        /// Nil if there is no anti-entropy, or if values spread by it alone.
         var antiEntropy: AntiEntropy?
         /// True if the clients send a *stream*: values at a short fixed interval.
         var isStream = false
@@ -24,12 +22,11 @@ struct ValueRecorder: Sendable {
     var isRecording = false
     /// The records that the owner has not taken yet. Their values are consecutive.
     var records: [ValueRecord] = []
-    /// The requests that the owner has yet to take, to repeat them on the other side. The *final
-    /// reads*, with which a run ends, are left out: each side makes its own.
+    /// The requests that the owner has yet to take, to repeat them on the other side. The final
+    /// reads are left out: each side makes its own.
     var requests: [(instant: Instant, operation: ClientOperation)] = []
 
-    /// Maelstrom's checker, which estimates a value's *stable latency*, the time until all nodes
-    /// have it, from the clients' reads.
+    /// The source of the stable latencies.
     private var checker: SetFullChecker
     private var haveClientsStopped: Bool
     /// True if the latest delivered message was anti-entropy. In the trace, a delivery is followed
@@ -114,7 +111,6 @@ struct ValueRecorder: Sendable {
             if isByAntiEntropy { records[index].reachedByAntiEntropy.insert(node) }
             records[index].isLastByAntiEntropy = isByAntiEntropy
         } else {
-            // The first node to learn a value is its origin, which accepts it from the client.
             records[index].acceptedAt = instant
         }
 
@@ -123,8 +119,7 @@ struct ValueRecorder: Sendable {
         records[index].stableLatency = checker.stableLatency(ofComplete: value)
     }
 
-    /// Adds a message to the cost of the value that it disseminates; for a batch, the first value.
-    /// Any other message, such as one of anti-entropy, is charged to the newest value.
+    /// Adds a message to the cost of its `chargedValue`, or else to that of the newest value.
     private mutating func charge(_ content: Message.Content) {
         let newest = records.count - 1
         guard newest >= 0 else { return }

@@ -3,9 +3,8 @@ package typealias Goal = Condition
 
 /// The judging of a condition, such as `max <= 500`, over runs with several seeds.
 ///
-/// A condition has a `quantity` on the left, a `relation`, and a `bound` on the right, which is a
-/// number or another quantity. The runs give an *estimate* of each quantity: a typical value, often
-/// with a confidence interval. `limitRatio` says how near the estimates are to meeting the goal.
+/// The runs give an *estimate* of each quantity: a typical value, often with a confidence interval.
+/// `limitRatio` says how near the estimates are to meeting the goal.
 extension Condition {
     /// The metric on the left side.
     package var metric: Metric { quantity.metric }

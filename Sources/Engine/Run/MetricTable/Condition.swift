@@ -13,7 +13,6 @@ package struct Condition: Hashable, Sendable {
         /// The value differs from the limit by at most a tenth of the limit.
         case near = "~"
 
-        /// Returns true if `value` stands in this relation to `limit`.
         func holds(_ value: Double, _ limit: Double) -> Bool {
             let roundingTolerance = 1e-9
             // `==` is needed for two infinities, whose difference is NaN.

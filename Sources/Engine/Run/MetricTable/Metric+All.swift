@@ -11,10 +11,6 @@
 /// of the cluster's state at one moment. A row may also name its `Subject` with `of:`. Some
 /// subjects, such as `.detector`, tell a run to collect data that it would otherwise skip.
 ///
-/// A *value* is what a client broadcasts, and a node is *live* unless it has crashed. A *run until
-/// convergence* spreads one value and ends when the gossip does; it is judged by the live nodes.
-/// Maelstrom is the test bench whose workload and figures the laboratory reproduces.
-///
 /// A quantile is given as a `share`: 0 for the minimum, 0.5 for the median, and 1 for the maximum.
 /// `Quantiles.shares` lists those that have rows: 0, 0.5, 0.95, 0.99 and 1.
 extension Metric {
@@ -188,9 +184,8 @@ extension Metric {
     /// Returns the row for a metric that a protocol defines itself. Its name also serves as its
     /// title.
     package static func of(_ own: ProtocolMetric) -> Metric {
-        let title = own.name
-        return Metric(
-            own.name, own.unit, title, own.definition, .report { $0.protocolMetrics[own.name] })
+        Metric(
+            own.name, own.unit, own.name, own.definition, .report { $0.protocolMetrics[own.name] })
     }
 }
 

@@ -1,8 +1,5 @@
-/// The rows of the table `Metric.all` about the cluster itself: its failure detector, its topology,
-/// and the moves with which the user has altered it in a puzzle.
-///
-/// A row lists its name, unit, title, subject, definition for the guide, and formula. In each
-/// formula, `$0` is a `RunSample`, the state of the cluster at one moment.
+/// The metrics of the cluster itself: its failure detector, its topology, and the moves with which
+/// the user has altered it in a puzzle.
 extension Metric {
     // MARK: Failure detection
 

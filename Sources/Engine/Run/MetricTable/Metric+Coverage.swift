@@ -1,6 +1,5 @@
-/// The rows of the table of metrics about *coverage*: the time, the rounds and the messages until a
-/// certain share of the live nodes has a value. That share is the *level*, 90 % or 95 %. For
-/// example, the metric `time-to-90` is the time until 90 % of the live nodes have a value.
+/// The metrics of `Coverage`, such as `time-to-90`: the time until 90 % of the live nodes have a
+/// value.
 extension Metric {
     /// The rows of all levels. `RunTable` has written them as CSV columns since version 0.11.0, so
     /// their order is part of that format.

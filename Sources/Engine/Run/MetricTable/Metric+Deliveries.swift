@@ -1,9 +1,4 @@
-/// The rows of the table of metrics about deliveries (the arrival of one value at one node), about
-/// redundant copies, and about each kind of message.
-///
-/// A row lists its name, unit, title, path in the JSON report, definition for the guide, and
-/// formula. A *redundant copy*, or duplicate, is a value that arrives at a node which has it
-/// already.
+/// The metrics of deliveries, of redundant copies, and of each kind of message.
 extension Metric {
     /// The mean latency per delivery, and its quantiles from the minimum to the maximum.
     static let deliveryMetrics: [Metric] =
@@ -18,8 +13,7 @@ extension Metric {
         path: ["propagation", "delivery-latencies", "mean"], deliveryDefinition,
         .statistics { $0.deliveryLatencies.meanMilliseconds })
 
-    /// Returns the metric for a quantile of the latencies per delivery. `share` is 0.5 for the
-    /// median, and 1 for the maximum.
+    /// Returns the quantile `share` of the latencies per delivery.
     package static func deliveryLatency(_ share: Double) -> Metric {
         Metric(
             "delivery-\(share.quantileName)", .milliseconds,
@@ -44,8 +38,7 @@ extension Metric {
     /// begun has caused few duplicates yet, and would pull the mean down.
     ///
     /// This is for values that begin one at a time. All values count if clients send requests at
-    /// random times (`--rate`), if they have stopped, or if no value has settled yet. `of:
-    /// .valueCosts` makes a run count each value's messages.
+    /// random times (`--rate`), if they have stopped, or if no value has settled yet.
     package static let settledDuplicates = Metric(
         "settled-duplicates", .decimal, "duplicates per node", of: .valueCosts,
         "The redundant copies per node and value. Unless requests come at a rate, it leaves out "

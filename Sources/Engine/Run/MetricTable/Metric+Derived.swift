@@ -2,8 +2,7 @@
 /// or a lesson: the value of a setting, and arithmetic on other metrics.
 ///
 /// A metric with arithmetic is *derived*. It is not measured itself: its operands are measured, and
-/// its value is computed from their `Readings`, the measured values. An operand is a `Quantity`: a
-/// metric at a certain time, or at the end of the run.
+/// its value is computed from their `Readings`.
 extension Metric {
     /// The definition of a metric that is not in the table, and so is not listed in the guide.
     static let noDefinition = ""

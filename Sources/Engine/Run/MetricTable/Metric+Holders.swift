@@ -1,16 +1,11 @@
-/// The rows of the table of metrics about *reach*: which nodes hold the values that clients have
-/// broadcast. A node is *live* unless it has crashed. Four rows count a shortfall:
+/// The metrics of *reach*: which nodes hold the values that clients have broadcast. Four rows count
+/// a shortfall:
 ///
 ///     unreached    live nodes that lack some value
 ///     missing      values that some live node lacks
 ///     incomplete   values that some node lacks, live or not
-///     lost         values that the test bench Maelstrom calls lost, judging by the clients' reads
-///
-/// A row lists its name, unit, title, path in the JSON report (if any), definition for the guide,
-/// and formula. A *run until convergence* spreads one value, and ends when the gossip does.
+///     lost         values that Maelstrom calls lost, judging by the clients' reads
 extension Metric {
-    /// All rows about reach. In their formulas, `holders` has the set of nodes that hold each
-    /// value, oldest value first.
     static let reachMetrics: [Metric] = [
         Metric(
             "values", .count, "values", "The values that nodes have accepted from clients.",

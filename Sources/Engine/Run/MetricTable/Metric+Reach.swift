@@ -1,5 +1,4 @@
-// Two rules keep a protocol from looking good merely because its values get to few nodes. A *goal*
-// is a condition, such as `latency <= 500`, for which the user seeks the best settings.
+// Two rules keep a protocol from looking good in a goal merely because its values get to few nodes.
 //
 // 1. Most latencies cover only the deliveries that have happened, so a protocol that serves just
 //    the nearest nodes would look fast. A goal therefore judges a failed run by the latency's
@@ -35,7 +34,6 @@ extension Metric {
         var variants: [Metric: Metric] = [:]
         func addVariant(of metric: Metric, _ value: @escaping @Sendable (RunReport) -> Double?) {
             let name = "\(metric.name) with misses"
-            // The user's guide does not list the variants, so they need no text for it.
             variants[metric] = Metric(name, metric.unit, metric.title, noDefinition, .report(value))
         }
 
@@ -87,9 +85,7 @@ extension Quantity {
     /// True if a goal on this quantity is assumed to take account of the reach. The search for the
     /// best settings then does not keep to those with the highest reach.
     package var demandsReachAsGoal: Bool {
-        // For example, `unreached` and `reached-share`.
         let measuresReach = Metric.reachMetrics.contains(metric)
-        // For example, `time-to-90`: the time until 90 % of the live nodes have a value.
         let needsMostNodes = Metric.allCoverageMetrics.contains(metric)
         let isAtEndOfRun = instant == nil
         let hasVariantWithMisses = isAtEndOfRun && Metric.variantsWithMisses[metric] != nil

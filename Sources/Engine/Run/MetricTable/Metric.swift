@@ -4,6 +4,8 @@
 /// The value can be read from a `RunReport`, the dashboard's `RunFigures`, a stored `RunOutcome` or
 /// a `RunSample`. Which of them has it depends on the metric's `Formula`. Metrics are equal if
 /// their names are.
+///
+/// The table is in `Metric+All.swift`, which also says how to add a row.
 package struct Metric: Hashable, Sendable {
     /// The function of a metric, by the data that it needs. It returns nil if there is nothing to
     /// measure, and infinity for never.

@@ -18,8 +18,6 @@ extension Quantity {
         return MeanEstimate(meanAllowingInfinity: values)
     }
 
-    /// Returns the value of this quantity in one run. An expression such as `max / median` is
-    /// computed from its operands; any other quantity is its own single operand.
     private func valueForGoal(in run: RunOutcome) -> Double? {
         // A run whose values miss some nodes must not look fast. So in a failed run,
         // `quantityForGoal` replaces most latencies with ones that count a miss as infinitely late.

@@ -10,12 +10,9 @@ package final class RunSample {
     let moves: MoveCounts
 
     private lazy var report: RunReport = run.report()
-    /// The nodes that hold each value, oldest value first.
     lazy var holders: [NodeSet] = run.holders()
-    /// The nodes' beliefs about which nodes are alive; nil if they run no failure detector.
     lazy var membership: MembershipMatrix? = run.membership()
     lazy var graph: GraphStatistics = run.graphStatistics()
-    /// The lengths of the shortest paths; nil if the graph is not connected.
     lazy var hops: HopStatistics? = run.hopStatistics()
     /// The metrics measured so far; an entry is nil if there was nothing to measure.
     private var values: [Metric: Double?] = [:]

@@ -12,7 +12,7 @@ protocol RunStatistics {
     /// The messages per value that has spread; nil if none has, or if they were not counted.
     var valueCost: ValueCost? { get }
 
-    /// The number of values that some *live* node lacks. A node is live unless it has crashed.
+    /// The number of values that some live node lacks.
     var missingAtLiveNodesCount: Int { get }
     /// The number of values that some node lacks, live or crashed. A crash erases a node's values,
     /// so while a node is down, every value counts.
@@ -23,8 +23,7 @@ protocol RunStatistics {
 
     /// Returns a quantile of the times until all live nodes had a value, in milliseconds.
     func latency(at share: Double) -> Double?
-    /// Returns a quantile of the *stable latencies*, in milliseconds. They are the times that
-    /// values took to spread, as the test bench Maelstrom estimates them from the clients' reads.
+    /// Returns a quantile of the stable latencies, in milliseconds.
     func stableLatency(at share: Double) -> Double?
 }
 
@@ -42,13 +41,7 @@ extension RunReport: RunStatistics {
 extension RunFigures: RunStatistics {
     var missingAtLiveNodesCount: Int { incompleteCount }
 
-    var missingAtAnyNodeCount: Int {
-        guard let missingAtDownNodesCount else {
-            // No node is down.
-            return missingAtLiveNodesCount
-        }
-        return missingAtDownNodesCount
-    }
+    var missingAtAnyNodeCount: Int { missingAtDownNodesCount ?? missingAtLiveNodesCount }
 
     func latency(at share: Double) -> Double? { propagation.quantile(share)?.inMilliseconds }
 

@@ -7,11 +7,10 @@
 /// 2. Report the nodes' outputs: `send` for a message, and `complete` or `fail` for a reply.
 /// 3. Wait for further output, but no longer than until `nextInstant`.
 ///
-/// The simulation knows a message only by its number and its values; the owner keeps the body. A
-/// *service* is a helper that nodes can send messages to, such as the key-value store `lin-kv`.
+/// The simulation knows a message only by its number and its values; the owner keeps the body.
 ///
-/// A run has three phases: clients operate; the nodes *recover* without faults; and after each
-/// client's *final read*, the run is finished.
+/// A run has three phases: clients operate; the nodes recover without faults; and after each
+/// client's final read, the run is finished.
 package struct LiveSimulation: Sendable {
     /// An input that is now due at a node.
     package enum DueInput: Hashable, Sendable {
@@ -81,7 +80,7 @@ package struct LiveSimulation: Sendable {
 
     /// Moves the clock to `now`, and returns everything that became due, in order.
     package mutating func advance(to now: Instant) -> [DueInput] {
-        // Release the holds that have ended, each at its own time.
+        // Each hold that has ended is released at its own time.
         while let end = holds.first?.end, end <= now {
             moveClock(to: end)
             let hold = holds.removeFirst()

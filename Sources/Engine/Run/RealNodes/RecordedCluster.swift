@@ -5,11 +5,10 @@
 /// other fields, and `snapshot` turns the fields into what the dashboard draws. Real nodes cannot
 /// be inspected, so a node's values are inferred from its messages and replies.
 ///
-/// A *service* is a helper that nodes call, such as the key-value store `lin-kv`. The topology that
-/// real nodes are given is only a *suggestion*: they may send over any link.
+/// The topology that real nodes are given is only a *suggestion*: they may send over any link.
 struct RecordedCluster: WatchedCluster {
     /// A message in flight between nodes, and the number of its copies.
-    struct MessageCopies {
+    private struct MessageCopies {
         let message: Message
         var copyCount = 1
     }
@@ -27,32 +26,31 @@ struct RecordedCluster: WatchedCluster {
     private(set) var measurements: Measurements
     private(set) var watchLog: WatchLog
 
-    private(set) var nodeStates: [NodeState]
-    private(set) var blockedLinks = BlockedLinks.none
+    private var nodeStates: [NodeState]
+    private var blockedLinks = BlockedLinks.none
     /// The active faults that lose, duplicate or delay messages.
-    private(set) var impairments: [Fault] = []
+    private var impairments: [Fault] = []
     /// The messages in flight between nodes, by their numbers.
-    private(set) var inFlight: [Int: MessageCopies] = [:]
-    private(set) var arrivals = RecentArrivals()
+    private var inFlight: [Int: MessageCopies] = [:]
+    private var arrivals = RecentArrivals()
     /// The topology that the nodes were given, and the links that they have used.
-    private(set) var usedLinks: UsedLinks
+    private var usedLinks: UsedLinks
     /// True until the topology is changed for the first time.
     private var isOnFirstTopology = true
     /// True if the first topology has been replaced, and the nodes had used links outside it.
     private var hasIgnoredFirstTopology = false
 
     /// For each value, the nodes that have shown it to a client since they last crashed.
-    private(set) var confirmedHolders = ValueTable<NodeSet>()
+    private var confirmedHolders = ValueTable<NodeSet>()
     /// The latest replies of the nodes, which are shown for a workload without broadcast values.
-    private(set) var answers: NodeAnswers
+    private var answers: NodeAnswers
     /// True once a value is *hidden*: a node has got it, although no message to that node seemed to
     /// contain it.
-    private(set) var hasHiddenValues = false
+    private var hasHiddenValues = false
     /// False once so many values are hidden that it is unknown which messages were useful.
-    private(set) var areOutcomesKnown = true
-    private(set) var services = ServiceTraffic()
+    private var areOutcomesKnown = true
+    private var services = ServiceTraffic()
 
-    /// Creates the cluster at the start of `recording`.
     init(_ recording: Recording) {
         let nodeCount = recording.scenario.nodeCount
         self.recording = recording
@@ -120,7 +118,6 @@ struct RecordedCluster: WatchedCluster {
     /// Does nothing: a command goes to the real nodes, and its effects arrive in the recording.
     mutating func apply(_ command: LiveCommand) {}
 
-    /// Updates all fields with the next event of the recording.
     private mutating func replay(_ next: RecordedEvent) {
         if case .changed(let change) = next.event { applyChange(change) }
 
@@ -173,8 +170,8 @@ struct RecordedCluster: WatchedCluster {
         }
     }
 
-    /// Tells the measurements the *routes*, the links that values take. Real nodes are assumed to
-    /// use all links of their topology; once they use another link, their routes are unknown.
+    /// Tells the measurements the `Routes`. Real nodes are assumed to use all links of their
+    /// topology; once they use another link, their routes are unknown.
     private mutating func updateRoutes() {
         let areRoutesKnown = recording.hasTopology && usedLinks.followsSuggestion
         let routeLinks = areRoutesKnown ? usedLinks.suggested : nil
@@ -202,7 +199,6 @@ struct RecordedCluster: WatchedCluster {
         }
     }
 
-    /// Records that `nodes` were killed, restarted, paused or resumed.
     private mutating func applyNodeChange(_ change: NodeChange, to nodes: NodeSet) {
         if change == .resumed { noteMessagesThatWaited(for: nodes) }
 
@@ -235,7 +231,7 @@ struct RecordedCluster: WatchedCluster {
     /// The rule is a heuristic. Straying from the first topology is taken as a trait of the
     /// program, and counts for the whole run. Straying from a later one counts only while that
     /// topology is in force.
-    var ignoresTopology: Bool {
+    private var ignoresTopology: Bool {
         recording.hasTopology && (hasIgnoredFirstTopology || !usedLinks.followsSuggestion)
     }
 
@@ -249,5 +245,72 @@ struct RecordedCluster: WatchedCluster {
             isOnFirstTopology = false
         }
         usedLinks = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
+    }
+
+    // MARK: Snapshots
+
+    /// The values that some live node lacks. It is unknown whether a real node will still send a
+    /// value, so the entries name only the holders.
+    var valueStates: ValueStates {
+        let ledger = measurements.ledger
+        return ValueStates(
+            ledger.incompleteSpreads().map { ValueStates.Entry($0.value, holders: $0.holders) },
+            acceptedCount: ledger.acceptedCount)
+    }
+
+    /// Returns the spread of `value`. Holders that have not shown it to a client are only presumed.
+    func spread(of value: ValueID) -> ValueSpread {
+        var spread = measurements.ledger.spread(of: value)
+        let confirmed =
+            value.index < confirmedHolders.count ? confirmedHolders[value.index] : NodeSet()
+        spread.presumedHolders = spread.holders.intersection(
+            confirmed.complement(nodeCount: scenario.nodeCount))
+        return spread
+    }
+
+    func snapshot(newest: Int) -> ClusterSnapshot {
+        var snapshot = ClusterSnapshot(
+            of: self, valueStates, nodeStates: nodeStates, blockedLinks: blockedLinks,
+            newest: newest)
+
+        let oldestInFlight = inFlight.values.sorted { $0.message.number < $1.message.number }
+            .prefix(ClusterSnapshot.mostMessages)
+        snapshot.setMessagesInFlight(
+            oldestInFlight.map { expectedTransfer(of: $0.message) }, measurements.ledger)
+        snapshot.omittedMessageCount = inFlight.count - oldestInFlight.count
+
+        // The recording has the full list of active faults only for its latest moment. For an
+        // earlier moment, we list the impairments, which its events name.
+        let isLatest = eventCount == recording.events.count
+        snapshot.faults = isLatest ? recording.faults : impairments
+        snapshot.isHealable = isLatest && recording.isHealable
+
+        let shownLinks = usedLinks.linksToDraw(at: now)
+        snapshot.neighbors = shownLinks.neighbors
+        snapshot.observedOverlay = shownLinks.observedOverlay
+        snapshot.ignoresTopology = ignoresTopology
+        snapshot.names = recording.names
+        snapshot.names.groups = current.network.latencyMap?.namedGroups
+
+        snapshot.arrivedMessages = Array(arrivals.messages)
+        snapshot.services = services.usedServices
+        snapshot.serviceMessages = services.messages(at: now) { expectedTransfer(of: $0).arrivesAt }
+
+        let showsRepliesInsteadOfValues = !recording.hasValues
+        if showsRepliesInsteadOfValues { snapshot.answers = answers }
+        snapshot.hasHiddenValues = hasHiddenValues
+        snapshot.areOutcomesKnown = areOutcomesKnown
+        return snapshot
+    }
+
+    /// Returns the message with the arrival time that the mean latency of its link predicts.
+    private func expectedTransfer(of message: Message) -> Transfer {
+        let latency = current.network.latency(from: message.source, to: message.destination)
+        let due = message.sentAt + latency.mean
+
+        // An overdue message is taken to have crossed its link, and to wait at its receiver, which
+        // may be paused. Cutting the link would then no longer stop it.
+        let isStillOnLink = now < due
+        return Transfer(message: message, arrivesAt: due, canBeCut: isStillOnLink)
     }
 }

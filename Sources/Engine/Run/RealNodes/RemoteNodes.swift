@@ -19,7 +19,7 @@ struct RemoteNodes: ClusterNodes {
     ) {
         dueInputs.append(.message(number: number, from: source, to: node))
 
-        // A node holds the values that it receives. A service, such as `lin-kv`, holds none.
+        // A node holds the values that it receives. A service holds none.
         let isService = node.index >= count
         if isService { return }
         for value in content.values { _ = host.learn(value, from: source) }

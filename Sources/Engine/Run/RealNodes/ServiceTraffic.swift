@@ -1,5 +1,4 @@
-/// The messages between real nodes and the services that they call, such as the key-value store
-/// `lin-kv`. `RecordedCluster` follows them for its snapshots.
+/// The messages between real nodes and the services that they call.
 struct ServiceTraffic: Sendable {
     /// The services that have been called, by ascending number, each with the nodes that use it.
     private(set) var usedServices: [UsedService] = []
@@ -7,7 +6,6 @@ struct ServiceTraffic: Sendable {
     private var inFlight: [Int: Message] = [:]
     private var arrivals = RecentArrivals()
 
-    /// Records that a message to or from a service was sent.
     mutating func recordSending(of message: Message) {
         inFlight[message.number] = message
 
@@ -15,7 +13,6 @@ struct ServiceTraffic: Sendable {
         let service = max(message.source, message.destination)
         let node = min(message.source, message.destination)
 
-        // Find the service in the sorted list, or insert it there.
         let index = usedServices.firstIndex { $0.service >= service } ?? usedServices.count
         if index == usedServices.count || usedServices[index].service != service {
             usedServices.insert(UsedService(service, users: NodeSet()), at: index)
