@@ -7,7 +7,6 @@
 // conversion from the public form is exact. The other direction approximates the newer cases.
 
 extension LiveCommand {
-    /// Creates the package's form of a public command.
     package init(_ command: ClusterCommand) {
         switch command {
         case .broadcast(let node): self = .broadcast(at: node)
@@ -23,7 +22,6 @@ extension LiveCommand {
 }
 
 extension ClusterCommand {
-    /// Creates the public form of a command.
     init(_ command: LiveCommand) {
         switch command {
         case .broadcast(let node): self = .broadcast(at: node)
@@ -47,7 +45,6 @@ extension LiveChange {
     /// Returns the change to the links of `topology`.
     package static func topology(_ topology: Topology) -> LiveChange { .overlay(topology.overlay) }
 
-    /// Creates the package's form of a public change.
     package init(_ change: ScenarioChange) {
         switch change {
         case .topology(let topology): self = .overlay(topology.overlay)

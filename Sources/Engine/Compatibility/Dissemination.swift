@@ -4,7 +4,7 @@
 /// use the factories of ``BroadcastProtocol``. Inside the package, each case stands for a
 /// `DisseminationRule`.
 public enum Dissemination: Hashable, Sendable {
-    /// No nodes: values spread only by anti-entropy, the periodic exchange with random peers.
+    /// No nodes: values spread only by anti-entropy.
     case none
     /// Every neighbour except the one that sent the value.
     case flood
@@ -20,7 +20,6 @@ public enum Dissemination: Hashable, Sendable {
     /// All cases; `infectAndDie` has its default fan-out.
     public static let all: [Dissemination] = [.flood, .infectAndDie(fanout: 5), .direct, .none]
 
-    /// The package's form of the rule.
     fileprivate var rule: DisseminationRule {
         switch self {
         case .none: .antiEntropyOnly

@@ -1,5 +1,5 @@
-/// The public way to read a journal, which holds the latest events of a run. An `Entry` is the
-/// public form of a `NumberedEvent`. Events for which `TraceEvent` has no case are left out.
+/// The public way to read a journal. An `Entry` is the public form of a `NumberedEvent`. Events for
+/// which `TraceEvent` has no case are left out.
 extension Journal {
     /// An event with its time and its number in the run.
     public struct Entry: Hashable, Sendable {

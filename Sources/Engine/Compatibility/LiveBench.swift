@@ -104,9 +104,6 @@ public struct LiveBench: Sendable {
 
     // MARK: The end of the run
 
-    // After the last operation comes a quiet time, the *recovery*. Then every client makes a *final
-    // read*, which shows the values that have arrived.
-
     /// Makes the client of `operation`, a final read, read again `delay` from now. Call it while
     /// `operation` still waits for its reply. The run ends only after the new read.
     public mutating func planFinalRead(after operation: ClientOperation, delay: TimeSpan) {

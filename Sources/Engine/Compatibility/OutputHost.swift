@@ -80,7 +80,6 @@ struct OutputHost: NodeHost, Sendable {
     /// `updateMultiplexedTimer` then sets it even if the earliest deadline is the same as before.
     mutating func noteBatchTimerFired() { reportedDeadline = nil }
 
-    /// The timer numbers that have an entry in `deadlines`.
     var timerNumbers: Range<Int> { deadlines.indices }
 
     /// Clears a timer whose deadline is `now` or earlier; returns true if it did.

@@ -23,7 +23,6 @@ public enum Preset: String, CaseIterable, Hashable, Sendable {
     /// The scenario of the preset.
     public var scenario: Scenario { named.scenario }
 
-    /// The package's form of the preset.
     private var named: NamedScenario {
         switch self {
         case .maelstromGrid: .maelstromGrid

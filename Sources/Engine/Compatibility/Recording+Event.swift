@@ -1,5 +1,4 @@
-/// The public way to fill a recording of real nodes, which are programs under test. Inside the
-/// package, each `Event` becomes a `RecordedEvent`.
+/// The public way to fill a recording. Inside the package, each `Event` becomes a `RecordedEvent`.
 extension Recording {
     /// An event, with the reply that came with it, if any.
     public struct Event: Hashable, Sendable {

@@ -10,7 +10,7 @@ public enum RunFigure: Hashable, Sendable {
     /// Messages between nodes per second of the nodes' lifetime.
     case messagesPerSecond
     /// Bytes between nodes per client operation. Messages count with the size that they have in
-    /// Maelstrom, the test harness that the simulator models.
+    /// Maelstrom.
     case bytesPerOperation
     /// The time from accepting a value until the last node has it, in milliseconds; `share` selects
     /// the quantile over the run's values, such as 0.5 for the median.

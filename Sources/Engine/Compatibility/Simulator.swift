@@ -67,7 +67,6 @@ public struct Simulator<Sink: TraceSink>: Sendable {
         passEventsToSink()
     }
 
-    /// Passes the events that the cluster has buffered to the sink.
     private mutating func passEventsToSink() {
         cluster.drainTrace { event, time in sink.receive(event, at: time) }
     }

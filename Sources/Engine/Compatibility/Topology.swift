@@ -1,8 +1,8 @@
 /// The graph along which nodes disseminate values.
 ///
-/// `grid`, `line`, `total` and the trees give every node the same neighbours as in Maelstrom, the
-/// test harness that the simulator models; `ring`, `star` and `heap` are additions. All but `heap`
-/// are undirected. The nodes of a tree are numbered level by level, with `n0` as the root.
+/// `grid`, `line`, `total` and the trees give every node the same neighbours as in Maelstrom;
+/// `ring`, `star` and `heap` are additions. All but `heap` are undirected. The nodes of a tree are
+/// numbered level by level, with `n0` as the root.
 ///
 /// Programs may switch over these cases, so none will be added. ``ClusterTopology`` has all
 /// topologies. Inside the package, each case stands for an `Overlay`, which does the work.

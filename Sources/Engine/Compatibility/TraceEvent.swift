@@ -74,7 +74,6 @@ extension TraceEvent {
 }
 
 extension RunEvent {
-    /// Creates the package's form of a public event.
     init(_ event: TraceEvent) {
         switch event {
         case .sent(let message): self = .sent(message)

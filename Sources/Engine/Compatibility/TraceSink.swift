@@ -38,9 +38,6 @@ public protocol MeasuringSink: TraceSink {
     var measurements: Measurements { get }
 }
 
-// `Measurements` and `ValueJourney` take the package's own form of an event, `RunEvent`, through
-// their `fold` methods. As sinks, they convert the public form back.
-
 extension Measurements: MeasuringSink {
     public var measurements: Measurements { self }
 

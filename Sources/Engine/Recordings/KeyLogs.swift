@@ -1,4 +1,4 @@
-/// A message in a Kafka-style log, as a client saw it in a reply from a node under test.
+/// A message in a Kafka-style log, as a client saw it in a reply from a real node.
 public struct LogSighting: Hashable, Sendable {
     /// The key of the log.
     public let key: Int
@@ -18,8 +18,8 @@ public struct LogSighting: Hashable, Sendable {
     }
 }
 
-/// The newest logs in the Kafka workload of the test bench Maelstrom, as far as clients have seen
-/// them. The dashboard draws them while it watches real nodes, which are programs under test.
+/// The newest logs in Maelstrom's Kafka workload, as far as clients have seen them. The dashboard
+/// draws them while it watches real nodes.
 ///
 /// In that workload, nodes keep an append-only log for each key. A client *sends* a message, to
 /// which the node assigns an *offset*, or *polls* a log to read its messages. The nodes' own state
@@ -91,13 +91,11 @@ public struct KeyLogs: Hashable, Sendable {
 }
 
 extension KeyLogs.Log {
-    /// Records one message that a reply of `node` showed in this log.
     fileprivate mutating func record(_ sighting: LogSighting, by node: NodeID) {
         let offset = sighting.offset
         let isPolled = !sighting.isNew
         ends[node.index] = max(ends[node.index] ?? offset, offset)
 
-        // If the offset is known, update its place.
         let preceding = places.lastIndex { $0.offset <= offset }
         if let index = preceding, places[index].offset == offset {
             if places[index].message != sighting.message { places[index].isContested = true }
@@ -105,8 +103,8 @@ extension KeyLogs.Log {
             return
         }
 
-        // Otherwise add a place. An offset below all those of a long log may be one that the log
-        // has dropped, and is not added again.
+        // An offset below all those of a long log may be one that the log has dropped, and is not
+        // added again.
         let isBelowAllPlaces = preceding == nil
         if isBelowAllPlaces, places.count >= KeyLogs.minKeptOffsets { return }
 

@@ -18,9 +18,8 @@ public struct KeyStep: Hashable, Sendable {
 
 /// The newest successful operations of clients on registers or lists.
 ///
-/// In some workloads of the test bench Maelstrom, such as `lin-kv`, nodes keep a register or a list
-/// under each key. While the dashboard watches programs under such a workload, it lists these
-/// operations.
+/// In some of Maelstrom's workloads, such as `lin-kv`, nodes keep a register or a list under each
+/// key. While the dashboard watches real nodes under such a workload, it lists these operations.
 public struct NewestOperations: Hashable, Sendable {
     /// An operation and the node that carried it out.
     public struct Operation: Hashable, Sendable {
@@ -44,7 +43,6 @@ public struct NewestOperations: Hashable, Sendable {
     /// The whole second of the run in which `atLatestSecond` was last refreshed.
     private var secondOfCopy = 0
 
-    /// Records an operation that `node` has completed.
     mutating func record(_ steps: [KeyStep], by node: NodeID, at now: Instant) {
         let second = Int(now.sinceStart.inSeconds)
         if second > secondOfCopy || atLatestSecond.isEmpty {

@@ -1,8 +1,8 @@
 /// A summary of the replies that real nodes have sent to their clients.
 ///
-/// Real nodes are programs under test, whose state is visible only in their replies. In a broadcast
-/// workload, the dashboard shows how values spread. In any other workload it shows this summary.
-/// `counts` is always filled, and the other properties depend on what the nodes implement:
+/// The state of real nodes is visible only in their replies. In a broadcast workload, the dashboard
+/// shows how values spread. In any other workload it shows this summary. `counts` is always filled,
+/// and the other properties depend on what the nodes implement:
 ///
 ///     workload               properties
 ///     counters               numbers, sum
@@ -10,11 +10,11 @@
 ///     registers and lists    operations
 public struct NodeAnswers: Hashable, Sendable {
     /// The number of requests that each node has answered.
-    public internal(set) var counts: [Int]
+    public private(set) var counts: [Int]
     /// The latest number that each node's counter has shown; nil if there is none.
-    public internal(set) var numbers: [Int?]
+    public private(set) var numbers: [Int?]
     /// The sum of all additions to counters that nodes have acknowledged.
-    public internal(set) var sum = 0
+    public private(set) var sum = 0
     /// True if nodes keep logs, registers or lists under keys.
     public let haveKeys: Bool
     /// The newest logs; none unless nodes keep logs.
@@ -42,8 +42,6 @@ public struct NodeAnswers: Hashable, Sendable {
     /// True if the nodes are counters, and at least one has shown its number.
     public var hasNumbers: Bool { numbers.contains { $0 != nil } }
 
-    /// Records a completed operation. `answer` may hold a counter's number from its reply, and
-    /// `keyedAnswer` what the reply showed of logs, registers or lists.
     mutating func record(
         _ operation: ClientOperation, _ answer: Recording.Answer?, _ keyedAnswer: KeyedAnswer?,
         at now: Instant
@@ -71,7 +69,7 @@ public enum KeyedAnswer: Hashable, Sendable {
     case steps([KeyStep])
 }
 
-/// A service of the test bench that real nodes have called, such as the key-value store `lin-kv`.
+/// A service that real nodes have called, such as the key-value store `lin-kv`.
 public struct UsedService: Hashable, Sendable {
     /// The address of the service. Services are numbered after the nodes.
     public let service: NodeID

@@ -1,6 +1,5 @@
-/// An entry of a `Recording`: an event in a run of real nodes, which are programs under test. The
-/// *tester*, which runs them and passes their messages on, adds the `Details` that it reads from
-/// the event's message or reply.
+/// An entry of a `Recording`. The tester adds the `Details` that it reads from the event's message
+/// or reply.
 ///
 /// A recording has many events, and most have no details. To keep events small, the details lie in
 /// a box on the heap (`Indirect`), and all events without details share the box `noDetails`.

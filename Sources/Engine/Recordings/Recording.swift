@@ -1,5 +1,4 @@
-/// The events of a run of real nodes, which are programs under test. The dashboard plays a
-/// recording in place of a simulation.
+/// The events of a run of real nodes. The dashboard plays a recording in place of a simulation.
 ///
 /// The program that runs the nodes adds events as they happen, and calls `close()` at the end. An
 /// event's *number* is its index in the recording, and stays valid when `forget(before:)` frees

@@ -2,8 +2,7 @@
 /// fault.
 ///
 /// This is the form for programs that use the library, as in `Simulator.apply`. Inside the package,
-/// it is converted to a `LiveCommand`, which has more cases. The *nemesis* is the source of random
-/// faults; see `Nemesis`.
+/// it is converted to a `LiveCommand`, which has more cases.
 public enum ClusterCommand: Hashable, Sendable {
     /// Makes a client broadcast a new value at the node.
     case broadcast(at: NodeID)

@@ -5,23 +5,14 @@
 /// switch over a public enum, so `ClusterCommand` cannot get new cases, and the package uses this
 /// enum instead.
 package enum LiveCommand: Hashable, Sendable {
-    /// Makes a client broadcast a new value at the node.
     case broadcast(at: NodeID)
-    /// Changes a part of the scenario.
     case change(LiveChange)
-    /// Partitions the network between randomly chosen nodes.
     case partition(PartitionKind)
-    /// Injects the fault, in addition to the active faults.
     case strike(Fault)
-    /// Ends all link faults that a command started, and the random partitions.
     case heal
-    /// Ends the faults that a command started on exactly these links.
     case healLinks(LinkGroup)
-    /// Restarts the node if it is down.
     case restart(NodeID)
-    /// Resumes the node if it is paused.
     case resume(NodeID)
-    /// Drops, duplicates or delays a single message.
     case message(MessageCommand)
 }
 
@@ -30,9 +21,7 @@ package enum LiveCommand: Hashable, Sendable {
 package enum LiveChange: Hashable, Sendable {
     /// The topology.
     case overlay(Overlay)
-    /// The protocol by which all nodes spread values.
     case broadcastProtocol(BroadcastProtocol)
-    /// The latency and loss of messages.
     case network(NetworkModel)
     /// The number of requests that clients send per second. The effect depends on their state:
     ///
@@ -44,7 +33,6 @@ package enum LiveChange: Hashable, Sendable {
     /// A schedule by which clients broadcast, such as one value every second, in place of requests
     /// at random times. Clients follow it while their rate is above zero.
     case pace(Workload.Pace)
-    /// The faults that occur at random.
     case nemesis(Nemesis)
 
     /// True if the change concerns only the clients.
@@ -60,7 +48,6 @@ package enum LiveChange: Hashable, Sendable {
         if case .overlay(let overlay) = self { overlay } else { nil }
     }
 
-    /// Applies the change to `scenario`.
     package func apply(to scenario: inout Scenario) {
         switch self {
         case .overlay(let overlay): scenario.overlay = overlay
@@ -89,8 +76,8 @@ extension Scenario {
     /// A new pace needs a restart too. This method also serves the public `changes(from:)`, whose
     /// `ScenarioChange` has no case for a pace.
     package func liveChanges(from previous: Scenario) -> [LiveChange]? {
-        // Collect the differences that a running cluster can adopt. The overlay is passed without
-        // its seed, because a scenario puts its own seed into any overlay that it gets.
+        // The overlay is passed without its seed, because a scenario puts its own seed into any
+        // overlay that it gets.
         var changes: [LiveChange] = []
         if overlay != previous.overlay { changes.append(.overlay(overlay.withDefaultSeed)) }
         if broadcastProtocol != previous.broadcastProtocol {

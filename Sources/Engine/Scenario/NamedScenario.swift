@@ -1,11 +1,7 @@
 /// A preset: a scenario that users choose by name, as in `--preset blog-heap`.
 ///
 /// This file defines all presets. Each is written as its differences from the default `Scenario`,
-/// or from another preset. "The article" and "blog" mean "Efficient Gossip in Distributed Systems",
-/// and "the challenges" are the broadcast challenges that run under Maelstrom, such as 3d and 3e.
-///
-/// Two terms recur. *Anti-entropy* is a periodic exchange between nodes that repairs missed values.
-/// A *hub* is a central node that collects values and passes them on.
+/// or from another preset. "Blog" in a name means the article.
 package struct NamedScenario: Hashable, Sendable {
     /// The name on a command line.
     package let name: String
@@ -13,7 +9,6 @@ package struct NamedScenario: Hashable, Sendable {
     package let summary: String
     package let scenario: Scenario
 
-    /// Creates a preset by applying `change` to `base`.
     private init(
         _ name: String, _ summary: String, from base: Scenario = Scenario(),
         change: (inout Scenario) -> Void = { _ in }

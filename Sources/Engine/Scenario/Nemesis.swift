@@ -42,10 +42,8 @@ public struct Nemesis: Hashable, Sendable {
 /// between 0 and twice the interval.
 struct NemesisTimeline: Sendable {
     private let families: [Nemesis.Family]
-    /// The families with an active fault.
     private var activeFamilies: [Nemesis.Family] = []
 
-    /// Returns the timelines that `nemesis` needs.
     static func timelines(of nemesis: Nemesis) -> [NemesisTimeline] {
         let familiesByTimeline: [[Nemesis.Family]] = [
             [.partition], [.kill, .pause], [.loss], [.duplicate], [.clog],

@@ -47,10 +47,8 @@ package struct FaultShare: Hashable, Sendable {
         self.isDestination = isDestination
     }
 
-    /// The nodes that the seed has chosen.
     var nodes: NodeGroup { share.nodes }
 
-    /// True if the share has no node.
     package var isEmpty: Bool { nodes.isEmpty }
 
     /// Returns the same percentage, with its nodes chosen again for this cluster size and seed.

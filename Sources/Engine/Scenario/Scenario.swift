@@ -5,8 +5,7 @@
 ///
 ///     ├──── workload.timeLimit ────┼──── recovery ────┤ final reads
 ///
-/// Names, units and defaults follow the options of Maelstrom, the test bench for distributed
-/// systems that the simulator models, where it has such options.
+/// Names, units and defaults follow Maelstrom's options, where it has such options.
 public struct Scenario: Hashable, Sendable {
     /// The number of nodes in the cluster; 1 or more. Together with the `seed`, it decides which
     /// nodes a fault such as `kill 30%` hits.
@@ -56,6 +55,35 @@ public struct Scenario: Hashable, Sendable {
     /// values flooded at once.
     public init() {}
 
+    /// Creates the scenario that the command line runs with these three choices.
+    ///
+    /// As on the command line, a protocol that can miss nodes, such as memberlist, gets a longer
+    /// ``recovery``, in which its periodic repair (anti-entropy) can reach them.
+    ///
+    /// `nodeCount` must be in the topology's ``ClusterTopology/nodeCounts``.
+    public init(
+        nodeCount: Int = 25, topology: ClusterTopology = .grid, protocol: BroadcastProtocol
+    ) {
+        precondition(
+            topology.nodeCounts.contains(nodeCount),
+            "\(topology.name) cannot have \(nodeCount) nodes")
+
+        self.init()
+        self.nodeCount = nodeCount
+        clusterTopology = topology
+        broadcastProtocol = `protocol`
+        recovery = defaultRecovery
+    }
+
+    /// Returns the scenario of `--preset name`, such as `frontier-3e`; nil for an unknown name.
+    public static func preset(named name: String) -> Scenario? { NamedScenario.named(name) }
+
+    /// The topology at the start of the run.
+    public var clusterTopology: ClusterTopology {
+        get { ClusterTopology(overlay) }
+        set { overlay = newValue.overlay }
+    }
+
     /// True if the run ends once the gossip has converged. A run without a time limit is
     /// open-ended: it goes on until it is stopped, even with `workload.isUntilConverged`.
     package var endsAtConvergence: Bool { workload.isUntilConverged && workload.timeLimit != nil }
@@ -74,9 +102,9 @@ public struct Scenario: Hashable, Sendable {
         return timeLimit + recovery
     }
 
-    /// True if only the nodes that are live (not crashed) at the end must have the value, as is
-    /// normal in a run that `endsAtConvergence`. In any other run, the crashed nodes restart before
-    /// the final reads.
+    /// True if only the nodes that are live at the end must have the value, as is normal in a run
+    /// that `endsAtConvergence`. In any other run, the crashed nodes restart before the final
+    /// reads.
     package var convergesOnLiveNodes: Bool { endsAtConvergence && !workload.hasLegacyConvergence }
 
     /// True if clients send requests. With `--rate 0` they do not, unless the run spreads a single
@@ -89,8 +117,6 @@ public struct Scenario: Hashable, Sendable {
     /// True if there are scheduled or random faults.
     package var hasFaults: Bool { !faults.isEmpty || !nemesis.families.isEmpty }
 
-    /// Chooses the nodes again for the faults that name a percentage, such as `kill 30%`. Those
-    /// nodes depend on `nodeCount` and `seed`.
     private mutating func chooseNodesOfPercentageFaults() {
         for index in faults.indices { faults[index].drawShare(of: nodeCount, seed: seed) }
     }

@@ -5,15 +5,14 @@
 /// the load, the faults and the seed, is a condition that both sides share. After
 /// `:topology heap tcp seed 7`, for example, the baseline is the grid without TCP, with seed 7.
 ///
-/// The *control run*, a second simulation beside the visible one, has the settings of
-/// `scenarios.baseline`. The labels of a comparison name settings in which the two `scenarios`
-/// differ.
+/// The control run has the settings of `scenarios.baseline`. The labels of a comparison name
+/// settings in which the two `scenarios` differ.
 package struct ScenarioDifference: Hashable, Sendable {
     /// The baseline, and the present scenario as the `changed` side.
     @Indirect package private(set) var scenarios: Pair<Scenario>
-    /// True if the change added anti-entropy (the periodic repair of missed values), and kept the
-    /// rule by which values spread. The dashboard may add anti-entropy by itself, as at a first
-    /// cut. That is not a change to compare, so the baseline gets the anti-entropy too.
+    /// True if the change added anti-entropy, and kept the rule by which values spread. The
+    /// dashboard may add anti-entropy by itself, as at a first cut. That is not a change to
+    /// compare, so the baseline gets the anti-entropy too.
     package let addsAntiEntropyToSameRule: Bool
 
     /// Creates the comparison for a change from `previous` to `present`.

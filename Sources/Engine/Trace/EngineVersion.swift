@@ -1,5 +1,5 @@
 /// The version of the simulation engine. A stored run records it, so that a later engine knows how
-/// to replay that run, and whether to compare its *digest*, the hash of its events.
+/// to replay that run, and whether to compare its digest.
 ///
 /// The number increases with a change that would give a stored run other events or another digest,
 /// unless the earlier behaviour is kept as a `LegacyModel`. The correction of a bug does not
@@ -15,8 +15,7 @@
 /// meaning that they had in the file's engine, and so replays the original events.
 ///
 /// That is not possible for a file from a future engine. It is replayed with a notice, and its
-/// digest is not compared. Its sweep (a series of runs) cannot be resumed, because the averages
-/// would mix two engines.
+/// digest is not compared. Its sweep cannot be resumed, because the averages would mix two engines.
 public struct EngineVersion: Hashable, Sendable {
     /// The number, from 1.
     public let number: Int

@@ -35,7 +35,7 @@ public struct Journal: Sendable {
     public static let capacity = 1_000
 
     /// An event in compact form. Frequent events are plain numbers, which are fast to store and to
-    /// copy into a checkpoint (a saved state of the run).
+    /// copy into a checkpoint.
     private struct Note: Sendable {
         enum Event: Sendable {
             case sent(QueuedMessage)
@@ -180,7 +180,6 @@ public struct Journal: Sendable {
         return (0..<notes.count).lazy.map { expand(notes[age: $0]) }
     }
 
-    /// Returns the full event for which `note` stands.
     private func expand(_ note: Note) -> NumberedEvent {
         let event: RunEvent =
             switch note.event {
@@ -207,7 +206,6 @@ extension QueuedMessage {
             destination: message.destination, content: .one(ValueID(0)))
     }
 
-    /// Returns a message with the same header and another content.
     @inline(__always)
     fileprivate func replacingContent(with content: Content) -> QueuedMessage {
         var message = self

@@ -1,4 +1,4 @@
-/// The JSON body of a message that a real node (a program under test) has sent or received, such as
+/// The JSON body of a message that a real node has sent or received, such as
 /// `{"type":"broadcast","message":7}`. It is kept so that a user can inspect the message.
 package struct MessageBody: Hashable, Sendable {
     /// The maximum number of bytes that are kept. The whole body is in the run's log.

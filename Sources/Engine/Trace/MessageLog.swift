@@ -8,8 +8,8 @@
 /// number* usually counts all events, and also orders the clients' requests and replies among those
 /// messages. Queries that return both sorts of records therefore take event numbers.
 ///
-/// Records are kept in copy-on-write pages, so a checkpoint (a copy of the run) shares most of
-/// them. Older messages are reached by rewinding the run.
+/// Records are kept in copy-on-write pages, so a checkpoint shares most of them. Older messages are
+/// reached by rewinding the run.
 package struct MessageLog: Sendable {
     /// The approximate number of messages between nodes that are kept. Fewer are kept if their
     /// contents are large.
@@ -145,7 +145,7 @@ package struct MessageLog: Sendable {
         }
     }
 
-    /// Records the time that a message spends in its sender's uplink, the outgoing connection.
+    /// Records the time that a message spends in its sender's uplink.
     mutating func note(_ transmission: Transmission, of number: Int) {
         messages.update(number) { $0.transmission = transmission }
     }

@@ -26,7 +26,6 @@ package struct OutcomeCounts: Hashable, Sendable {
 
     package init() {}
 
-    /// Returns the number of messages with this outcome.
     package subscript(outcome: MessageOutcome) -> Int {
         switch outcome {
         case .useful: useful
@@ -43,7 +42,6 @@ package struct OutcomeCounts: Hashable, Sendable {
     /// The outcomes that at least one message has, in the order of their declaration.
     package var occurring: [MessageOutcome] { MessageOutcome.allCases.filter { self[$0] > 0 } }
 
-    /// Counts `count` more messages with this outcome.
     @inline(__always)
     package mutating func add(_ count: Int, to outcome: MessageOutcome) {
         switch outcome {
@@ -62,7 +60,6 @@ package struct OutcomeCounts: Hashable, Sendable {
         add(count, to: new)
     }
 
-    /// Subtracts the counts of `part`, outcome by outcome.
     mutating func subtract(_ part: OutcomeCounts) {
         for outcome in MessageOutcome.allCases { add(-part[outcome], to: outcome) }
     }

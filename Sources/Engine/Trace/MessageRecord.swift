@@ -1,10 +1,9 @@
 /// Everything that is known about one message: an entry of the `MessageLog`, and an arrow of a
 /// sequence diagram.
 ///
-/// The message is a client's request, the reply to it, or a message between nodes. A service that
-/// the test harness offers to real nodes, such as the key-value store `lin-kv`, counts as a node
-/// here. The `let` properties are known when the message is sent, and the log updates the others as
-/// the message travels.
+/// The message is a client's request, the reply to it, or a message between nodes. A service counts
+/// as a node here. The `let` properties are known when the message is sent, and the log updates the
+/// others as the message travels.
 package struct MessageRecord: Hashable, Sendable {
     /// The parties between which a message travels.
     package enum Kind: Hashable, Sendable {
@@ -40,7 +39,7 @@ package struct MessageRecord: Hashable, Sendable {
     package internal(set) var endedAt: Instant?
     /// The time at which it reached a paused node; nil if it did not.
     package internal(set) var waitingSince: Instant?
-    /// The time spent in its sender's outgoing connection; zero without a bandwidth limit.
+    /// The time spent in its sender's uplink; zero without a bandwidth limit.
     package internal(set) var transmission = Transmission()
     /// The delay that the user's commands have added.
     package internal(set) var commandedDelay = TimeSpan.zero

@@ -11,7 +11,6 @@ struct RingBuffer<Element: Sendable>: Sendable {
     /// The index of the oldest element, which the next element replaces when the buffer is full.
     private var oldest = 0
 
-    /// Creates an empty buffer that keeps up to `capacity` elements.
     init(capacity: Int) { self.capacity = capacity }
 
     var count: Int { elements.count }

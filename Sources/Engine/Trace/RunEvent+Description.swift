@@ -1,12 +1,5 @@
-/// The description of an event in a trace. A trace file has one line of JSON for each event, with
-/// the event's name and its *members*, which are named fields such as `from` and `to`.
-///
-/// `writeMembers` passes the members to a `TraceEventWriter`, which is one of these:
-///
-/// - The writer of the JSON.
-/// - The `TraceDigest`, the hash of a run. It takes only rare events this way, and hashes the
-///   frequent ones directly.
-/// - A library user's own writer, by way of the public `TraceEvent.writeMembers`.
+/// The description of an event in a trace: its name, and the members that a `TraceEventWriter`
+/// gets.
 extension RunEvent {
     /// The name of the event in a trace.
     package var name: String {

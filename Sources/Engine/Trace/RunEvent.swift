@@ -1,8 +1,7 @@
 /// An event of a run.
 ///
-/// The sequence of all events is the run's *trace*. Metrics and verdicts are computed from the
-/// trace, so they work for simulated and real nodes alike. A broadcast at n0 that reaches n1
-/// includes these events, in this order:
+/// Metrics and verdicts are computed from the trace, so they work for simulated and real nodes
+/// alike. A broadcast at n0 that reaches n1 includes these events, in this order:
 ///
 ///     invoked   learned (n0)   sent (n0 to n1)   delivered   learned (n1, from n0)
 ///

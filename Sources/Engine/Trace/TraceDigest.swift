@@ -1,6 +1,5 @@
-/// A running hash of a trace, the sequence of a run's events. The same run has the same digest on
-/// every platform, so a stored digest serves to check a replay. It omits some details of the
-/// events.
+/// A running hash of a trace. The same run has the same digest on every platform, so a stored
+/// digest serves to check a replay. It omits some details of the events.
 ///
 /// To *fold* something is to mix it into the hash, in a way that depends on the order. There are
 /// three ways to hash an event:
@@ -10,7 +9,8 @@
 /// - A delivery also goes through `mix`, but the result is added to a sum, which does not depend on
 ///   the order. If two simultaneous deliveries are swapped, the digest changes only if other events
 ///   change as a result.
-/// - A rare event is folded field by field; see `TraceDigest+RareEvents.swift`.
+/// - A rare event, such as a fault, usually passes its fields to the digest one by one, as it would
+///   to the writer of a trace file. The keys are not hashed.
 ///
 /// The hash is not cryptographic: it detects only accidental differences. Digests are stored in
 /// files, so a change to any constant or order here needs a new `EngineVersion`.
@@ -174,7 +174,6 @@ struct TraceDigest: Hashable, Sendable {
         return product.high ^ product.low
     }
 
-    /// Returns two 32-bit numbers as the halves of one word.
     private static func pack(_ high: Int32, _ low: Int32) -> UInt64 {
         (UInt64(UInt32(bitPattern: high)) << 32) | UInt64(UInt32(bitPattern: low))
     }
@@ -205,5 +204,94 @@ struct TraceDigest: Hashable, Sendable {
             word = (word << 8) | UInt64(byte)
         }
         fold(word)
+    }
+}
+
+// MARK: - Rare events
+
+extension TraceDigest: TraceEventWriter {
+    /// The number that stands for nil.
+    private static var missing: Int { -1 }
+    /// The number that follows the last node or value of a list.
+    private static var endOfList: Int { -1 }
+
+    /// Adds a rare event: its time, its name and its fields.
+    private mutating func foldRareEvent(_ event: RunEvent, at instant: Instant) {
+        fold(UInt64(truncatingIfNeeded: instant.microseconds))
+        fold(event.name)
+
+        // `writeMembers` would only approximate some changes, such as a custom topology.
+        if case .changed(let change) = event { return foldChange(change) }
+        event.writeMembers(to: &self)
+    }
+
+    mutating func write(_ key: String, _ number: Int?) { fold(number ?? Self.missing) }
+
+    mutating func write(_ key: String, _ text: String) { fold(text) }
+
+    mutating func write(_ key: String, _ node: NodeID?) { fold(node?.index ?? Self.missing) }
+
+    mutating func write(_ key: String, _ nodes: NodeSet) {
+        for node in nodes { fold(node.index) }
+        fold(Self.endOfList)
+    }
+
+    mutating func write(_ key: String, _ values: some Sequence<ValueID>) {
+        for value in values { fold(value.index) }
+        fold(Self.endOfList)
+    }
+
+    mutating func write(_ key: String, _ links: BlockedLinks) {
+        for pair in links.pairs {
+            write(key, pair.sources)
+            write(key, pair.destinations)
+        }
+    }
+
+    mutating func write(_ key: String, _ faults: [Fault]) {
+        for fault in faults { fold("\(fault)") }
+    }
+
+    mutating func write(_ key: String, _ change: ScenarioChange) { foldChange(LiveChange(change)) }
+
+    private mutating func foldChange(_ change: LiveChange) {
+        switch change {
+        case .overlay(let overlay): fold(overlay.name)
+        case .broadcastProtocol(let broadcastProtocol): foldProtocol(broadcastProtocol)
+        case .network(let network):
+            fold(network.latency.distribution.rawValue)
+            fold(network.latency.meanMilliseconds)
+            fold(network.loss.bitPattern)
+        case .rate(let rate): fold(rate.bitPattern)
+        case .pace(.pauseAfterSpread(let pause)): fold("rest \(pause.microseconds)")
+        case .pace(.interval(let gap)): fold("value-interval \(gap.microseconds)")
+        case .nemesis(let nemesis):
+            for family in nemesis.families { fold(family.rawValue) }
+            fold(Int(nemesis.interval.microseconds))
+        }
+    }
+
+    /// Adds the name and the main settings of the protocol to which a run changes.
+    private mutating func foldProtocol(_ broadcastProtocol: BroadcastProtocol) {
+        fold(broadcastProtocol.rule.name)
+        if broadcastProtocol.rule.receivers == .random, let fanout = broadcastProtocol.rule.fanout {
+            fold(fanout)
+        }
+
+        if case .every(let interval, let sendsEmpty) = broadcastProtocol.batching {
+            fold(Int(interval.microseconds))
+            fold(sendsEmpty ? 1 : 0)
+        }
+
+        if let antiEntropy = broadcastProtocol.antiEntropy {
+            fold(antiEntropy.usesVectors ? AntiEntropyMode.vectorsName : antiEntropy.mode.rawValue)
+            fold(antiEntropy.clock.rawValue)
+            fold(Int(antiEntropy.interval.microseconds))
+            fold(antiEntropy.fanout)
+            fold(antiEntropy.relays ? 1 : 0)
+            if antiEntropy.hasStrictRounds { fold("strict-rounds") }
+        }
+
+        if broadcastProtocol.gossipsWithNeighbors { fold("neighbors") }
     }
 }
