@@ -45,8 +45,8 @@ struct PairedRun: Sendable {
 
     let change: SettingChange
     // The sides are not in a `Pair`, or an unoptimized build would copy both clusters to read one.
-    @Indirect private var baseline: ExperimentSide
-    @Indirect private var changed: ExperimentSide
+    @Indirect private(set) var baseline: ExperimentSide
+    @Indirect private(set) var changed: ExperimentSide
     /// The number of the history's commands that have been applied.
     private(set) var appliedCommandCount: Int
     /// The end of the present slice. Nothing later has been simulated.
