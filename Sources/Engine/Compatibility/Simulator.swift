@@ -38,7 +38,7 @@ public struct Simulator<Sink: TraceSink>: Sendable {
     public var phase: RunPhase { cluster.phase }
 
     /// A hash of the trace so far.
-    public var digest: UInt64 { cluster.simulation.digest.value }
+    public var digest: UInt64 { cluster.simulation.trace.digest.value }
 
     /// The time of the next event; nil if there will be none.
     public var nextInstant: Instant? { cluster.nextInstant }

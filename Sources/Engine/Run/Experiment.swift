@@ -50,7 +50,7 @@ public struct Experiment: Sendable {
     ) -> ValueJourney {
         var journey = ValueJourney(of: value, in: scenario)
         let cluster = run(while: isWanted) { journey.fold($0, at: $1) }
-        journey.digest = cluster.simulation.digest.value
+        journey.digest = cluster.simulation.trace.digest.value
         journey.scriptResult = cluster.scriptResult
 
         // The first node to learn the value accepted it from a client. Without such a node, there

@@ -49,7 +49,9 @@ public struct GridFlood: Sendable {
     }
 
     /// The number of messages that have arrived.
-    public var deliveryCount: Int { cluster.simulation.measurements.traffic.serverReceiveCount }
+    public var deliveryCount: Int {
+        cluster.simulation.trace.measurements.traffic.serverReceiveCount
+    }
 
     /// The number of values that have reached every node.
     public var completeCount: Int { cluster.report.propagation.completeCount }

@@ -95,7 +95,7 @@ package struct MeteredRun: Sendable {
 
     /// The run with its messages; nil unless they are recorded.
     package var watchedRun: WatchedRun? {
-        cluster.simulation.isObserved ? WatchedRun(cluster) : nil
+        cluster.simulation.trace.isObserved ? WatchedRun(cluster) : nil
     }
 
     // MARK: Running
@@ -133,7 +133,7 @@ package struct MeteredRun: Sendable {
             updateProtocolCosts()
         default:
             // The other commands begin or end faults.
-            steps += 10 * nodeCount * (1 + cluster.simulation.activeFaults.count) + inFlightCount
+            steps += 10 * nodeCount * (1 + cluster.simulation.faults.active.count) + inFlightCount
         }
         chargeNewEvents()
     }
@@ -170,7 +170,7 @@ package struct MeteredRun: Sendable {
     /// Returns the nodes that hold each accepted value, oldest value first.
     mutating func holders() -> [NodeSet] {
         steps += nodeCount + 2 * valueSteps
-        let ledger = cluster.simulation.measurements.ledger
+        let ledger = cluster.simulation.trace.measurements.ledger
         let holdings = cluster.simulation.holdings
         return (0..<ledger.valueCount).map(ValueID.init).filter(ledger.isAccepted)
             .map(holdings.holders)
@@ -224,7 +224,7 @@ package struct MeteredRun: Sendable {
     /// The steps for searching a node's lists, at 8 entries per step.
     private var stepsPerSearch: Int { listLength / 8 }
 
-    private var inFlightCount: Int { cluster.simulation.measurements.traffic.inFlightCount }
+    private var inFlightCount: Int { cluster.simulation.trace.measurements.traffic.inFlightCount }
 
     private mutating func updateProtocolCosts() {
         protocolCosts = ProtocolCosts(
@@ -238,8 +238,8 @@ package struct MeteredRun: Sendable {
         counted = Counts(
             details: cluster.simulation.workCounts,
             messageCount: cluster.simulation.messageCount,
-            arrivalCount: cluster.simulation.measurements.traffic.usefulCopies,
-            valueCount: cluster.simulation.measurements.traffic.broadcastCount)
+            arrivalCount: cluster.simulation.trace.measurements.traffic.usefulCopies,
+            valueCount: cluster.simulation.trace.measurements.traffic.broadcastCount)
         if activity >= nextListMeasurement { measureListLength() }
 
         let inFlightCount = inFlightCount
@@ -254,7 +254,8 @@ package struct MeteredRun: Sendable {
     private mutating func chargeMessages(since old: Counts, inFlightCount: Int) {
         // Each message is checked against the active faults and the commands that wait for one.
         let checksPerMessage =
-            cluster.simulation.activeFaults.count + cluster.simulation.pendingMessageCommands.count
+            cluster.simulation.faults.active.count
+            + cluster.simulation.pendingMessageCommands.all.count
         steps += (counted.messageCount - old.messageCount) * checksPerMessage
 
         // A message may list values or numbers one by one. Each is searched in the node's lists.
@@ -310,7 +311,7 @@ package struct MeteredRun: Sendable {
         // estimate covers each pair of nodes, whose link a fault may block, each node once more
         // for each fault, and the messages in flight.
         let nodePairSteps = nodeCount * nodeCount
-        let nodeSteps = 20 * nodeCount * (1 + cluster.simulation.activeFaults.count)
+        let nodeSteps = 20 * nodeCount * (1 + cluster.simulation.faults.active.count)
         let faultSteps = nodePairSteps + nodeSteps + inFlightCount
         let changeCount = counted.details.faultChangeCount - old.details.faultChangeCount
         steps += changeCount * faultSteps

@@ -284,7 +284,7 @@ public struct RunReport: Sendable {
         of cluster: SimulatedCluster, _ measurements: Measurements?
     ) {
         guard let healingTime = cluster.simulation.convergence.forcedHealingTime else { return }
-        let ledger = (measurements ?? cluster.simulation.measurements).ledger
+        let ledger = (measurements ?? cluster.simulation.trace.measurements).ledger
 
         // Count all values that were spreading at `healingTime` and reached all live nodes later.
         // The count is 0 if none was overdue (unusually old), since nothing then points to a fault.
@@ -298,11 +298,12 @@ extension SimulatedCluster {
     var report: RunReport {
         let states = valueStates
         var report = RunReport(
-            on: simulation.measurements,
-            workload: simulation.measurements.workload(in: simulation.holdings),
-            of: simulation.initialScenario, digest: simulation.digest.value, at: now, in: phase
+            on: simulation.trace.measurements,
+            workload: simulation.trace.measurements.workload(in: simulation.holdings),
+            of: simulation.initialScenario, digest: simulation.trace.digest.value, at: now,
+            in: phase
         ).addingSimulationResults(of: self, states)
-        if simulation.isObserved {
+        if simulation.trace.isObserved {
             report.valueCost = valueCost(of: report.traffic, since: .zero, states)
         }
         return report

@@ -4,16 +4,16 @@
 extension SimulatedCluster: WatchedCluster {
     var scenario: Scenario { simulation.initialScenario }
     var current: Scenario { simulation.currentScenario }
-    var digest: UInt64 { simulation.digest.value }
-    var measurements: Measurements { simulation.measurements }
-    var watchLog: WatchLog { simulation.watchLog }
+    var digest: UInt64 { simulation.trace.digest.value }
+    var measurements: Measurements { simulation.trace.measurements }
+    var watchLog: WatchLog { simulation.trace.watchLog }
     var neighbors: [[NodeID]] { simulation.neighborLists }
     var valueStates: ValueStates { valueStates() }
 
     /// Returns the nodes that hold `value`. A durable node keeps its own clients' values on disk.
     /// It counts as a holder even if it has restarted and has yet to load them.
     func spread(of value: ValueID) -> ValueSpread {
-        simulation.includingStoredCopy(simulation.measurements.ledger.spread(of: value))
+        simulation.includingStoredCopy(simulation.trace.measurements.ledger.spread(of: value))
     }
 
     /// The largest cluster for which a snapshot counts the values that wait for a batch.
@@ -33,9 +33,9 @@ extension SimulatedCluster: WatchedCluster {
         addQueuingDelays(to: &snapshot)
 
         snapshot.endsEarly = scriptResult.endsEarly
-        snapshot.faults = simulation.activeFaults.map(\.fault)
-        snapshot.isHealable = simulation.activeFaults.contains(where: \.isManuallyHealable)
-        snapshot.hasFaultByCommand = simulation.activeFaults.contains { $0.cause == .command }
+        snapshot.faults = simulation.faults.active.map(\.fault)
+        snapshot.isHealable = simulation.faults.active.contains(where: \.isManuallyHealable)
+        snapshot.hasFaultByCommand = simulation.faults.active.contains { $0.cause == .command }
 
         let sendsBatches = current.broadcastProtocol.batching != .eager
         if sendsBatches, nodes.all.count <= Self.maxNodesWithQueuedValueCounts {
@@ -48,7 +48,7 @@ extension SimulatedCluster: WatchedCluster {
 
     /// Gives each message of `snapshot` the time that it waits in its sender's uplink.
     private func addQueuingDelays(to snapshot: inout ClusterSnapshot) {
-        let uplinks = simulation.watchLog.uplinks
+        let uplinks = simulation.trace.watchLog.uplinks
         guard !uplinks.isEmpty else { return }
 
         for index in snapshot.messages.indices {

@@ -24,7 +24,7 @@ public struct TracedRun: Sendable {
     public var now: Instant { cluster.now }
 
     /// A hash of the trace returned so far.
-    public var digest: UInt64 { cluster.simulation.digest.value }
+    public var digest: UInt64 { cluster.simulation.trace.digest.value }
 
     /// The numbers that a protocol file has recorded so far; nil if there are none.
     package var recordedCurves: RecordedCurves? { RecordedCurves(cluster) }
@@ -46,7 +46,7 @@ public struct TracedRun: Sendable {
         if isOver { return nil }
 
         for _ in 0..<Self.maxSteps {
-            let isPieceFull = cluster.simulation.bufferedTrace.count >= pieceLength
+            let isPieceFull = cluster.simulation.trace.buffered.count >= pieceLength
             if isPieceFull { break }
             guard cluster.step(until: .distantFuture) else { break }
         }

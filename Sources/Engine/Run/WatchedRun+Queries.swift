@@ -31,7 +31,7 @@ extension WatchedRun {
     /// watch each value; nil if they do not, or have sent the last one.
     package var nextValueTime: Instant? {
         guard currentScenario.workload.hasSlowFixedInterval, phase == .operating else { return nil }
-        return (cluster as? SimulatedCluster)?.simulation.nextOperationTime
+        return (cluster as? SimulatedCluster)?.simulation.operations.nextTime
     }
 
     /// Returns the arrivals of `value` at the nodes; nil if no node has learned it, or if it is so

@@ -1,8 +1,5 @@
 /// An event that waits in the `EventQueue` of a `Simulation`, whose `step` handles it when it is
 /// due.
-///
-/// There are two kinds of network. In the *ideal* network, messages travel independently. On
-/// *Maelstrom's* network, a simulated thread delivers the messages of each node one by one.
 enum PendingEvent: Hashable, Sendable {
     /// A message arrives without passing through an `Inbox`. That is the rule in an ideal network;
     /// on Maelstrom's network, it happens after a command has delayed or duplicated the message.
@@ -18,7 +15,7 @@ enum PendingEvent: Hashable, Sendable {
     case operation
     /// A client that is still waiting for its reply times out.
     case timeout(ClientOperation)
-    /// A durable node, which writes its clients' values to disk, has finished writing this value.
+    /// A durable node has finished writing this value to its disk.
     case endOfStoring(ClientOperation)
     /// A restarted node starts although nothing has reached it; see `Simulation.dormancyDuration`.
     case endOfDormancy(NodeID)

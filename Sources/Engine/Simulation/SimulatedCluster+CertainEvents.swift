@@ -1,5 +1,4 @@
-/// The search for the coming events of a protocol file (a protocol written in Python), so that they
-/// can be sent to Python together, in a single round trip.
+/// The search for the coming events of a protocol file, for a `ClusterLookahead`.
 ///
 /// The search is a *dry run*: a copy of the cluster steps ahead, but only lists the calls of the
 /// file's handlers instead of making them. It thus omits the messages that they would send.
@@ -16,9 +15,9 @@ extension SimulatedCluster {
 
     /// Returns the certain calls up to `limit`. The search stops once it has found `count`.
     ///
-    /// On Maelstrom's network, the caller must have checked that every node's `Inbox` is *busy*:
-    /// waiting to deliver a message. A message to an idle inbox takes a number from a random stream
-    /// that all inboxes share, so omitting that message would change the later deliveries.
+    /// On Maelstrom's network, the caller must have checked that every node's `Inbox` is busy. A
+    /// message to an idle inbox takes a number from a random stream that all inboxes share, so
+    /// omitting that message would change the later deliveries.
     func certainCalls(atMost count: Int, until limit: Instant) -> CertainCalls {
         var certain = CertainCalls()
         guard let span = simulation.lookaheadSpan, let start = nextInstant else { return certain }
@@ -37,7 +36,6 @@ extension SimulatedCluster {
             if counts.faultChangeCount != countsAtStart.faultChangeCount { break }
             if counts.roundCount != countsAtStart.roundCount { break }
 
-            // Keep the calls that this step has added to the list.
             let listedCalls = dryRun.simulation.expectedEvents ?? []
             for call in listedCalls.dropFirst(certain.calls.count) {
                 certain.calls.append(call)
@@ -45,16 +43,12 @@ extension SimulatedCluster {
             }
 
             // All inboxes must stay busy, but the step may have emptied that of the node that
-            // acted. An ideal network, the alternative to Maelstrom's, has no inboxes.
+            // acted.
             let node = dryRun.simulation.actingNode
-            if !simulation.isNetworkIdeal, !dryRun.simulation.inboxes[node.index].isBusy { break }
+            if !simulation.isNetworkIdeal, !dryRun.simulation.threads.inboxes[node.index].isBusy {
+                break
+            }
         }
         return certain
-    }
-
-    /// Makes the nodes only list their calls in `simulation.expectedEvents`.
-    private mutating func beginDryRun() {
-        simulation.isTraceMeasured = false
-        simulation.expectedEvents = []
     }
 }

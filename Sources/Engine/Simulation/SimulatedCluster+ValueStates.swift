@@ -1,8 +1,5 @@
-/// The way from a simulated cluster to a `ValueSurvey`, which decides why each value has not yet
-/// reached all nodes. The *holders* of a value are the nodes that have it, and the *ledger*
-/// (`SpreadLedger`) records how far each value has spread.
 extension SimulatedCluster {
-    /// Returns the states of all values.
+    /// Returns the states of all values, as a `ValueSurvey` finds them.
     ///
     /// `inFlight` lists the messages in flight, or a sample of them; nil to collect them here.
     /// If the run hands its trace to a consumer, and does not measure it, the caller must pass the
@@ -11,17 +8,17 @@ extension SimulatedCluster {
         inFlight: (messages: [Transfer], omittedCount: Int)? = nil,
         from measurements: Measurements? = nil
     ) -> ValueStates {
-        let measurements = measurements ?? simulation.measurements
+        let measurements = measurements ?? simulation.trace.measurements
         let ledger = measurements.ledger
 
         // Unless the dashboard observes the run, the ledger may only count the holders of a value.
         // The simulation's `holdings` then tell which nodes they are.
-        let holdings = simulation.isObserved ? nil : simulation.holdings
+        let holdings = simulation.trace.isObserved ? nil : simulation.holdings
         var incomplete = ledger.incompleteSpreads(holdings)
 
-        // A dormant node has restarted, but its code has not started yet. If it has stored values
-        // on disk, it counts as their holder already, which may make those values complete.
-        if simulation.hasDormantNodes {
+        // A dormant node that has stored values on disk counts as their holder already, which may
+        // make those values complete.
+        if simulation.outages.hasDormantNodes {
             incomplete = incomplete.map(simulation.includingStoredCopy)
                 .filter { $0.holderCount < ledger.liveCount }
         }

@@ -1,27 +1,23 @@
 /// A simulation with its nodes: one whole run, which its owner advances with `step` or `run`.
 ///
-/// The sequence of its events is the *trace*. The trace is either reduced to statistics as it
-/// happens (`isTraceMeasured`), or buffered until the owner takes it. If the run `isObserved` by
-/// the dashboard, a measured trace also goes into a `WatchLog`.
-///
 /// The nodes and the simulation are separate values, so that both can be mutated at once: a node
 /// changes its own state while it acts on the simulation, which is its host.
 ///
-/// Between the simulation's events, the cluster does three more things:
+/// The cluster merges three timelines, in this order at equal times:
 ///
-/// - It gives the commands of the scenario's script, at their times.
-/// - It lets the protocol's monitor (a `ProtocolMonitor`) take its periodic samples.
-/// - For a protocol file, which is written in Python, it has events computed in advance.
+/// 1. The simulation's events.
+/// 2. The commands of the scenario's script. A script may also have an end, at which the run stops.
+/// 3. The periodic samples of the protocol's monitor.
 struct SimulatedCluster: Sendable {
-    var simulation: Simulation
-    var nodes: SimulatedNodes
+    private(set) var simulation: Simulation
+    private(set) var nodes: SimulatedNodes
     let scriptedCommands: [TimedLiveCommand]
     /// The course of the script so far.
-    var scriptProgress = ScriptResult()
+    private var scriptProgress = ScriptResult()
     /// The time of the script's next command, or of its end; `.distantFuture` if there is neither.
-    var nextCommandTime = Instant.distantFuture
+    private var nextCommandTime = Instant.distantFuture
     /// The state of the predictions by which a protocol file has events computed in advance.
-    var lookahead = CombinedLookahead()
+    private var lookahead = CombinedLookahead()
 
     /// Creates a cluster at time zero, and starts all nodes. A run that spreads a single value may
     /// broadcast it right away.
@@ -33,18 +29,10 @@ struct SimulatedCluster: Sendable {
         scheduleNextCommand()
     }
 
-    /// Starts the record of late deliveries, those that a fault has delayed. The cluster must be
-    /// observed, and at its start.
+    /// Starts the `LateDeliveryLog`. The cluster must be observed, and at its start.
     mutating func recordLateDeliveries() {
-        let nodeCount = simulation.initialScenario.nodeCount
-        simulation.measurements.lateDeliveryLog = LateDeliveryLog(nodeCount: nodeCount)
+        simulation.trace.recordLateDeliveries(nodeCount: simulation.initialScenario.nodeCount)
         if simulation.initialScenario.network.loss > 0 { simulation.updateRoutes(of: nodes) }
-
-        // Each value needs a buffer for the latencies of its timely (not late) deliveries. Future
-        // values get theirs as they begin. This loop covers a value that `init` has broadcast.
-        for spread in simulation.measurements.ledger.incompleteSpreads() {
-            simulation.measurements.timelyLatencyBuffer.begin(spread.value, nodeCount: nodeCount)
-        }
     }
 
     var now: Instant { simulation.now }
@@ -55,11 +43,12 @@ struct SimulatedCluster: Sendable {
     var protocolBytes: Int {
         let inNodes = nodes.all.reduce(0) { $0 + $1.estimatedBytes }
         let stored = simulation.durableStores.reduce(0) { $0 + $1.estimatedBytes }
-        let queued = simulation.inboxes.reduce(simulation.queue.estimatedBytes) {
+        let queued = simulation.threads.inboxes.reduce(simulation.queue.estimatedBytes) {
             $0 + $1.estimatedBytes
         }
         return inNodes + stored + queued + simulation.relayBatches.estimatedBytes
-            + simulation.messageStore.estimatedBytes + simulation.watchLog.uplinks.estimatedBytes
+            + simulation.messageStore.estimatedBytes
+            + simulation.trace.watchLog.uplinks.estimatedBytes
             + simulation.outages.heldForPausedNodes.bufferBytes
     }
 
@@ -89,7 +78,7 @@ struct SimulatedCluster: Sendable {
     /// Moves the clock to a later `instant`, unless the run is finished.
     mutating func moveClock(to instant: Instant) {
         if simulation.phase != .finished && instant < .distantFuture {
-            simulation.now = max(simulation.now, instant)
+            simulation.moveClock(to: instant)
         }
     }
 
@@ -99,18 +88,202 @@ struct SimulatedCluster: Sendable {
     // MARK: The buffered trace
 
     /// Returns the events buffered since the last call.
-    mutating func takeTrace() -> [TimedEvent] { simulation.takeTrace() }
+    mutating func takeTrace() -> [TimedEvent] { simulation.trace.take() }
 
     /// Passes the buffered events to `receiver`, without allocating a new array.
     mutating func drainTrace(to receiver: (RunEvent, Instant) -> Void) {
-        guard !simulation.bufferedTrace.isEmpty else { return }
-        for next in simulation.bufferedTrace { receiver(next.event, next.instant) }
-        simulation.bufferedTrace.removeAll(keepingCapacity: true)
+        simulation.trace.drain(to: receiver)
     }
 
     /// Does the same as `run(until:)`, and gives the trace to `receiver` step by step.
     mutating func run(until instant: Instant, _ receiver: (RunEvent, Instant) -> Void) {
         repeat { drainTrace(to: receiver) } while step(until: instant)
         moveClock(to: instant)
+    }
+
+    // MARK: Running
+
+    /// Handles the next event or scripted command if it is due at `limit` or before. Returns false
+    /// if there is none.
+    ///
+    /// The monitor's samples are taken on the way, and do not count as steps.
+    mutating func step(until limit: Instant) -> Bool {
+        guard simulation.phase != .finished else { return false }
+
+        // Nothing may be handled beyond the next sample before that sample is taken.
+        while !handleEventOrCommand(until: min(limit, simulation.convergence.nextSampleTime)) {
+            guard takeSample(before: limit) else { return false }
+        }
+
+        if simulation.phase == .finished { stopNodes() }
+        return true
+    }
+
+    @inline(__always)
+    private mutating func handleEventOrCommand(until limit: Instant) -> Bool {
+        if simulation.step(until: min(limit, nextCommandTime), &nodes) { return true }
+
+        let isCommandDue = nextCommandTime < .distantFuture && nextCommandTime <= limit
+        if isCommandDue { followScript() }
+        return isCommandDue
+    }
+
+    /// Takes the monitor's next sample if it is due before `limit`. Returns true if it did.
+    @inline(__always)
+    private mutating func takeSample(before limit: Instant) -> Bool {
+        // A sample at `limit` itself waits, because the caller may yet give a command at that time.
+        guard simulation.convergence.nextSampleTime < limit else { return false }
+        // With neither a limit nor another event, the samples would go on for ever.
+        guard limit < .distantFuture || nextInstant != nil else { return false }
+
+        simulation.takeMonitorSample(of: nodes)
+        return true
+    }
+
+    /// Handles all events that are due at `instant` or before, and moves the clock there.
+    mutating func run(until instant: Instant) {
+        // Only a protocol file looks ahead, and not while the dashboard observes it, because the
+        // user may give a command at any time.
+        if !simulation.trace.isObserved,
+            let runner = simulation.currentScenario.broadcastProtocol.traits.file?.runner
+        {
+            runWithLookahead(by: runner, until: instant)
+        } else {
+            runWithoutLookahead(until: instant)
+        }
+
+        if simulation.phase == .finished { stopNodes() }
+        moveClock(to: instant)
+    }
+
+    private mutating func runWithoutLookahead(until instant: Instant) {
+        // Use the cluster's own `step` as long as there are samples to take or a script to follow.
+        while true {
+            let isSampleDue = simulation.convergence.nextSampleTime < instant
+            let isScriptUnfinished = nextCommandTime < .distantFuture
+            guard isSampleDue || isScriptUnfinished, step(until: instant) else { break }
+        }
+
+        // The simulation handles any remaining events alone. That is faster: it may deliver many
+        // messages of a flood in a single step.
+        while simulation.phase != .finished {
+            guard simulation.step(until: instant, allowsFastFlood: true, &nodes) else { break }
+        }
+    }
+
+    /// Runs to a point within an instant. Unlike `run(until:)`, it stops once the run has had
+    /// `eventCount` events, even if more are due. It then moves the clock to `instant`.
+    mutating func run(to instant: Instant, eventCount: Int) {
+        while self.eventCount < eventCount, step(until: instant) {}
+        moveClock(to: instant)
+    }
+
+    // MARK: Protocol files
+
+    /// Handles the events of a protocol file. A round trip to Python is slow, so `lookahead` has
+    /// coming events computed in advance.
+    private mutating func runWithLookahead(by runner: any ProtocolRunner, until instant: Instant) {
+        let allowsNodeLookahead = simulation.allowsNodeLookahead
+        while step(until: instant) {
+            let advice = lookahead.update(
+                &simulation, &nodes, nextCommandTime: nextCommandTime,
+                allowsNodeLookahead: allowsNodeLookahead)
+            if advice == .prefetchNow {
+                let beforeNextCommand = nextCommandTime - .microseconds(1)
+                lookahead.prefetch(for: self, by: runner, until: beforeNextCommand)
+            }
+        }
+    }
+
+    /// Tells the nodes of a protocol file that the run is over. A second call does nothing.
+    mutating func stopNodes() {
+        guard simulation.currentScenario.broadcastProtocol.traits.file != nil else { return }
+        for index in nodes.all.indices where simulation.outages.states[index] != .down {
+            simulation.act(as: NodeID(index))
+            nodes.stop(NodeID(index), on: &simulation)
+        }
+    }
+
+    /// Turns this copy of a cluster into the dry run of `certainCalls`.
+    mutating func beginDryRun() { simulation.beginDryRun() }
+
+    // MARK: The script
+
+    /// The course of the script so far. A command that still waits for a message to drop, delay or
+    /// duplicate is listed as unused.
+    var scriptResult: ScriptResult {
+        var result = scriptProgress
+        result.unusedCommands = simulation.pendingMessageCommands.all
+        return result
+    }
+
+    /// Sets `nextCommandTime` to the time of the next command or, after the last, to the script's
+    /// end.
+    private mutating func scheduleNextCommand() {
+        let next = scriptedCommands.dropFirst(scriptProgress.givenCommandCount).first?.instant
+        nextCommandTime =
+            next ?? simulation.initialScenario.script?.lastWholeInstant ?? .distantFuture
+    }
+
+    /// Gives the script's next command, or stops the run at its end.
+    private mutating func followScript() {
+        guard let script = simulation.initialScenario.script else { return }
+        moveClock(to: nextCommandTime)
+
+        let givenCount = scriptProgress.givenCommandCount
+        if givenCount < scriptedCommands.count {
+            scriptProgress.eventCountsAtCommands.append(eventCount)
+            apply(scriptedCommands[givenCount].command)
+            scheduleNextCommand()
+        } else {
+            stopAtEnd(of: script)
+        }
+    }
+
+    /// Finishes the run at the end of `script`, whose commands have all been given.
+    private mutating func stopAtEnd(of script: Script) {
+        // A stored session of the dashboard may have ended within an instant, say after two of the
+        // five events at 3 s. The clock is then at 2.999999 s, the script's `lastWholeInstant`, and
+        // those two events have yet to be handled.
+        if let end = script.end, let eventCountAtEnd = script.eventCountAtEnd {
+            // Take the end off the schedule, or `step` would come back to this method.
+            nextCommandTime = .distantFuture
+            while eventCount < eventCountAtEnd, step(until: end) {}
+            moveClock(to: end)
+        }
+
+        scriptProgress.endsEarly = phase != .finished
+        simulation.finishWithoutEvent()
+    }
+
+    // MARK: Control runs
+
+    /// Buffers the trace from now on, and frees what was measured. The run stays the same.
+    mutating func stopMeasuring() { simulation.stopMeasuring() }
+
+    /// Stops the cluster's own requests, apart from the final reads.
+    mutating func stopClientRequests() {
+        simulation.operations.stop()
+
+        // Commands that wait to drop, delay or duplicate a message are meant for the live run.
+        simulation.pendingMessageCommands = PendingMessageCommands()
+    }
+
+    /// Sends a request of another run now, unless this run is over or has sent that value itself.
+    mutating func repeatRequest(_ original: ClientOperation) {
+        guard simulation.phase != .finished,
+            let operation = simulation.clients.beginRepetition(of: original)
+        else { return }
+        simulation.invoke(operation, &nodes)
+    }
+
+    /// Gives each running node the random numbers and the batch timing of the same node in `twin`,
+    /// the run with the new settings. This is called right after the change, so that chance, such
+    /// as a lucky choice of gossip peers, has less influence on which run looks better.
+    mutating func synchronizeNodes(with twin: SimulatedCluster) {
+        for node in twin.nodes.all where !simulation.outages.isPausedOrDown(node.id) {
+            simulation.act(as: node.id)
+            nodes.synchronize(with: node, on: &simulation)
+        }
     }
 }

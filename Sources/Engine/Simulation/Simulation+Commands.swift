@@ -1,5 +1,4 @@
-/// The commands that a user or a script gives to a running simulation: broadcasts, changes of
-/// settings such as the protocol, and the start and end of faults.
+/// The commands that a user or a script gives to a running simulation.
 extension Simulation {
     /// Carries out a command immediately; ignored if the run is over.
     mutating func apply(_ command: LiveCommand, _ nodes: inout some ClusterNodes) {
@@ -14,7 +13,7 @@ extension Simulation {
         case .partition(let kind):
             // The new partition replaces the cuts that `heal` would end. They are removed without
             // updating the network, so that `begin` changes the links in a single step.
-            activeFaults.removeAll { $0.blocksLinks && $0.isManuallyHealable }
+            faults.end { $0.blocksLinks && $0.isManuallyHealable }
             begin(.partition(kind), cause: .command, &nodes)
         case .strike(let fault):
             begin(fault, cause: .command, &nodes)
@@ -43,20 +42,14 @@ extension Simulation {
         }
     }
 
-    /// Takes `node` out of all kills or out of all pauses. The other nodes of those faults stay
-    /// stopped.
+    /// Restarts or resumes `node` alone, whatever faults have stopped it.
     private mutating func release(
         _ node: NodeID, from stoppage: ActiveFault.Stoppage, _ nodes: inout some ClusterNodes
     ) {
         // Skip running nodes: the work below is O(nodes), and one `restart` may name every node.
         guard outages.isPausedOrDown(node) else { return }
 
-        for index in activeFaults.indices {
-            activeFaults[index].release(node, from: stoppage, nodeCount: initialScenario.nodeCount)
-        }
-        activeFaults.removeAll(where: \.isEmpty)
-
-        // To tell which deliveries a fault delays, the dashboard needs the links that values take.
+        faults.release(node, from: stoppage)
         updateRoutes(of: nodes)
         applyNodeFaults(&nodes)
     }
@@ -65,17 +58,8 @@ extension Simulation {
 
     /// Changes a setting of `currentScenario`, and puts it into effect.
     private mutating func changeScenario(_ change: LiveChange, _ nodes: inout some ClusterNodes) {
-        let previousOverlay = currentScenario.overlay
         let previousProtocol = currentScenario.broadcastProtocol
-        change.apply(to: &currentScenario)
-        record(.changed(change))
-
-        if currentScenario.overlay != previousOverlay {
-            // The messages of a flood may travel in a `RelayBatch`, which keeps the links with
-            // which it began. Close it, so that later messages take the new links.
-            relayBatches.close()
-            buildLinks()
-        }
+        updateScenario(with: change)
         putIntoEffect(change, &nodes)
         adaptConvergenceTests(previousProtocol: previousProtocol)
     }
@@ -94,21 +78,17 @@ extension Simulation {
             adoptWorkload()
         case .nemesis(let nemesis):
             endFaults(&nodes, where: \.isFromNemesis)
-            if phase == .operating { startNemesis(nemesis) }
+            if phase == .operating { faults.start(nemesis, at: now, in: &queue) }
         }
     }
 
     /// Times the operations by the current workload. The wait for the next operation begins now.
     private mutating func adoptWorkload() {
-        // The pacer schedules values that are sent one at a time; it is nil for other workloads.
-        // A new pacer assumes the start of a run, so give it the present time and nodes.
-        pacer = ValuePacer(currentScenario)
-        pacer?.restartWait(at: now)
-        pacer?.recountNodes(outages.states, holdings)
+        operations.adoptPace(of: currentScenario, outages.states, holdings, at: now)
         clients.setRate(currentScenario.workload.rate, at: now)
 
         // An operation that waits for an idle client will schedule the next one when it begins.
-        if phase == .operating && !isOperationWaitingForClient { scheduleOperation() }
+        if phase == .operating && !operations.isWaitingForClient { scheduleOperation() }
     }
 
     /// Tells every running node about a change. Paused nodes learn of it when they resume, and
@@ -118,7 +98,7 @@ extension Simulation {
             let node = NodeID(index)
             switch outages.states[index] {
             case .running: notifyOfProtocol(node, of: &nodes)
-            case .paused: nodesAwaitingSettings.insert(node)
+            case .paused: outages.deferSettings(of: node)
             case .down: break
             }
         }
@@ -127,20 +107,7 @@ extension Simulation {
     /// Tells `node` the current protocol. This is also called after a change of topology, and the
     /// node then gets its new neighbours from the simulation.
     mutating func notifyOfProtocol(_ node: NodeID, of nodes: inout some ClusterNodes) {
-        // The node may react with messages and timers, which are attributed to the acting node.
         makeActingNode(node, of: &nodes)
         nodes.change(node, to: currentScenario.broadcastProtocol, at: now, on: &self)
-    }
-
-    /// Starts a nemesis, the source of random faults. Its timelines (schedules of faults) are
-    /// appended to those of the previous nemesis, which are retired: their events stay in the
-    /// queue, but have no effect.
-    private mutating func startNemesis(_ nemesis: Nemesis) {
-        let firstNew = nemesisTimelines.count
-        retiredTimelineCount = firstNew
-        nemesisTimelines += NemesisTimeline.timelines(of: nemesis)
-        for timeline in firstNew..<nemesisTimelines.count {
-            queue.insert(.fault(.nemesisTurn(timeline)), at: now)
-        }
     }
 }

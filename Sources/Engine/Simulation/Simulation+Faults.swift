@@ -1,12 +1,7 @@
-/// Fault injection: the start and end of faults, and the combined effect of the active faults.
+/// The start and end of faults, and their combined effect.
 ///
-/// A fault comes from the scenario's schedule, from a command, or from the nemesis, which begins
-/// and ends faults at random. The nemesis has several independent *timelines*, such as one for
-/// partitions and one for crashes and pauses. At each *turn* of a timeline, a fault begins or ends.
-///
-/// Faults may overlap, so ending a fault does not simply undo it. Instead, `begin` and `endFaults`
-/// edit `activeFaults`, and `applyFaults` derives from the whole list the blocked links, the
-/// impaired links (loss, duplication, delay) and the states of the nodes.
+/// Faults may overlap, so ending a fault does not simply undo it. Instead, `applyFaults` derives
+/// the blocked links, the impaired links and the states of the nodes from all active faults.
 extension Simulation {
     /// Schedules the faults of the scenario. All starts are queued before all ends. If one fault
     /// ends at the instant when another begins, the two then overlap, and leave no gap.
@@ -22,9 +17,8 @@ extension Simulation {
     /// Begins or ends a fault of the schedule or the nemesis. The event is discarded once the
     /// clients have stopped their operations.
     mutating func handle(_ event: FaultEvent, _ nodes: inout some ClusterNodes) {
-        // Past the time limit, the phase stays `.operating` while the next phase, the recovery, is
-        // postponed until real nodes have replied.
-        guard phase == .operating, !isRecoveryPostponed else { return }
+        // Past the time limit, the phase stays `.operating` while the recovery is postponed.
+        guard phase == .operating, !operations.isRecoveryPostponed else { return }
 
         switch event {
         case .beginning(let number):
@@ -32,25 +26,16 @@ extension Simulation {
         case .end(let number):
             endFaults(&nodes) { $0.cause == .schedule(number) }
         case .nemesisTurn(let timeline):
-            // When the user replaces the nemesis, the old timelines stay at the front of
-            // `nemesisTimelines`. Their turns stay in the queue, so ignore them.
-            let isRetired = timeline < retiredTimelineCount
-            if !isRetired { takeTurn(on: timeline, &nodes) }
+            takeTurn(on: timeline, &nodes)
         }
     }
 
     /// Lets the nemesis begin or end a fault on `timeline`, and queues the next turn.
     private mutating func takeTurn(on timeline: Int, _ nodes: inout some ClusterNodes) {
-        // A *family* is a kind of fault, such as partitions, crashes or pauses.
-        let (family, startsFault) = nemesisTimelines[timeline].takeTurn(random: &faultRandom)
-        if startsFault {
-            let fault = family.drawFault(nodeCount: initialScenario.nodeCount, random: &faultRandom)
-            begin(fault, cause: .nemesis(family), &nodes)
-        } else {
-            endFaults(&nodes) { $0.cause == .nemesis(family) }
-        }
+        guard let changed = faults.takeTurn(on: timeline) else { return }
+        applyFaults(changed, &nodes)
 
-        let gap = faultRandom.span(below: currentScenario.nemesis.interval * 2)
+        let gap = faults.drawGap(of: currentScenario.nemesis)
         queue.insert(.fault(.nemesisTurn(timeline)), at: now + gap)
     }
 
@@ -60,19 +45,14 @@ extension Simulation {
     mutating func begin(
         _ fault: Fault, cause: ActiveFault.Cause, _ nodes: inout some ClusterNodes
     ) {
-        let active = ActiveFault(
-            fault, cause: cause, nodeCount: initialScenario.nodeCount, random: &faultRandom)
-        if !active.isEmpty { activeFaults.append(active) }
-        applyFaults([active], &nodes)
+        applyFaults([faults.begin(fault, cause: cause)], &nodes)
     }
 
     /// Ends the faults for which `isOver` returns true.
     mutating func endFaults(
         _ nodes: inout some ClusterNodes, where isOver: (ActiveFault) -> Bool
     ) {
-        let over = activeFaults.filter(isOver)
-        activeFaults.removeAll(where: isOver)
-        applyFaults(over, &nodes)
+        applyFaults(faults.end(where: isOver), &nodes)
     }
 
     /// Updates links and nodes to the combined effect of the active faults, after those in
@@ -80,8 +60,7 @@ extension Simulation {
     private mutating func applyFaults(_ changed: [ActiveFault], _ nodes: inout some ClusterNodes) {
         workCounts.faultChangeCount += 1
 
-        // Note the routes: the links that values have taken up to this change. From them, the
-        // dashboard tells which deliveries a fault delays.
+        // The dashboard needs the routes that values have taken up to this change.
         updateRoutes(of: nodes)
 
         let changesCuts = changed.contains(where: \.blocksLinks)
@@ -92,19 +71,19 @@ extension Simulation {
         if changesNodes { applyNodeFaults(&nodes) }
     }
 
-    /// Replaces the network's *cut*, its set of blocked links, with those of the active faults.
+    /// Replaces the network's blocked links with those of the active faults.
     private mutating func applyCuts() {
         let oldCut = network.blockedLinks
-        let newCut = BlockedLinks.union(of: activeFaults.compactMap(\.blockedLinks))
+        let newCut = BlockedLinks.union(of: faults.active.compactMap(\.blockedLinks))
         guard newCut != oldCut else { return }
 
-        // `connectionVersion` numbers the changes of links and of the nodes' states.
-        connectionVersion += 1
+        connectionHistory.recordChange()
 
         // A cut closes the standing connections of a protocol with a mesh, such as GossipSub. A
-        // node checks them only now and then, so the history keeps the latest past cuts.
+        // node checks them only now and then, so the history keeps the latest past cuts. Others
+        // go without, because storing a cut takes O(nodes).
         if currentScenario.broadcastProtocol.traits.sending.hasMesh {
-            connectionHistory.recordEnd(of: oldCut, at: connectionVersion)
+            connectionHistory.recordEnd(of: oldCut)
         }
 
         network.blockedLinks = newCut
@@ -113,7 +92,7 @@ extension Simulation {
 
     /// Gives the network the losses, duplications and delays of the active faults.
     private mutating func applyImpairments() {
-        let impairing = activeFaults.filter { $0.impairment != nil }
+        let impairing = faults.active.filter { $0.impairment != nil }
         network.impairments = impairing.compactMap(\.impairment)
         record(.impaired(impairing.map(\.fault)))
     }

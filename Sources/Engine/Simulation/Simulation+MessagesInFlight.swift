@@ -1,11 +1,7 @@
-/// The messages in flight, for snapshots, tests for convergence and commands on single messages.
+/// The messages in flight, and the commands that drop, duplicate or delay one of them.
 ///
-/// The simulation keeps no list of them. They are collected on demand from the places where they
-/// wait:
-///
-/// - The event queue. An event has one message, or a *relay batch*: many messages of a flood.
-/// - The inboxes, if the network imitates Maelstrom's. Each node then has one.
-/// - The items that wait for paused nodes.
+/// The simulation keeps no list of these messages, but collects them on demand from the places
+/// where they wait.
 extension Simulation {
     /// A message that has been sent, and neither delivered nor dropped.
     struct UndeliveredMessage {
@@ -66,13 +62,12 @@ extension Simulation {
         }
 
         // Messages on Maelstrom's network. In a large cluster, most inboxes are empty.
-        for index in inboxes.indices where !inboxes[index].isEmpty {
-            let inbox = inboxes[index]
+        for index in threads.inboxes.indices where !threads.inboxes[index].isEmpty {
+            let inbox = threads.inboxes[index]
             found += inbox.queued.map {
                 UndeliveredMessage(message: $0.message, due: $0.due, canBeCut: true)
             }
-            // An inbox *takes* its next message, and holds it until it is due. It checks for a cut
-            // only when it takes the message.
+            // An inbox checks for a cut only when it takes the message.
             if let taken = inbox.taken {
                 found.append(
                     UndeliveredMessage(message: taken.message, due: taken.due, canBeCut: false))
@@ -89,5 +84,137 @@ extension Simulation {
                 UndeliveredMessage(message: message, due: delivery.arrivedAt, canBeCut: false))
         }
         return found
+    }
+
+    // MARK: Commands
+
+    /// Applies `command` to its message in flight, or keeps it until the message is sent. Does
+    /// nothing if the message has arrived or is lost. O(pending events).
+    mutating func alterMessage(_ command: MessageCommand) {
+        guard !hasRealNodes else { return }
+
+        // Several messages may match: take the lowest number and, among the copies of a duplicated
+        // message, the copy that is due first.
+        let oldest = undeliveredMessages.filter { command.applies(to: $0.message) }
+            .min { ($0.message.number, $0.due) < ($1.message.number, $1.due) }
+        guard let oldest else {
+            let mayBeSentLater =
+                if let number = command.number { number >= messageCount } else { true }
+            if mayBeSentLater { pendingMessageCommands.append(command) }
+            return
+        }
+
+        // A dropped or delayed message leaves its place. The original of a duplicate stays.
+        if command.effect != .duplicate { withdraw(oldest.message, due: oldest.due) }
+        apply(command.effect, to: oldest.message, due: max(now, oldest.due))
+    }
+
+    /// Applies the pending commands for a message that is being sent. Returns the time at which it
+    /// is due; nil if the commands have dropped it, or queued it themselves.
+    @inline(never)
+    mutating func intercept(_ message: QueuedMessage, due: Instant) -> Instant? {
+        let effects = pendingMessageCommands.takeEffects(on: message)
+
+        // A drop overrides the other effects.
+        if effects.contains(.drop) {
+            apply(.drop, to: message, due: due)
+            return nil
+        }
+
+        // Delays add up, and the duplicates follow the delayed message.
+        var delay = TimeSpan.zero
+        for case .delay(let span) in effects { delay = delay + span }
+        for effect in effects where effect == .duplicate {
+            apply(effect, to: message, due: due + delay)
+        }
+
+        guard delay > .zero else { return due }
+        apply(.delay(delay), to: message, due: due)
+        return nil
+    }
+
+    /// Carries out `effect` on a message that is due at `due`. Unless it is to be duplicated, the
+    /// message must not be in a queue.
+    ///
+    /// Copies and delayed messages bypass the inboxes of Maelstrom's network, where they would hold
+    /// up the messages behind them.
+    private mutating func apply(
+        _ effect: MessageCommand.Effect, to message: QueuedMessage, due: Instant
+    ) {
+        switch effect {
+        case .drop:
+            drop(message, .lost)
+        case .duplicate:
+            let content = messageStore.content(message.content)
+            record(.duplicated(Message(message, content)))
+            var copy = message
+            copy.content = messageStore.insert(content)
+
+            let latency = network.latency(from: message.source, to: message.destination)
+            let gap = max(.milliseconds(1), latency.mean)
+            queue.insert(.arrival(copy), at: due + gap)
+        case .delay(let span):
+            queue.insert(.arrival(message), at: due + span)
+        }
+        trace.note(effect, of: message)
+    }
+
+    /// Removes one copy of a message in flight from the place where it waits.
+    private mutating func withdraw(_ message: QueuedMessage, due: Instant) {
+        // 1. It has reached a paused node, and waits in `outages` for the node to resume.
+        if outages.withdraw(message) { return }
+
+        // 2. On Maelstrom's network, it may be in the `Inbox` of its receiver.
+        if !isNetworkIdeal {
+            let receiver = message.destination
+            if threads.inboxes[receiver.index].taken?.message == message {
+                // The inbox's thread has taken it for the next delivery. Cancel that delivery, and
+                // let the thread take another message.
+                removeFirstEvent { event, _ in event == .inboxDelivery(receiver) }
+                wakeDeliveryThread(receiver)
+                return
+            }
+            if threads.withdraw(message) { return }
+        }
+
+        // 3. Otherwise, it is in the event queue, or in the relay batch that is arriving.
+        removeFirstEvent { event, instant in event == .arrival(message) && instant == due }
+    }
+
+    /// Removes the first event that matches. An `EventQueue` cannot remove an event, so all other
+    /// events move to a new queue, in their order. A relay batch is replaced by its messages, so
+    /// that each of them can match.
+    private mutating func removeFirstEvent(where isMatch: (PendingEvent, Instant) -> Bool) {
+        // The newest batch may still be open for further messages. Its event is about to leave the
+        // queue, so close it: later messages must begin a new batch.
+        relayBatches.close()
+        var oldQueue = queue
+        queue = EventQueue()
+
+        var isRemoved = false
+        while let (instant, event) = popUnbatchedEvent(from: &oldQueue) {
+            if !isRemoved && isMatch(event, instant) {
+                isRemoved = true
+            } else {
+                queue.insert(event, at: instant)
+            }
+        }
+    }
+
+    /// Removes and returns the next event of `oldQueue`; nil if none is left. A relay batch comes
+    /// out as one `.arrival` for each of its messages.
+    private mutating func popUnbatchedEvent(
+        from oldQueue: inout EventQueue
+    ) -> (Instant, PendingEvent)? {
+        // The rest of a batch that has begun to arrive comes before the next queued event.
+        let isBatchArriving = relayBatches.arrivingBatch.remainingCount > 0
+        if isBatchArriving, let message = relayBatches.arrivingBatch.next() {
+            return (relayBatches.arrivingBatch.due, .arrival(message))
+        }
+
+        guard let (instant, event) = oldQueue.popNext(until: .distantFuture) else { return nil }
+        guard case .relayBatch(let slot) = event else { return (instant, event) }
+        relayBatches.beginArrival(slot)
+        return popUnbatchedEvent(from: &oldQueue)
     }
 }

@@ -1,24 +1,21 @@
-/// The services that a simulated node gets from its host; `NodeHost` describes each of them.
-///
-/// One simulation hosts all nodes, so each call refers to `actingNode`, the node whose code is
-/// running. `durableStores` is empty unless the nodes keep their clients' values through a crash.
+/// The services that the acting node gets from its host; `NodeHost` describes each of them.
 extension Simulation: NodeHost {
     // MARK: Values and settings
 
     var values: ValueSet { holdings.values(at: actingNode) }
 
     var storedValues: [ValueID] {
-        durableStores.isEmpty ? [] : durableStores[actingNode.index].values
+        hasDurableNodes ? durableStores[actingNode.index].values : []
     }
 
     func sequenceNumber(ofStored value: ValueID) -> Int? {
-        durableStores.isEmpty ? nil : durableStores[actingNode.index].sequenceNumbers[value]
+        hasDurableNodes ? durableStores[actingNode.index].sequenceNumbers[value] : nil
     }
 
     /// Stores a client's value if the nodes are durable. Returns true, because a simulated write
     /// cannot fail. The client's request has already been delayed by the time for the write.
     mutating func store(_ value: ValueID, _ request: RequestID) -> Bool {
-        if !durableStores.isEmpty { durableStores[actingNode.index].append(value) }
+        if hasDurableNodes { durableStores[actingNode.index].append(value) }
         return true
     }
 
@@ -49,15 +46,17 @@ extension Simulation: NodeHost {
         if let deadline { queue.insert(.timer(actingNode, timer), at: max(now, deadline)) }
     }
 
-    /// Tells a client that its broadcast was accepted.
     mutating func acknowledge(_ request: RequestID) { complete(request, at: actingNode) }
 
-    /// Replies to a client's read.
     mutating func answer(_ request: RequestID) { complete(request, at: actingNode) }
 
     // MARK: Connections and membership
 
     var membership: MembershipSettings { currentScenario.membership }
+
+    var connectionVersion: Int {
+        mutating get { connectionHistory.version }
+    }
 
     func isConnected(to node: NodeID) -> Bool {
         outages.states[node.index] != .down && !network.isCut(from: actingNode, to: node)
@@ -65,8 +64,7 @@ extension Simulation: NodeHost {
     }
 
     /// Returns true if a crash of `node` or a past cut has closed the connection since
-    /// `connectionVersion` was `version`. That counter rises when links or the states of nodes
-    /// change. A cut that is still in force shows in `isConnected`.
+    /// `connectionVersion` was `version`. A cut that is still in force shows in `isConnected`.
     func hasLostConnection(to node: NodeID, since version: Int) -> Bool {
         connectionHistory.hasClosed(from: actingNode, to: node, since: version)
     }
@@ -84,20 +82,13 @@ extension Simulation: NodeHost {
         stream(content, from: actingNode, to: destination)
     }
 
-    /// Records that the acting node's failure detector now believes `node` to have `status`.
     mutating func note(_ status: MemberStatus, of node: NodeID) {
         workCounts.memberStatusChangeCount += 1
         record(.believed(actingNode, status, of: node))
     }
 
-    // MARK: Protocol files (protocols written in Python)
+    // MARK: Protocol files
 
-    /// True if this is a copy of the run in which a `ClusterLookahead` collects the coming events.
-    var isLookingAhead: Bool { expectedEvents != nil }
-
-    mutating func expect(_ event: ExpectedEvent) { expectedEvents?.append(event) }
-
-    /// True if a mistake in a protocol file has ended the run.
     var hasFailed: Bool { protocolFailure != nil }
 
     mutating func stop(after failure: ProtocolFailure) {
@@ -108,15 +99,13 @@ extension Simulation: NodeHost {
             && !currentScenario.broadcastProtocol.fileIgnoresTopology
         if hasNewNeighbors { failure.noteNewNeighbors() }
 
-        // `enter` does nothing once `protocolFailure` is set, so it must come first.
-        enter(.finished)
-        protocolFailure = failure
+        finish(after: failure)
         currentScenario.broadcastProtocol.traits.file?.runner.report(
             failure, seed: initialScenario.seed)
     }
 
     mutating func log(_ line: NodeLogLine) {
-        if isObserved { watchLog.record(line) }
+        trace.note(line)
         let printer = currentScenario.broadcastProtocol.traits.file?.runner as? any PrintingRunner
         printer?.report(line, in: initialScenario)
     }

@@ -1,8 +1,5 @@
-/// The nodes that can still reach each other despite the active faults. Tests for convergence use
-/// this to end a run whose value can get no further.
-///
-/// A node is *live* unless it is down, and *running* if it is not paused either. A link is *open*
-/// unless a fault, such as a partition, has cut it.
+/// The nodes that can still reach each other despite the active faults. A link is *open* unless a
+/// fault has cut it.
 extension Simulation {
     private var allNodes: [NodeID] { (0..<initialScenario.nodeCount).map(NodeID.init) }
 
@@ -114,5 +111,87 @@ extension Simulation {
             }
         }
         return (0..<initialScenario.nodeCount).map(root)
+    }
+
+    // MARK: Permanent faults
+
+    /// True if the run converges on its live nodes, has had a fault, and no fault is due to end.
+    /// Such a run waits for a fault that is due to end, but need not wait for a permanent one.
+    var areFaultsPermanent: Bool {
+        let hasHadFault = workCounts.faultChangeCount > 0
+        let isNemesisOff = currentScenario.nemesis.families.isEmpty
+        return initialScenario.convergesOnLiveNodes && hasHadFault && isNemesisOff
+            && faults.active.allSatisfy(isPermanent)
+    }
+
+    var areAllNodesDownForGood: Bool {
+        areFaultsPermanent && outages.states.allSatisfy { $0 == .down }
+    }
+
+    /// Returns true if nothing will end `fault` before the time limit.
+    private func isPermanent(_ fault: ActiveFault) -> Bool {
+        switch fault.cause {
+        case .schedule(let index):
+            let end = initialScenario.faults[index].end
+            return end == nil || end == initialScenario.workload.timeLimit
+        case .nemesis: return false
+        case .command: return areCommandsOver
+        }
+    }
+
+    /// True if the run no longer waits for a command, such as a restart, that might end a fault.
+    private var areCommandsOver: Bool {
+        // If a script sets `faultsPermanentAfter`, that is the time of its final command.
+        let finalCommandTime = initialScenario.script?.faultsPermanentAfter
+        if let finalCommandTime, now > finalCommandTime { return true }
+
+        // Otherwise wait until one round before the time limit. The run is tested for convergence
+        // once a round, so no test would come in time to see the effect of a later command.
+        guard let limit = initialScenario.workload.timeLimit else { return false }
+        return (now + roundLength).sinceStart >= limit
+    }
+
+    /// Returns the nodes that the faults at time zero make unfit as the origin of the run's value.
+    /// Even a short crash of the origin can lose the value. A paused origin keeps it and goes on
+    /// later, so a pause counts only if it is permanent.
+    ///
+    /// These faults are still in the queue and may choose nodes at random, so a copy of the
+    /// simulation carries them out.
+    func nodesFailingAtStart(_ nodes: some ClusterNodes) -> NodeSet {
+        guard initialScenario.convergesOnLiveNodes, initialScenario.hasFaults else {
+            return NodeSet()
+        }
+
+        var ahead = self
+        var nodes = nodes
+        while let (_, event) = ahead.queue.popNext(until: .zero) {
+            if case .fault(let event) = event { ahead.handle(event, &nodes) }
+        }
+
+        var failing = NodeSet()
+        for fault in ahead.faults.active {
+            let groupPausedForGood = ahead.isPermanent(fault) ? fault.pausedGroup : nil
+            guard let group = fault.killedGroup ?? groupPausedForGood else { continue }
+            failing = failing.union(group.nodes(nodeCount: initialScenario.nodeCount))
+        }
+        return failing
+    }
+
+    /// True if the faults stay in force when the clients stop.
+    ///
+    /// Normally all faults end then, so that every node can answer a final read of its values. A
+    /// run that converges on its live nodes keeps them in three cases, so that the report shows the
+    /// cluster as it was when the gossip ended:
+    ///
+    /// - A node is down.
+    /// - Faults have made some node unreachable.
+    /// - The gossip has died out while a node is paused for good. (If the pause is due to end
+    ///   anyway, it is merely ended early.)
+    var keepsFaultsForFinalReads: Bool {
+        guard initialScenario.convergesOnLiveNodes else { return false }
+        if outages.states.contains(.down) { return true }
+        if convergence.ending == .unreachable { return true }
+        return convergence.ending == .diedOut && areFaultsPermanent
+            && outages.states.contains(.paused)
     }
 }

@@ -1,225 +1,307 @@
 /// The discrete-event simulation of everything around the nodes: clock, network, faults and
-/// clients. After `start`, each `step` takes the earliest event from `queue`, moves `now` to its
-/// time, and handles it, which may queue further events.
+/// clients. After `start`, each `step` takes the earliest `PendingEvent` from `queue`, moves `now`
+/// to its time, and handles it. A handler may queue further events, and records what has happened
+/// as `RunEvent`s in `trace`.
 ///
-/// It is the host of the nodes: it stores their values and links, and performs their effects
-/// immediately. The nodes themselves are a separate value, a `ClusterNodes`, which the methods take
-/// as an argument. `SimulatedCluster` pairs the simulation with simulated nodes, and
-/// `LiveSimulation` with real programs. This file has the state. The event loop is in
-/// `Simulation+EventLoop.swift`, and the handlers are in the other extensions.
+/// The simulation is the host of the nodes: it stores their values and links, and performs their
+/// effects immediately. The nodes themselves are a separate value, a `ClusterNodes`, which the
+/// methods take as an argument. `SimulatedCluster` pairs the simulation with simulated nodes, and
+/// `LiveSimulation` with real programs.
 ///
-/// Parts such as the network, the workload and the choice of faults each have their own random
-/// stream, so that a draw by one does not shift the random numbers of the others.
+/// Three rules make a run repeatable:
 ///
-/// There are two kinds of events. A `PendingEvent` waits in `queue`, and counts in `eventCount`
-/// once handled. A `RunEvent` records something that has happened. The sequence of those records,
-/// the *trace*, is either measured at once or buffered for another consumer. (Making the simulation
-/// generic over its consumer would double the engine's build time.)
+/// - Events at the same instant are handled in the order in which they were queued.
+/// - Events are not cancelled. An outdated event stays in the queue, and its handler ignores it.
+/// - The network, the clients and the faults each have their own random stream, so that a draw by
+///   one does not shift the random numbers of the others.
+///
+/// The clock, the phase and the scenario change only in this file. Each other part is a type that
+/// guards its own state, and the handlers in the extensions connect the parts:
+///
+///     +Clients            operations, the recovery and the final reads
+///     +Messages           the path of a message
+///     +Relays             its fast path in a flood
+///     +MessagesInFlight   listing them, and commands on single messages
+///     +NodeHost, +Nodes   what a node asks for; its timers, crashes and pauses
+///     +Faults, +Commands  faults; the commands of a user or a script
+///     +Convergence        ending a run once its gossip is over, with +Monitor and +Reachability
+///
+/// A node is *stopped* if it is paused or down. A restarted node is at first *dormant*: it counts
+/// as running, but its code starts only with its first input, or after `dormancyDuration`. This
+/// imitates the real node program, which waits because under Maelstrom its peers may not be running
+/// yet. A protocol's *monitor* (`ProtocolMonitor`) follows its progress in periodic *samples*.
 struct Simulation: Sendable {
-    /// The scenario at the start.
     let initialScenario: Scenario
-    /// The scenario with the changes made since.
-    var currentScenario: Scenario
+    /// The scenario with the changes made since the start.
+    private(set) var currentScenario: Scenario
+
     /// The simulated time.
-    var now = Instant.zero
-    var phase = RunPhase.operating
+    private(set) var now = Instant.zero
+    private(set) var phase = RunPhase.operating
     /// The number of events handled so far. Each message of a `RelayBatch` counts as one.
-    var eventCount = 0
+    private(set) var eventCount = 0
     var queue = EventQueue()
-    /// The fingerprint of the trace so far.
-    var digest = TraceDigest()
-    /// True if the trace goes into `measurements`; false if it is buffered in `bufferedTrace`.
-    var isTraceMeasured: Bool
-    var measurements: Measurements
-    /// True if the run is shown on the dashboard, so that `watchLog` also receives the trace.
-    private(set) var isObserved: Bool
-    var watchLog: WatchLog
-    /// The buffered trace that has not been taken yet; it grows only without `isTraceMeasured`.
-    var bufferedTrace: [TimedEvent] = []
+    var trace: TraceRecorder
+    var convergence = ConvergenceState()
+    var workCounts = WorkCounts()
 
     // MARK: Network
 
     var network: Network
-    /// True if each message is delivered as soon as it is due. Otherwise the network imitates
-    /// Maelstrom's, where the messages to a node queue in its `Inbox`.
+    /// True on the *ideal* network, where each message arrives as soon as it is due. On
+    /// *Maelstrom's* network, the messages and requests to a node wait for its one delivery thread.
     let isNetworkIdeal: Bool
-    /// True if the nodes are real processes. They reply asynchronously, and take real time to
-    /// process a message.
-    let hasRealNodes: Bool
-    /// The queues of the nodes on Maelstrom's network; empty in an ideal network.
-    var inboxes: [Inbox]
-    /// The random numbers for the small delays on Maelstrom's network, where threads wake up late
-    /// and nodes take time to process a message.
-    var delayRandom: RandomStream
+    var threads: DeliveryThreads
     /// The contents of the messages in flight.
     var messageStore = MessageStore()
-    /// The requests of clients on their way over Maelstrom's network.
-    var requests = Slots<ClientOperation>()
     /// The number of messages sent so far, which is also the number of the next message.
-    var messageCount = 0
-    /// The messages of floods on an ideal network. For speed, many of them share one entry of
-    /// `queue`.
+    private(set) var messageCount = 0
+    /// The messages of floods on the ideal network. For speed, many of them share one event.
     var relayBatches = RelayBatches()
-    /// The user's commands to drop, delay or duplicate messages that have not been sent yet.
-    var pendingMessageCommands: [MessageCommand] = [] {
-        didSet { network.hasPendingMessageCommands = !pendingMessageCommands.isEmpty }
+    var pendingMessageCommands = PendingMessageCommands() {
+        didSet { network.hasPendingMessageCommands = !pendingMessageCommands.all.isEmpty }
     }
 
     // MARK: Nodes
 
+    /// True if the nodes are real processes. They reply asynchronously, and take real time to
+    /// process a message.
+    let hasRealNodes: Bool
+    let hasDurableNodes: Bool
+    /// The node whose code runs now. Messages are sent and timers are set on its behalf.
+    private(set) var actingNode = NodeID(0)
     /// The values that each node holds.
     var holdings: Holdings
+    var timers: Timers
+    /// The disk of each node; empty unless the nodes are durable.
+    var durableStores: [SimulatedStore]
     /// The neighbours of each node; none for real nodes.
-    var links = AdjacencyList()
+    private(set) var links = AdjacencyList()
     /// The same links as one array for each node, for snapshots; empty unless the run is observed.
     /// For a complete graph that is too large to store its links, the lists are empty.
     private(set) var neighborLists: [[NodeID]] = []
-    /// A counter that rises when the links, their cuts or the nodes' states may have changed.
-    var connectionVersion = 0
-    /// The past crashes and cuts. Storing a cut takes O(nodes), so cuts are kept only for a
-    /// protocol with a mesh of standing connections, such as GossipSub.
-    var connectionHistory = ConnectionHistory()
-    var timers: Timers
-    /// The disks of *durable* nodes, which keep their clients' values through a crash; empty if
-    /// nodes are not durable.
-    var durableStores: [SimulatedStore]
-    /// The nodes that are down or paused.
-    var outages: Outages
-    /// The nodes that have restarted after a crash, but whose code has not started yet. It starts
-    /// with the node's first input or, in some protocols, after 2 s. This imitates the real node
-    /// program, which waits because under Maelstrom its peers may not be running yet. (At time
-    /// zero, the simulation starts all nodes itself.)
-    var dormantNodes = NodeSet() {
-        didSet { hasDormantNodes = !dormantNodes.isEmpty }
-    }
-    /// True if `dormantNodes` is not empty. It is cached, because every message reads it.
-    private(set) var hasDormantNodes = false
-    /// Paused nodes that have missed a change of topology or protocol.
-    var nodesAwaitingSettings = NodeSet()
-    /// The node whose code runs now. Messages are sent and timers are set on its behalf.
-    var actingNode = NodeID(0)
+    /// The mistake in a protocol file that has ended the run.
+    private(set) var protocolFailure: ProtocolFailure?
+    /// The coming events of a protocol file, which a dry run collects; nil in the run itself.
+    private(set) var expectedEvents: [ExpectedEvent]?
 
-    /// The state of the tests that end a run once its gossip is over.
-    var convergence = ConvergenceState()
-    /// The mistake in a protocol file (a protocol written in Python) that has ended the run.
-    var protocolFailure: ProtocolFailure?
-    /// The coming events of a protocol file. Only the copy of the run that a `ClusterLookahead`
-    /// makes collects them; nil in the run itself.
-    var expectedEvents: [ExpectedEvent]?
-
-    // MARK: Clients
+    // MARK: Clients and faults
 
     var clients: Clients
-    /// The time of the next operation. Events cannot be cancelled, so `beginDueOperation` ignores a
-    /// queued `.operation` with any other time.
-    var nextOperationTime: Instant?
-    /// The schedule of values that are sent one at a time; nil if requests come at random times.
-    var pacer: ValuePacer?
-    /// True if an operation is due, but no client is free.
-    var isOperationWaitingForClient = false
-    /// True if the time limit has passed, but the recovery (the quiet time before the final reads)
-    /// cannot begin, because clients still wait for the replies of real nodes.
-    var isRecoveryPostponed = false
-    /// True if clients begin no further operations, and the run finishes once they are all done.
-    var awaitsLastReplies = false
-    /// True if clients time out after `clientTimeout`. The tester of real nodes switches this off.
-    var schedulesClientTimeouts = true
+    var operations: OperationSchedule
+    var faults: FaultInjector
+    var outages: Outages
+    var connectionHistory = ConnectionHistory()
 
-    // MARK: Faults
-
-    /// The random numbers for faults: their kinds, times and places.
-    var faultRandom: RandomStream
-    /// The active faults, in the order in which they began.
-    var activeFaults: [ActiveFault] = []
-    /// The schedules by which the nemesis, the source of random faults, begins and ends them.
-    var nemesisTimelines: [NemesisTimeline]
-    /// The number of `nemesisTimelines`, from the first on, that belong to an earlier nemesis.
-    /// Their queued events are ignored.
-    var retiredTimelineCount = 0
-
-    // MARK: Work
-
-    var workCounts = WorkCounts()
-
-    /// Creates a simulation at time zero, which measures the trace or buffers its events. Call
-    /// `start` next.
+    /// Creates a simulation at time zero. Call `start` next.
     ///
-    /// Services, such as the key-value store `lin-kv`, are reached over the network like nodes, and
-    /// are numbered after the nodes. Faults do not affect them.
+    /// Services are reached over the network like nodes, and are numbered after the nodes. Faults
+    /// do not affect them.
     init(
-        _ scenario: Scenario, isTraceMeasured isMeasured: Bool, isObserved: Bool = false,
-        serviceCount: Int = 0,
-        hasRealNodes: Bool = false
+        _ scenario: Scenario, isTraceMeasured: Bool, isObserved: Bool = false,
+        serviceCount: Int = 0, hasRealNodes: Bool = false
     ) {
-        precondition(isMeasured || !isObserved, "a run that a person watches must be measured")
         let addressCount = scenario.nodeCount + serviceCount
         initialScenario = scenario
         currentScenario = scenario
-
-        self.isTraceMeasured = isMeasured
-        measurements = Measurements(
-            nodeCount: isMeasured ? scenario.nodeCount : 0, keepsHolders: isObserved,
-            valueSize: scenario.workload.valueSize)
-        self.isObserved = isObserved
-        watchLog = WatchLog(nodeCount: isObserved ? scenario.nodeCount : 0)
+        trace = TraceRecorder(scenario, isMeasured: isTraceMeasured, isObserved: isObserved)
 
         network = Network(model: scenario.network, seed: scenario.seed)
         isNetworkIdeal = scenario.network.delivery == .ideal
-        self.hasRealNodes = hasRealNodes
-        inboxes = isNetworkIdeal ? [] : Array(repeating: Inbox(), count: addressCount)
-        delayRandom = RandomStream(seed: scenario.seed, purpose: .delay)
+        threads = DeliveryThreads(
+            count: isNetworkIdeal ? 0 : addressCount, seed: scenario.seed,
+            hasRealNodes: hasRealNodes)
 
+        self.hasRealNodes = hasRealNodes
+        hasDurableNodes = scenario.hasDurableNodes
         holdings = Holdings(nodeCount: scenario.nodeCount)
         timers = Timers(nodeCount: scenario.nodeCount)
-        let storeCount = scenario.hasDurableNodes ? scenario.nodeCount : 0
+        let storeCount = hasDurableNodes ? scenario.nodeCount : 0
         durableStores = Array(repeating: SimulatedStore(), count: storeCount)
-        outages = Outages(nodeCount: addressCount)
 
         clients = Clients(
             workload: scenario.workload, nodeCount: scenario.nodeCount,
             random: RandomStream(seed: scenario.seed, purpose: .workload))
-        pacer = hasRealNodes ? nil : ValuePacer(scenario)
-
-        faultRandom = RandomStream(seed: scenario.seed, purpose: .faults)
-        nemesisTimelines = NemesisTimeline.timelines(of: scenario.nemesis)
-
-        measurements.begin(scenario)
-        watchLog.scenario = scenario
-        // If a protocol file never reads its neighbours, the topology does not show where its
-        // messages go. Record the links that it uses, so that the dashboard can draw those.
-        if isObserved, scenario.broadcastProtocol.fileIgnoresTopology,
-            scenario.nodeCount <= UsedLinks.maxNodes
-        {
-            watchLog.usedLinks = UsedLinks(nodeCount: scenario.nodeCount, overlay: nil)
-        }
+        operations = OperationSchedule(pacer: hasRealNodes ? nil : ValuePacer(scenario))
+        faults = FaultInjector(nodeCount: scenario.nodeCount, seed: scenario.seed)
+        outages = Outages(nodeCount: addressCount)
         buildLinks()
     }
 
+    // MARK: The event loop
+
+    /// Starts the nodes, and schedules everything that the scenario determines in advance.
+    mutating func start(_ nodes: inout some ClusterNodes) {
+        for node in (0..<initialScenario.nodeCount).lazy.map(NodeID.init) {
+            makeActingNode(node, of: &nodes)
+            nodes.start(node, at: now, on: &self)
+        }
+
+        // Events at the same instant are handled in the order in which they are queued here.
+        scheduleOperation()
+        faults.start(initialScenario.nemesis, at: .zero, in: &queue)
+
+        if let timeLimit = initialScenario.workload.timeLimit {
+            queue.insert(.endOfOperations, at: .zero + timeLimit)
+            // With real nodes, `endOperations` queues the final reads, once all replies are in.
+            if initialScenario.workload.hasFinalReads && !hasRealNodes {
+                queue.insert(.finalReads, at: .zero + timeLimit + initialScenario.recovery)
+            }
+        }
+
+        scheduleFaults()
+        startRounds(&nodes)
+    }
+
+    /// The time of the next event; nil if there is none.
+    var nextInstant: Instant? {
+        relayBatches.arrivingBatch.remainingCount > 0
+            ? relayBatches.arrivingBatch.due : queue.nextInstant
+    }
+
+    /// Handles the next event if it is due at `limit` or before. Returns false if there is none.
+    ///
+    /// The messages of a `RelayBatch` are delivered one per step, before the queue is read again.
+    /// With `allowsFastFlood`, a single step may deliver them all.
+    @inline(__always)
+    mutating func step(
+        until limit: Instant, allowsFastFlood: Bool = false, _ nodes: inout some ClusterNodes
+    ) -> Bool {
+        let isBatchArriving = relayBatches.arrivingBatch.remainingCount != 0
+        if !isBatchArriving {
+            guard let (instant, event) = queue.popNext(until: limit) else { return false }
+            guard case .relayBatch(let slot) = event else {
+                now = instant
+                eventCount += 1
+                handle(event, &nodes)
+                return true
+            }
+            relayBatches.beginArrival(slot)
+        }
+
+        // A batch is arriving, since this step or since an earlier step.
+        guard relayBatches.arrivingBatch.due <= limit else { return false }
+        now = relayBatches.arrivingBatch.due
+        if allowsFastFlood, canDeliverBatchInBulk, let latency = network.unimpairedConstantLatency {
+            eventCount += relayBatches.arrivingBatch.remainingCount
+            deliverBatchInBulk(after: latency)
+        } else {
+            deliverNextInBatch(to: &nodes)
+        }
+        return true
+    }
+
+    private mutating func deliverNextInBatch(to nodes: inout some ClusterNodes) {
+        guard let message = relayBatches.arrivingBatch.next() else { return }
+        eventCount += 1
+        arrive(message, at: &nodes)
+    }
+
+    /// Passes `event` to its handler. A relay batch never gets here, because `step` unpacks it.
+    @inline(__always)
+    private mutating func handle(_ event: PendingEvent, _ nodes: inout some ClusterNodes) {
+        switch event {
+        case .arrival(let message): arrive(message, at: &nodes)
+        case .relayBatch: preconditionFailure("a batch is not one event, but one for each message")
+        case .inboxDelivery(let node): deliverFromInbox(node, of: &nodes)
+        case .timer(let node, let timer): fire(timer, of: node, of: &nodes)
+        case .operation: beginDueOperation(&nodes)
+        case .timeout(let operation): timeOut(operation)
+        case .endOfDormancy(let node): endDormancy(node, of: &nodes)
+        case .endOfStoring(let operation): finishStoring(operation, &nodes)
+        case .fault(let event): handle(event, &nodes)
+        case .endOfRound: endRound(&nodes)
+        case .endOfOperations: endOperations(&nodes)
+        case .finalReads: beginFinalReads(&nodes)
+        case .anotherFinalRead(let client): invoke(clients.repeatFinalRead(of: client), &nodes)
+        }
+    }
+
+    /// Moves the clock to `instant`, unless it is past that. No earlier event may be pending.
+    mutating func moveClock(to instant: Instant) { now = max(now, instant) }
+
+    // MARK: Acting and recording
+
+    /// Makes `node` the acting node, and starts it if it is dormant. Call this before anything
+    /// reaches the node.
+    @inline(__always)
+    mutating func makeActingNode(_ node: NodeID, of nodes: inout some ClusterNodes) {
+        actingNode = node
+        if outages.hasDormantNodes { startIfDormant(node, of: &nodes) }
+    }
+
+    /// Makes `node` the acting node for a call that is no input, and so lets it stay dormant.
+    mutating func act(as node: NodeID) { actingNode = node }
+
+    /// Uses up the numbers of `count` messages, from `messageCount` on.
+    @inline(__always)
+    mutating func countMessages(_ count: Int) { messageCount += count }
+
+    /// Adds `event` to the trace.
+    mutating func record(_ event: RunEvent) { trace.record(event, at: now) }
+
     /// Buffers the trace from now on, and frees what was measured. The run stays the same.
     mutating func stopMeasuring() {
-        isTraceMeasured = false
-        isObserved = false
-        measurements = Measurements(nodeCount: 0, keepsHolders: false)
-        watchLog = WatchLog(nodeCount: 0)
-        convergence.nextSampleTime = .distantFuture
+        trace.stopMeasuring()
+        convergence.stopSampling()
     }
 
-    /// Builds the links of the current topology.
-    mutating func buildLinks() {
-        if hasRealNodes { return }
-        connectionVersion += 1
-        links = AdjacencyList(currentScenario.overlay, nodeCount: currentScenario.nodeCount)
-
-        guard isObserved else { return }
-        let nodeCount = currentScenario.nodeCount
-        let hasImplicitLinks = currentScenario.overlay.isImplicitCompleteGraph(nodeCount: nodeCount)
-        neighborLists = hasImplicitLinks ? Array(repeating: [], count: nodeCount) : links.lists
+    /// Turns this copy of a simulation into a *dry run*, in which the nodes of a protocol file only
+    /// list their calls in `expectedEvents`.
+    mutating func beginDryRun() {
+        trace.beginDryRun()
+        expectedEvents = []
     }
+
+    /// True in a dry run.
+    var isLookingAhead: Bool { expectedEvents != nil }
+
+    mutating func expect(_ event: ExpectedEvent) { expectedEvents?.append(event) }
+
+    // MARK: Phases
 
     /// Begins `phase`, unless a mistake in a protocol file has already ended the run.
     mutating func enter(_ phase: RunPhase) {
         guard protocolFailure == nil else { return }
         self.phase = phase
         record(.entered(phase))
+    }
+
+    /// Finishes the run for good, because of a mistake in a protocol file.
+    mutating func finish(after failure: ProtocolFailure) {
+        // `enter` does nothing once `protocolFailure` is set, so it must come first.
+        enter(.finished)
+        protocolFailure = failure
+    }
+
+    /// Finishes the replay of a session where it was stored. One more event in the trace would make
+    /// the digest differ from the stored one.
+    mutating func finishWithoutEvent() { phase = .finished }
+
+    // MARK: Settings
+
+    /// Changes a setting of `currentScenario`, and keeps `links` in step with its topology.
+    mutating func updateScenario(with change: LiveChange) {
+        let previousOverlay = currentScenario.overlay
+        change.apply(to: &currentScenario)
+        record(.changed(change))
+
+        if currentScenario.overlay != previousOverlay {
+            // The messages of a flood may travel in a `RelayBatch`, which keeps the links with
+            // which it began. Close it, so that later messages take the new links.
+            relayBatches.close()
+            buildLinks()
+        }
+    }
+
+    private mutating func buildLinks() {
+        if hasRealNodes { return }
+        connectionHistory.recordChange()
+        links = AdjacencyList(currentScenario.overlay, nodeCount: currentScenario.nodeCount)
+
+        guard trace.isObserved else { return }
+        let nodeCount = currentScenario.nodeCount
+        let hasImplicitLinks = currentScenario.overlay.isImplicitCompleteGraph(nodeCount: nodeCount)
+        neighborLists = hasImplicitLinks ? Array(repeating: [], count: nodeCount) : links.lists
     }
 }

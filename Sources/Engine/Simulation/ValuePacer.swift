@@ -1,7 +1,5 @@
 /// The schedule of clients that send one value at a time, so that a viewer can follow each value.
-/// A *live* node is one that is not down.
 ///
-/// `Simulation` reports each value with `recordBroadcast` and `learn`, and reads `nextValueTime`.
 /// The pacer is a part of the engine, because a run must not depend on the speed of the screen.
 struct ValuePacer: Sendable {
     private enum Mode {
@@ -99,7 +97,6 @@ struct ValuePacer: Sendable {
         if hasStoodStill { earliestTime = now + Self.gapAfterStandstill }
     }
 
-    /// Records that a client sent a value.
     mutating func recordBroadcast(_ value: ValueID, at now: Instant) {
         latestValue = value
         holderCount = 0
@@ -136,7 +133,6 @@ struct ValuePacer: Sendable {
         hasBegun = true
     }
 
-    /// Ends the current burst.
     mutating func endBurst() { remainder = nil }
 
     /// Recounts the live nodes and the holders of the latest value, for example after a crash.

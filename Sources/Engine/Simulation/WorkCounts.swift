@@ -29,7 +29,7 @@ struct WorkCounts: Sendable {
             setMessageCount += 1
         }
 
-        // The array holds at most one control message, a protocol's own message such as IHAVE.
+        // The array holds at most one control message.
         guard !content.controlMessages.isEmpty else { return }
         listItemCount += content.controlMessages[0].namedValues.count
         listItemCount += content.controlMessages[0].numbers.count

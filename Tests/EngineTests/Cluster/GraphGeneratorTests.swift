@@ -109,6 +109,6 @@ struct GraphGeneratorTests {
         #expect(cluster.simulation.canDeliverBatchInBulk)
         cluster.run(until: .distantFuture)
         let arcCount = scenario.overlay.neighbors(nodeCount: 25).joined().count
-        #expect(cluster.simulation.measurements.traffic.serverReceiveCount == arcCount - 24)
+        #expect(cluster.simulation.trace.measurements.traffic.serverReceiveCount == arcCount - 24)
     }
 }

@@ -159,7 +159,7 @@ struct BriefFaultRun {
         while elapsed < deadline {
             elapsed = min(deadline, elapsed + Self.latency)
             copy.run(until: calm + elapsed)
-            let missing = copy.cluster.simulation.measurements.ledger.incompleteSpreads()
+            let missing = copy.cluster.simulation.trace.measurements.ledger.incompleteSpreads()
             if missing.allSatisfy({ $0.acceptedAt > calm }) { return true }
         }
         return false

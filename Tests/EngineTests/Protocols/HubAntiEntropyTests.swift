@@ -193,7 +193,7 @@ extension SimulatedCluster {
     {
         let totals = [start, end].map { seconds in
             run(until: .zero + .seconds(seconds))
-            let traffic = simulation.measurements.traffic
+            let traffic = simulation.trace.measurements.traffic
             let count = Double(traffic.serverSendCount)
             return (messages: count, bytes: count * (traffic.bytesPerMessage ?? 0))
         }

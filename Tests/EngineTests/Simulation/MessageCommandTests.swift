@@ -102,7 +102,7 @@ struct MessageCommandTests {
             let copies = logged.flatMap { repeatElement($0.number, count: Int($0.copiesInFlight)) }
             #expect(copies == fast.simulation.undeliveredMessages.map(\.message.number).sorted())
         }
-        #expect(watched.digest == fast.simulation.digest.value)
+        #expect(watched.digest == fast.simulation.trace.digest.value)
     }
 
     @Test(arguments: [NetworkModel.Delivery.ideal, .maelstrom])

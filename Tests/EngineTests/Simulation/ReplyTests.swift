@@ -8,7 +8,7 @@ struct ReplyTests {
     private var simulation = Simulation(Scenario.idle, isTraceMeasured: false)
 
     private func completions() -> [Int] {
-        simulation.bufferedTrace.compactMap { entry in
+        simulation.trace.buffered.compactMap { entry in
             if case .completed(let operation) = entry.event { operation.number } else { nil }
         }
     }

@@ -14,7 +14,7 @@ extension Simulator {
 
     var blockedLinks: BlockedLinks { simulation.network.blockedLinks }
 
-    var faultsInForce: [Fault] { simulation.activeFaults.map(\.fault) }
+    var faultsInForce: [Fault] { simulation.faults.active.map(\.fault) }
 
     var inFlight: [Transfer] { simulation.messagesInFlight().messages }
 }

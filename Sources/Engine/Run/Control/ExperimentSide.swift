@@ -84,11 +84,11 @@ struct ExperimentSide: Sendable {
     /// Tells the recorder what a new value would meet now.
     private mutating func updateConditions() {
         let broadcastProtocol = cluster.simulation.currentScenario.broadcastProtocol
-        let hasFaultOtherThanKill = cluster.simulation.activeFaults.contains {
+        let hasFaultOtherThanKill = cluster.simulation.faults.active.contains {
             $0.killedGroup == nil
         }
         // A command such as "drop" may still be waiting for its message.
-        let hasMessageCommand = !cluster.simulation.pendingMessageCommands.isEmpty
+        let hasMessageCommand = !cluster.simulation.pendingMessageCommands.all.isEmpty
 
         // The recorder notes where anti-entropy overtakes the protocol's own forwarding, if any.
         let forwardsValues = !broadcastProtocol.rule.sendsNothing

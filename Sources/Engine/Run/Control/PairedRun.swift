@@ -359,7 +359,7 @@ struct PairedRun: Sendable {
             }
 
             // Otherwise, only the clients of the changed side matter.
-            return phase == .operating && changed.cluster.simulation.nextOperationTime != nil
+            return phase == .operating && changed.cluster.simulation.operations.nextTime != nil
         }
     }
 

@@ -52,15 +52,15 @@ package struct LiveSimulation: Sendable {
     package var phase: RunPhase { simulation.phase }
 
     /// The active faults, in the order in which they began.
-    package var faults: [Fault] { simulation.activeFaults.map(\.fault) }
+    package var faults: [Fault] { simulation.faults.active.map(\.fault) }
 
     /// True if `LiveCommand.heal` would end at least one of the `faults`.
-    package var isHealable: Bool { simulation.activeFaults.contains(where: \.isManuallyHealable) }
+    package var isHealable: Bool { simulation.faults.active.contains(where: \.isManuallyHealable) }
 
     /// True if clients time out after 5 s. Otherwise, they wait until the owner calls `timeOut`.
     package var doClientsTimeOut: Bool {
-        get { simulation.schedulesClientTimeouts }
-        set { simulation.schedulesClientTimeouts = newValue }
+        get { simulation.clients.schedulesTimeouts }
+        set { simulation.clients.schedulesTimeouts = newValue }
     }
 
     /// True if about half of the requests follow the previous request within about 2 ms. The mean
@@ -98,11 +98,11 @@ package struct LiveSimulation: Sendable {
     /// Runs the events up to `now`, and collects the inputs that become due in `nodes`.
     private mutating func moveClock(to now: Instant) {
         while phase != .finished, simulation.step(until: now, &nodes) {}
-        simulation.now = max(simulation.now, now)
+        simulation.moveClock(to: now)
     }
 
     /// Returns the events since the last call.
-    package mutating func takeTrace() -> [TimedEvent] { simulation.takeTrace() }
+    package mutating func takeTrace() -> [TimedEvent] { simulation.trace.take() }
 
     /// Carries out a command immediately; ignored if the run is over.
     package mutating func apply(_ command: LiveCommand) { simulation.apply(command, &nodes) }

@@ -1,12 +1,11 @@
 /// A fault that is in force, with its random choices resolved: "kill one random node" has become
-/// "kill n3". The combined effect of `Simulation.activeFaults` is applied to the network and the
-/// nodes.
+/// "kill n3".
 struct ActiveFault: Sendable {
     /// The origin of a fault.
     enum Cause: Hashable, Sendable {
         /// The scenario's fault with this number.
         case schedule(Int)
-        /// This family of the nemesis, which is the source of random faults.
+        /// This family of the nemesis.
         case nemesis(Nemesis.Family)
         /// A command of the user.
         case command
@@ -52,7 +51,7 @@ struct ActiveFault: Sendable {
         }
     }
 
-    /// The effect on messages; nil unless it is a loss, a duplication or a clog (an added delay).
+    /// The effect on messages; nil unless it is a loss, a duplication or a clog.
     var impairment: LinkImpairment? {
         switch fault {
         case .loss(let links, let share):
@@ -88,10 +87,8 @@ struct ActiveFault: Sendable {
         fault = stoppage == .kill ? .kill(remaining) : .pause(remaining)
     }
 
-    /// True if the fault blocks links: it is a cut or a partition.
     var blocksLinks: Bool { blockedLinks != nil }
 
-    /// True if the nemesis caused the fault.
     var isFromNemesis: Bool {
         if case .nemesis = cause { true } else { false }
     }

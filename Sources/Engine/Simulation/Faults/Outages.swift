@@ -1,6 +1,5 @@
-/// The nodes that are down or paused, and the messages and requests that wait for paused nodes.
-/// `Simulation` updates the states when a fault begins or ends, and consults them before each
-/// delivery. A node that is down or paused is called stopped.
+/// The nodes that are stopped or have yet to catch up after a stop, and the messages and requests
+/// that wait for paused nodes.
 struct Outages: Sendable {
     /// A message or request that has reached a paused node.
     struct Delivery: Sendable {
@@ -14,6 +13,14 @@ struct Outages: Sendable {
     private var stoppedCount = 0
     /// The items that wait for paused nodes, in the order of arrival.
     private(set) var heldForPausedNodes: [Delivery] = []
+    /// The nodes that have restarted, but whose code has not started yet. None is down.
+    private(set) var dormantNodes = NodeSet() {
+        didSet { hasDormantNodes = !dormantNodes.isEmpty }
+    }
+    /// True if `dormantNodes` is not empty. It is cached, because every message reads it.
+    private(set) var hasDormantNodes = false
+    /// The nodes that have missed a change of topology or protocol during their pause.
+    private(set) var nodesAwaitingSettings = NodeSet()
 
     init(nodeCount: Int) {
         states = Array(repeating: .running, count: nodeCount)
@@ -62,7 +69,32 @@ struct Outages: Sendable {
             if state == .paused { changes.paused.insert(node) }
             if previous == .paused && state == .running { changes.resumed.insert(node) }
         }
+
+        // A crashed node will restart from scratch, so a start or a change of settings that it was
+        // still waiting for no longer applies.
+        for node in changes.killed {
+            dormantNodes.remove(node)
+            nodesAwaitingSettings.remove(node)
+        }
+        if !changes.restarted.isEmpty { dormantNodes = dormantNodes.union(changes.restarted) }
         return changes
+    }
+
+    /// Ends the dormancy of `node`. Returns false if it was not dormant.
+    mutating func endDormancy(of node: NodeID) -> Bool {
+        guard dormantNodes.contains(node) else { return false }
+        dormantNodes.remove(node)
+        return true
+    }
+
+    /// Notes that `node`, which is paused, misses a change of settings.
+    mutating func deferSettings(of node: NodeID) { nodesAwaitingSettings.insert(node) }
+
+    /// Returns true, once, if `node` has missed a change of settings.
+    mutating func takeDeferredSettings(of node: NodeID) -> Bool {
+        guard nodesAwaitingSettings.contains(node) else { return false }
+        nodesAwaitingSettings.remove(node)
+        return true
     }
 
     /// Keeps `item`, which reaches a paused node at `now`.

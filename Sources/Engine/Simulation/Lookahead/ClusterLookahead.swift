@@ -1,6 +1,5 @@
-/// Speeds up a protocol file (a protocol written in Python). A round trip to Python costs more than
-/// most handlers, so this type finds coming events that the `ProtocolRunner` can compute in a
-/// single round trip.
+/// Speeds up a protocol file. A round trip to Python costs more than most handlers, so this type
+/// finds coming events that the `ProtocolRunner` can compute in a single round trip.
 ///
 /// It is the lookahead of conservative parallel simulation. With a constant latency of 100 ms,
 /// nothing that a handler sends now arrives in less than 99 ms. A *prefetch* finds the events that
@@ -35,15 +34,14 @@ struct ClusterLookahead: Sendable {
     mutating func requestPrefetchIfDue(in simulation: inout Simulation) -> Bool {
         guard simulation.eventCount >= nextPrefetchEventCount else { return false }
 
-        // On Maelstrom's network, the messages to a node queue in its `Inbox`. A message to an idle
-        // inbox draws a delay from a shared random stream, which shifts the times of other events.
-        // So coming events are certain only while all inboxes are busy. An ideal network has no
-        // inboxes, and passes this test.
+        // A message to an idle `Inbox` draws a delay from a shared random stream, which shifts the
+        // times of other events. So coming events are certain only while all inboxes are busy. An
+        // ideal network has no inboxes, and passes this test.
         let isSpanKnown = simulation.lookaheadSpan != nil
-        isPrefetchPending = isSpanKnown && simulation.inboxes.allSatisfy { $0.isBusy }
+        isPrefetchPending = isSpanKnown && simulation.threads.inboxes.allSatisfy { $0.isBusy }
         if !isPrefetchPending {
             // The test above takes O(nodes), so a larger cluster waits longer before repeating it.
-            let retryDistance = 16 + simulation.inboxes.count / 16
+            let retryDistance = 16 + simulation.threads.inboxes.count / 16
             nextPrefetchEventCount = simulation.eventCount + retryDistance
         }
         return isPrefetchPending
@@ -76,7 +74,6 @@ struct ClusterLookahead: Sendable {
         wantedCallCount = min(Self.maxWantedCallCount, 2 * baseCallCount)
 
         // The next prefetch comes after the simulation has passed the last computed call.
-        // `eventCountAfter[i]` is the simulation's `eventCount` once call i has been made.
         eventCountAtEndOfPrefetch =
             computedCallCount > 0
             ? certain.eventCountAfter[computedCallCount - 1] : cluster.eventCount

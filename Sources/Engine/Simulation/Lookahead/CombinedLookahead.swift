@@ -1,12 +1,9 @@
-/// Chooses between the two ways to have the events of a protocol file (a protocol written in
-/// Python) computed in advance. Both save round trips to Python, and neither changes the result of
-/// a run.
+/// Chooses between the two ways to have the events of a protocol file computed in advance. Both
+/// save round trips to Python, and neither changes the result of a run.
 ///
 /// - A `ClusterLookahead` *prefetches*: it has the coming events of the whole cluster computed in
 ///   one round trip. It is preferred, but needs steady conditions, such as a constant latency.
-/// - A `NodeLookahead` fills the gaps. It *announces* the next event of each node to the
-///   `ProtocolRunner`, which talks to Python. The runner adds these events to a request that it has
-///   to make anyway, and keeps their results until they happen.
+/// - A `NodeLookahead` fills the gaps. It *announces* the next event of each node.
 struct CombinedLookahead: Sendable {
     /// The caller's next move after `update`.
     enum Advice {

@@ -1,13 +1,11 @@
-/// Speeds up a protocol file (a protocol written in Python) by predicting the next event of each
-/// node, and *announcing* it to the `ProtocolRunner`. The runner adds the announced events to its
-/// next request to Python, and keeps the results until the events happen. That saves round trips. A
-/// wrong prediction only costs time, because its result is not used.
+/// Speeds up a protocol file by predicting the next event of each node, and *announcing* it to the
+/// `ProtocolRunner`. The runner adds the announced events to its next request to Python, and keeps
+/// the results until the events happen. That saves round trips. A wrong prediction only costs time,
+/// because its result is not used.
 ///
-/// It works on the imitation of Maelstrom's network. There, a message normally enters the `Inbox`
-/// of its receiver as soon as it is sent. An inbox without messages is *idle*. A *busy* inbox has
-/// taken one message, and sleeps until it delivers that message at its `wakeTime`. The other
-/// messages in the inbox wait meanwhile, even those with a shorter latency. So that node's next
-/// message is known, unless a `MessageCommand` interferes.
+/// It works on Maelstrom's network, where a message normally enters the `Inbox` of its receiver as
+/// soon as it is sent. No other message can overtake the one that a busy inbox has taken. So that
+/// node's next message is known, unless a `MessageCommand` interferes.
 ///
 /// The methods take the simulation as `inout` only to avoid copying it.
 struct NodeLookahead: Sendable {
@@ -40,7 +38,7 @@ struct NodeLookahead: Sendable {
         _ simulation: inout Simulation, _ nodes: inout SimulatedNodes, nextCommandTime: Instant
     ) {
         // The run is about to end with its last reply, so further events may never happen.
-        guard !simulation.awaitsLastReplies else { return }
+        guard !simulation.operations.awaitsLastReplies else { return }
 
         // While the clock stands at the horizon, the disturbance there may still be pending. Wait
         // until the clock has passed it, and then look for the next one.
@@ -82,12 +80,12 @@ struct NodeLookahead: Sendable {
         let timer = Prediction(kind: .timer, instant: timerTime)
 
         // With an idle inbox, the timer is next if no new input can arrive by then.
-        guard simulation.inboxes[node.index].isBusy else {
+        guard simulation.threads.inboxes[node.index].isBusy else {
             return timerTime < earliestNewInput ? timer : nil
         }
 
         // With a busy inbox, both times are known. A tie leaves the order open.
-        let deliveryTime = simulation.inboxes[node.index].wakeTime
+        let deliveryTime = simulation.threads.inboxes[node.index].wakeTime
         if timerTime == deliveryTime { return nil }
         return timerTime < deliveryTime ? timer : Prediction(kind: .delivery, instant: deliveryTime)
     }
@@ -100,7 +98,7 @@ struct NodeLookahead: Sendable {
         // deliver up to 1 ms early. A bound that lies in the past only prevents predictions.
         let leastLatency = simulation.network.constantLatency ?? .zero
         let shortestTrip = leastLatency - .milliseconds(1)
-        return min(simulation.now + shortestTrip, simulation.nextOperationTime ?? .distantFuture)
+        return min(simulation.now + shortestTrip, simulation.operations.nextTime ?? .distantFuture)
     }
 
     /// Returns the index of the node that has just acted or, if a sweep is due, those of all nodes.
@@ -126,11 +124,9 @@ extension Simulation {
         let mayHaveSideEffects = file.declarations?.hasSideEffects ?? true
         let needsOrder = mayHaveSideEffects || file.hasLegacyCopying
 
-        // A durable node gets a broadcast in a `.storing` event, which is not predicted here.
-        let areNodesDurable = !durableStores.isEmpty
+        // A durable node gets a broadcast in an `.endOfStoring` event, which is not predicted here.
 
-        // Predictions need inboxes. An *ideal* network, the alternative to Maelstrom's, has none.
-        return !isNetworkIdeal && !areNodesDurable && !needsOrder
+        return !isNetworkIdeal && !hasDurableNodes && !needsOrder
     }
 
     /// The time of the next event that may change any node or end the run. O(pending events).
@@ -158,8 +154,7 @@ extension Simulation {
             message = taken
         }
 
-        // The node ignores the forecast if it has not yet seen the latest change of links or node
-        // states, which `connectionVersion` identifies.
+        // The node ignores the forecast if it has not yet seen this `connectionVersion`.
         let forecast = NodeForecast(
             instant: prediction.instant, message: message, held: holdings.values(at: node),
             connectionVersion: connectionVersion)
@@ -178,7 +173,9 @@ extension Simulation {
     ///     anything else, such as a batch            value by value   no
     @inline(__always)
     private mutating func announceableMessage(for node: NodeID) -> Message? {
-        guard let queued = inboxes[node.index].taken?.message, !queued.isRequest else { return nil }
+        guard let queued = threads.inboxes[node.index].taken?.message, !queued.isRequest else {
+            return nil
+        }
         let fullContent = messageStore.content(queued.content)
 
         let makesOneCall =

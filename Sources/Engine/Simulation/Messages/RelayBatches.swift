@@ -115,7 +115,6 @@ struct RelayBatch: Sequence, IteratorProtocol, Sendable {
 /// Its slot is reserved from the beginning, because its event in the queue refers to it by that
 /// number. A batch moves by being swapped with a *spent* one, whose storage is later reused.
 struct RelayBatches: Sendable {
-    /// The relay batch that arrives now.
     var arrivingBatch = RelayBatch()
     /// The batches in flight. The slot of the newest batch holds a spent one until `close`.
     private var slots: [RelayBatch] = []

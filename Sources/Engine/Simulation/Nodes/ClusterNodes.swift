@@ -5,7 +5,6 @@
 /// A simulated node does so during the call. For real nodes, `RemoteNodes` collects the input, and
 /// their outputs reach the simulation later.
 protocol ClusterNodes: Sendable {
-    /// Starts `node`.
     mutating func start(_ node: NodeID, at now: Instant, on host: inout some NodeHost)
 
     /// Gives the message with this number to `node`.

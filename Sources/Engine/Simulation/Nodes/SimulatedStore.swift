@@ -1,5 +1,4 @@
-/// The simulated disk of a durable node: a node that stores the values of its own clients, and gets
-/// them back after a crash.
+/// The simulated disk of a durable node.
 struct SimulatedStore: Sendable {
     /// The values of the node's clients, in the order of their broadcasts.
     private(set) var values: [ValueID] = []

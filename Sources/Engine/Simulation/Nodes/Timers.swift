@@ -10,7 +10,6 @@ struct Timers: Sendable {
     /// The entry of a timer that is not set.
     private static let unset = Instant.distantFuture
 
-    /// Creates the timers of a cluster that has not set any.
     init(nodeCount: Int) {
         self.nodeCount = nodeCount
     }
@@ -26,7 +25,6 @@ struct Timers: Sendable {
             return deadlines[index]
         }
         set {
-            // Add rows until there is one for this timer.
             while count <= timer { deadlines += repeatElement(Self.unset, count: nodeCount) }
             deadlines[timer * nodeCount + node.index] = newValue ?? Self.unset
         }

@@ -1,6 +1,5 @@
-/// A division of the cluster into groups of nodes that have declared each other dead, and so
-/// exchange no values. It arises in the protocol memberlist during a long partition, and can
-/// outlast that partition.
+/// A split brain, whose sides exchange no values. It arises in the protocol memberlist during a
+/// long partition, and can outlast that partition.
 struct SplitBrain {
     /// The way in which the sides will find each other again.
     enum Reunion {

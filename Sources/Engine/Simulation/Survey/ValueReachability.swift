@@ -1,6 +1,6 @@
-/// Decides whether the *holders* of a value, the nodes that have it, can pass it to any other node
-/// while the faults stay as they are. A `ValueSurvey` creates it for one moment of a run. It caches
-/// its costly answers, since many values have the same holders.
+/// Decides whether the holders of a value can pass it to any other node while the faults stay as
+/// they are. A `ValueSurvey` creates it for one moment of a run. It caches its costly answers,
+/// since many values have the same holders.
 ///
 /// There are two tests:
 ///
@@ -11,7 +11,6 @@
 /// - The *test of pairs* examines the pairs of nodes one by one. In a large cluster it is skipped,
 ///   and answers unknown.
 final class ValueReachability {
-    /// The answer to the question whether a value can get to another node.
     enum Answer {
         case yes, no, unknown
 
@@ -24,7 +23,7 @@ final class ValueReachability {
     private let cluster: SimulatedCluster
     private let protocolInUse: BroadcastProtocol
     private let nodeCount: Int
-    /// True if a *cut*, a fault that blocks links, blocks them in one direction only.
+    /// True if a cut blocks links in one direction only.
     private let hasOneWayCut: Bool
 
     // The cached answers of `canPush`, `canRepair` and `isEnclosedByTopology`, by the holders.
@@ -35,14 +34,14 @@ final class ValueReachability {
     /// The groups of nodes that faults or the topology separate from each other. After the
     /// grouping, each paused node becomes a part of its own, and nodes that are down are left out.
     private lazy var parts: [NodeSet] = cluster.simulation.liveComponents().map { NodeSet($0) }
-    /// The *split brain*: groups of nodes that have declared each other dead; nil if none have.
+    /// Nil if there is no split brain.
     private lazy var splitBrain: SplitBrain? = SplitBrain(in: cluster)
 
     init(in cluster: SimulatedCluster) {
         self.cluster = cluster
         protocolInUse = cluster.simulation.currentScenario.broadcastProtocol
         nodeCount = cluster.nodes.all.count
-        hasOneWayCut = cluster.simulation.activeFaults.contains { active in
+        hasOneWayCut = cluster.simulation.faults.active.contains { active in
             let blocksLinks = active.blockedLinks != nil
             guard blocksLinks, let links = active.fault.links else { return false }
             return !links.isMutual
@@ -103,7 +102,6 @@ final class ValueReachability {
 
     /// True if nodes send along the given topology, or draw their random peers from it.
     private var isBoundToTopology: Bool {
-        // A protocol written in Python (a protocol file) may never look at its neighbours.
         if protocolInUse.fileIgnoresTopology { return false }
         return protocolInUse.routing == .scenarioTopology || protocolInUse.gossipsWithNeighbors
     }
@@ -127,8 +125,7 @@ final class ValueReachability {
         return answerOfPairs == .unknown ? .yes : answerOfPairs
     }
 
-    /// Answers `canRepair` by the test of pairs. Most protocols repair by anti-entropy, a periodic
-    /// exchange with a random peer.
+    /// Answers `canRepair` by the test of pairs.
     private func canAnyPairRepair(from holders: NodeSet, by repair: RepairKind) -> Answer {
         guard let antiEntropy = protocolInUse.antiEntropy else {
             // The protocol push-sum repairs by pushing again in each round.
@@ -140,8 +137,7 @@ final class ValueReachability {
 
         let needsConnection = exchangesValuesOverTCP
 
-        // Some protocols push their values to a peer that does not answer their summary (a
-        // version vector).
+        // Some protocols push their values to a peer that does not answer their version vector.
         let fallsBackToPush =
             antiEntropy.usesVectors && protocolInUse.traits.recovery.pushesToSilentPeers
 

@@ -6,16 +6,15 @@
 /// and from the nodes' *plans*, the values that they will send on a timer. It then weighs that
 /// evidence against the faults and the protocol's *repair*, its way to recover missed values.
 ///
-/// The *holders* of a value are the nodes that have it, and the *others* are those that lack it. A
-/// value is *incomplete* while one of the others is live (running or paused, but not down).
+/// The *others* are the nodes that lack a value. A value is *incomplete* while one of them is live.
 ///
 /// It is a class so that the compiler does not copy it, with its simulation, for each call.
 final class ValueSurvey {
-    let simulation: Simulation
-    let nodes: [HostedNode]
-    let protocolInUse: BroadcastProtocol
-    let evidence: ValueEvidence
-    let reach: ValueReachability
+    private let simulation: Simulation
+    private let nodes: [HostedNode]
+    private let protocolInUse: BroadcastProtocol
+    private let evidence: ValueEvidence
+    private let reach: ValueReachability
 
     /// Returns the states of the `incomplete` values, which must be in ascending order.
     ///
@@ -42,7 +41,7 @@ final class ValueSurvey {
 
         // A value that is in flight on one side of a partition is still blocked for the other side.
         // So also record the groups of nodes that no message can enter, and the obstacle for each.
-        if !cluster.simulation.activeFaults.isEmpty, let activeObstacle = survey.activeObstacle {
+        if !cluster.simulation.faults.active.isEmpty, let activeObstacle = survey.activeObstacle {
             states.isolatedParts = survey.reach.closedParts
             states.obstacles = states.isolatedParts.map {
                 survey.isHeldUpByPause($0) ? .pause : activeObstacle
@@ -116,10 +115,8 @@ final class ValueSurvey {
     private func stateWithoutSender(
         of spread: ValueSpread, missingAt others: NodeSet, _ faultLog: FaultLog
     ) -> ValueState {
-        // Durable nodes store their clients' values on disk. So a value that no node holds comes
-        // back when its origin, the node that got it from a client, restarts.
-        let areNodesDurable = !simulation.durableStores.isEmpty
-        if areNodesDurable, spread.holders.isEmpty,
+        // With durable nodes, a value that no node holds comes back when its origin restarts.
+        if simulation.hasDurableNodes, spread.holders.isEmpty,
             simulation.outages.states[spread.origin.index] == .down
         {
             return .blocked(by: .crash)
@@ -128,14 +125,14 @@ final class ValueSurvey {
         // The value is *lost* if a past fault explains why it stopped. Otherwise it has *died out*.
         let lostOrDiedOut = faultLog.stoppedState(of: spread, missingAt: others)
 
-        // A protocol written in Python may be keeping the value, to send it with later ones.
+        // A protocol file may be keeping the value, to send it with later ones.
         if case .diedOut = lostOrDiedOut, mayFileSendWithLaterValues { return .unknown }
 
         // If no link of the topology leads from the holders to another node, that is the cause.
         return reach.isEnclosedByTopology(spread.holders) ? .unreachable : lostOrDiedOut
     }
 
-    /// True if the nodes run a protocol file (in Python), and the clients are still sending.
+    /// True if the nodes run a protocol file, and the clients are still sending.
     private var mayFileSendWithLaterValues: Bool {
         let runsProtocolFile = protocolInUse.traits.file != nil
         return runsProtocolFile && simulation.phase == .operating
@@ -144,9 +141,8 @@ final class ValueSurvey {
 
     // MARK: Faults
 
-    /// The first of these faults that is active anywhere: a cut (blocked links), a pause, a crash;
-    /// nil if none is.
-    var activeObstacle: ValueState.Obstacle? {
+    /// The first of these faults that is active anywhere: a cut, a pause, a crash; nil if none is.
+    private var activeObstacle: ValueState.Obstacle? {
         if !simulation.network.blockedLinks.isEmpty { return .cut }
         guard simulation.outages.areAnyPausedOrDown else { return nil }
         return simulation.outages.states.contains(.paused) ? .pause : .crash
@@ -154,7 +150,7 @@ final class ValueSurvey {
 
     /// Returns the kind of fault that keeps an incomplete value from the `others`; nil if no fault
     /// is active.
-    func obstacle(before others: NodeSet) -> ValueState.Obstacle? {
+    private func obstacle(before others: NodeSet) -> ValueState.Obstacle? {
         isHeldUpByPause(others) ? .pause : activeObstacle
     }
 
@@ -162,5 +158,105 @@ final class ValueSurvey {
     /// then a paused one.
     private func isHeldUpByPause(_ group: NodeSet) -> Bool {
         group.allSatisfy(simulation.outages.isPausedOrDown)
+    }
+
+    // MARK: Repair
+
+    /// Returns the state of a value that no message or plan will spread: `.unknown` if it may or
+    /// may not spread, and nil if the repair plays no part, so that the remaining rules decide.
+    private func stateUnderRepair(holders: NodeSet, others: NodeSet) -> ValueState? {
+        guard let repair = RepairKind(of: protocolInUse), !holders.isEmpty else { return nil }
+
+        // If nodes may send values without any sign beforehand, the survey can tell only whether a
+        // fault is in the way.
+        if evidence.hasUnforeseeableSends {
+            let isOutOfReach = reach.canRepair(from: holders, by: repair) == .no
+            if isOutOfReach, let fault = obstacle(before: others) { return .blocked(by: fault) }
+            return .unknown
+        }
+        return foreseenState(under: repair, holders: holders, others: others)
+    }
+
+    /// Returns the result of `stateUnderRepair` when there are no unforeseeable sends.
+    private func foreseenState(under repair: RepairKind, holders: NodeSet, others: NodeSet)
+        -> ValueState?
+    {
+        // In a split brain, the repair needs the reunion of the sides first.
+        let reunion = reach.splitBrain(confining: holders)?.reunion
+        if reunion == .never { return .splitBrain }
+
+        switch reach.canRepair(from: holders, by: repair) {
+        case .yes:
+            if isUnpredictable(repair, holders: holders) || reunion == .byChance { return .unknown }
+            return .waiting(for: reunion == .byTimer ? .rejoin : nextTurn(of: repair))
+
+        case .no:
+            if let fault = obstacle(before: others) { return .blocked(by: fault) }
+
+            // No fault is active. The remaining rules may declare the value stopped, a verdict that
+            // is withheld if the repair is unpredictable.
+            return isUnpredictable(repair, holders: holders) ? .unknown : nil
+
+        case .unknown:
+            return .unknown
+        }
+    }
+
+    /// Returns the event by which reports name the next turn of the `repair`.
+    private func nextTurn(of repair: RepairKind) -> AwaitedEvent {
+        // A repair that is the only way to spread values has "rounds". Any other repair, even the
+        // hub's, is shown to the user as "anti-entropy".
+        let spreadsOnlyByRepair = protocolInUse.rule.sendsNothing || repair == .pushSumRounds
+        return spreadsOnlyByRepair ? .round : .antiEntropy
+    }
+
+    /// Returns true if the survey cannot tell whether the `repair` will ever send the value.
+    private func isUnpredictable(_ repair: RepairKind, holders: NodeSet) -> Bool {
+        switch repair {
+        case .antiEntropy:
+            // Its timer never stops.
+            return false
+
+        case .pushSumRounds:
+            // A node stops sending when lost messages have drained its weight, the share of the
+            // total that it passes on in its messages.
+            return !holders.contains { nodes[$0.index].maySendLater }
+
+        case .hubLeader:
+            // Any fault may keep the leader out of reach.
+            if activeObstacle != nil { return true }
+
+            // The others may never send to a restarted node unless it announces itself. Old runs
+            // are replayed with *legacy restarts*, which omit that announcement.
+            let needsAnnouncements = protocolInUse.announcesRestarts
+            let omitsAnnouncements = simulation.initialScenario.hasLegacyRestarts
+            return needsAnnouncements && omitsAnnouncements && simulation.workCounts.crashCount > 0
+        }
+    }
+}
+
+/// The ways in which a protocol recovers the values that nodes missed.
+enum RepairKind {
+    /// Periodic exchanges with random peers. This is the usual repair.
+    case antiEntropy
+    /// The protocol push-sum sends again in each of its rounds.
+    case pushSumRounds
+    /// The hub protocol repairs through the node that is its leader.
+    case hubLeader
+
+    /// Creates the kind of repair that `broadcastProtocol` uses; nil unless it repairs all losses.
+    init?(of broadcastProtocol: BroadcastProtocol) {
+        guard broadcastProtocol.hasFullLossRepair else { return nil }
+
+        // A full repair is either anti-entropy or built into the protocol. Two protocols have one
+        // built in: push-sum, whose `goal` is to compute an average, and the hub.
+        let isPushSum = broadcastProtocol.traits.goal != nil
+        if isPushSum {
+            self = .pushSumRounds
+        } else if broadcastProtocol.antiEntropy != nil {
+            self = .antiEntropy
+        } else {
+            self = .hubLeader
+        }
     }
 }
