@@ -237,15 +237,17 @@ struct Driver {
         shown = model.update(input).state
         (input, model.hasQuit) = (DashboardInput(), false)
         // The pace of a search depends on the machine, so it ends before the next line.
-        while finishingSearch, model.paretoRuns != nil || model.shrinker != nil {
+        while finishingSearch, model.searches.isRunning {
             sched_yield()
             model.updateState()
             shown = model.state
         }
-        if model.paretoRuns != nil {
+        if model.searches.isSearchingPareto {
             _ = model.state.perform(.pareto(.toggleSearch), at: model.wallClock.now)
         }
-        if model.shrinker != nil { _ = model.state.perform(.run(.shrink), at: model.wallClock.now) }
-        (model.paretoRuns, model.shrinker) = (nil, nil)
+        if model.searches.isShrinking {
+            _ = model.state.perform(.run(.shrink), at: model.wallClock.now)
+        }
+        model.searches.discard()
     }
 }

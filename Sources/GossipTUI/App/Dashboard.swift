@@ -61,7 +61,8 @@ struct Dashboard: ~Copyable {
         openingTime = clock.now
         self.terminal = terminal
         state = model.state
-        waitLimit = model.hasDeferredChapter ? Self.lessonOpeningWaitLimit : Self.usualWaitLimit
+        let opensLesson = model.lessonLoader.hasDeferredChapter
+        waitLimit = opensLesson ? Self.lessonOpeningWaitLimit : Self.usualWaitLimit
         self.model = ModelThread(model)
         crashReport = CrashReport(
             command: ClusterRun.command(Array(Swift.CommandLine.arguments.dropFirst())),

@@ -21,6 +21,8 @@ struct ForgottenMessagesTests {
         try #require(run.hasForgottenMessages)
         let oldest = try #require(run.messages(1, from: 0, .all).first)
 
-        #expect(player.model.omittedParts(before: oldest, after: oldest) == ["earlier", "later"])
+        let omitted = player.clusters.first.history.run.omittedParts(
+            before: oldest, after: oldest, player.state.run.messageFilter)
+        #expect(omitted == ["earlier", "later"])
     }
 }

@@ -43,7 +43,7 @@ import Testing
         }
         room.press("s")
         let line = "lesson mine.md one --solution 'link n0 n24, link n4 n20'"
-        #expect(room.player.model.copiedText?.hasSuffix(line) == true)
+        #expect(room.player.model.exporter.copiedText?.hasSuffix(line) == true)
         // A link of the grid is removed, and not cut.
         try room.drag(from: 0, to: 1)
         #expect(room.moves == "link n0 n24, link n4 n20, unlink n0 n1")

@@ -8,7 +8,7 @@ import Synchronization
 /// Shrinks a failing run to a minimal run in the background.
 ///
 /// Shrinking looks for a smaller run that still fails. The search begins when the shrinker is
-/// created, and `DashboardModel.pollShrinker` reads its `progress` until it has an `outcome`.
+/// created, and `BackgroundSearches` reads its `progress` until it has an `outcome`.
 /// The search stops when the last reference is released.
 final class BackgroundShrinker: Sendable {
     enum Outcome: Sendable {

@@ -2,8 +2,7 @@ import Drawing
 import Engine
 import Formats
 
-/// Choosing the node at which `DashboardModel.demonstrate` broadcasts a value, so that the value
-/// shows the effect of an edited link or of a cut.
+/// Choosing the origin of a `Demonstration` that shows the effect of an edited link or of a cut.
 extension ClusterSnapshot {
     /// The largest cluster for which a search from every node is fast enough.
     private static let maxNodesForEccentricities = 400
@@ -20,15 +19,13 @@ extension ClusterSnapshot {
 
     /// Returns the running node whose eccentricity, the number of hops to its farthest node, has
     /// changed most since `previous`. In a tie, a node whose own neighbours have changed wins. In a
-    /// large cluster, that alone decides.
-    /// Returns nil if no link was edited, or if the nodes ignore links.
+    /// large cluster, that alone decides. Nil if no link was edited, or if the nodes ignore links.
     func nodeMostAffected(byEditOf previous: ClusterSnapshot) -> NodeID? {
         let isEditOfLinks =
             overlay.base == previous.overlay.base && overlay.edits != previous.overlay.edits
             && neighbors.count == previous.neighbors.count
         guard isEditOfLinks, !valuesIgnoreOverlayLinks else { return nil }
 
-        // In a large cluster there are no `hopChanges`, and only the tie-breaker decides.
         let hopChanges = eccentricityChanges(since: previous)
         func rank(_ index: Int) -> (hopChange: Int, tieBreaker: Int) {
             let hopChange = index < hopChanges.count ? hopChanges[index] : 0
@@ -67,8 +64,7 @@ extension ClusterSnapshot {
         let rotated = nodes[middle...] + nodes[..<middle]
         let candidates = rotated.prefix(Self.maxOriginCandidates).map(NodeID.init)
 
-        // Flood from each candidate over the links that are not blocked. If links work in only one
-        // direction, a node may reach few others even on its own side.
+        // If links work in only one direction, a node may reach few others even on its own side.
         var search = BreadthFirstSearch(openNeighbors)
         let floods: [(origin: NodeID, reachedCount: Int)] = candidates.map { origin in
             _ = search.run(from: origin)

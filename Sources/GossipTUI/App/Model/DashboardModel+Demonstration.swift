@@ -2,14 +2,12 @@ import Drawing
 import Engine
 import Formats
 
-/// Broadcasting a value that shows the effect of a command: its *demonstration*.
+/// Broadcasting a `Demonstration`, the value that shows the effect of a command.
 ///
-/// The effect of a new topology or a cut shows when a value spreads. So after such a command, the
-/// dashboard usually broadcasts an *extra value* at a telling origin. It then *releases* the value
-/// on the map: the map stops following it, and at the next update turns to the demonstration.
-///
-/// A run that gets a *verdict*, a pass or a fail as in a challenge, accepts no extra values. One of
-/// its clients' values serves as the demonstration.
+/// The dashboard usually broadcasts an *extra value* at a telling origin. It then *releases* the
+/// value on the map: the map stops following it, and at the next update turns to the demonstration.
+/// A run that gets a verdict accepts no extra values, so one of its clients' values serves as the
+/// demonstration.
 extension DashboardModel {
     /// Starts a value that shows the effect of `commands`, which have just been applied. `previous`
     /// is the cluster's snapshot before the commands. Returns a clause for the notice if the
@@ -96,13 +94,13 @@ extension DashboardModel {
 
     /// Returns the comparison of the old and the new topology in the cluster that `snapshot` shows.
     /// Nil if there is none, for example because the latest change was not a new topology.
-    func topologyComparison(at snapshot: ClusterSnapshot) -> TopologyComparison? {
+    private func topologyComparison(at snapshot: ClusterSnapshot) -> TopologyComparison? {
         let detector = ChangeDetector(of: clusters.first, at: snapshot, for: state.run)
         return detector?.latestChange?.topologies
     }
 
     /// Shows a value that demonstrates a new topology, if possible from `origin`.
-    mutating func demonstrateTopology(from origin: NodeID, in snapshot: ClusterSnapshot) {
+    private mutating func demonstrateTopology(from origin: NodeID, in snapshot: ClusterSnapshot) {
         guard state.getsVerdict(in: snapshot.scenario) else {
             startValue(at: origin, in: snapshot)
             return
@@ -132,19 +130,72 @@ extension DashboardModel {
         releaseShownValue()
     }
 
-    /// Releases the value on the map, so that the next update turns to the demonstration.
     private mutating func releaseShownValue() {
-        // Process the events that are due now, such as the arrival of the broadcast.
+        // The broadcast's arrival at its origin is among these events.
         clusters.processDueEvents()
         state.run.selection.releaseValue()
         // Scroll the pane of values back to the newest values.
         state.run.views.values.end = nil
     }
+
+    // MARK: At the start of a new run
+
+    // After a new base topology, such as a ring after a grid, a value starts at the node that shows
+    // the difference best. After an edit, such as a removed node, the broadcast that the user was
+    // watching is repeated. A built-in base in which only links have been edited gets no
+    // repetition.
+
+    /// Starts a value at the node that the comparison of the old and the new topology picks, unless
+    /// the dashboard broadcasts no values of its own in this run.
+    mutating func startValueForComparison() {
+        let present = freshSnapshot
+        guard shouldDemonstrateCommands(in: present) else { return }
+
+        state.run.exploration.noteTopologies(of: clusters)
+        guard let origin = topologyComparison(at: present)?.origin else { return }
+
+        // If the run begins with a broadcast anyway, move that one instead of adding a second.
+        let hasMovedFirstValue = clusters.first.moveFirstValue(to: origin)
+        guard hasMovedFirstValue else { return demonstrateTopology(from: origin, in: present) }
+
+        // Let the node accept the value, so that even a paused screen has its comparison.
+        clusters.processDueEvents()
+    }
+
+    /// Broadcasts again from the origin of the value that the `previous` run had on the map, so
+    /// that the user sees the same broadcast in the edited cluster. `workload` is the new run's.
+    mutating func repeatShownValue(of previous: RunState, under workload: Workload) {
+        // `apply` below reads `state`, which must therefore describe the new run.
+        updateState()
+
+        // A run that gets a verdict must not get extra requests, nor must real nodes.
+        let isSimulated = state.run.cluster.realNodes == nil
+        guard state.isSpeedWatchable, !state.getsVerdict, isSimulated else { return }
+
+        let earlier = previous.cluster.snapshot
+        let edited = clusters.first.scenario
+        guard edited.hasEditedNodesOrSuppliedGraph else { return }
+        guard edited.addsEdits(to: earlier.scenario) else { return }
+
+        let origin = earlier.spread(of: previous.selection.value)?.origin ?? previous.selection.node
+        let node = edited.counterpart(of: origin, in: earlier.scenario)
+
+        // The new run may begin with a value of its own, at time zero. Wait a little, so that the
+        // two values do not start at the same instant. If the clients send one value at a time,
+        // also let that value finish, so that the two do not overlap.
+        let headStart = TimeSpan.milliseconds(50)
+        clusters.advance(to: clusters.now + headStart)
+        let sendsOneValueAtATime = workload.pauseAfterSpread != nil
+        if sendsOneValueAtATime { _ = clusters.drain() }
+
+        // The notice about the new run stays, so the notice of the broadcast is dropped.
+        _ = apply([.broadcast(at: node)], notice: Notice(""))
+    }
 }
 
 extension ScenarioDifference {
     /// True if the topology, the network or the protocol has changed. `isEmpty` alone does not
-    /// tell, because it overlooks added anti-entropy, the periodic repair of losses.
+    /// tell, because it overlooks added anti-entropy.
     fileprivate var changesAnySetting: Bool { !isEmpty || addsAntiEntropyToSameRule }
 }
 
@@ -161,5 +212,33 @@ extension Clusters {
             let newValues = first.history.run.spreads(of: firstNewIndex..<Int.max)
             if newValues.contains(where: { $0.origin == origin }) { return }
         }
+    }
+}
+
+extension Scenario {
+    /// True if an edit adds or removes a node, or if the base is a graph that the user has
+    /// supplied. In these two cases the `overlay`, the topology, stores the size of its base.
+    fileprivate var hasEditedNodesOrSuppliedGraph: Bool { overlay.baseNodeCount != nil }
+
+    /// The number of nodes before any edits: 25 for a grid of 25 nodes from which one was removed.
+    /// A topology that stores no such size has as many nodes as the cluster.
+    private var baseSize: Int { overlay.baseNodeCount ?? nodeCount }
+
+    /// Returns true if this topology is that of `earlier` with further edits.
+    fileprivate func addsEdits(to earlier: Scenario) -> Bool {
+        let old = earlier.overlay
+        let new = overlay
+        let hasFurtherEdits = new.edits.count > old.edits.count && new.edits.starts(with: old.edits)
+        return hasFurtherEdits && new.base == old.base && baseSize == earlier.baseSize
+    }
+
+    /// Returns the number that `node` of the `earlier` scenario has in this edited scenario.
+    /// Removing a node shifts the later nodes: without n2, n3 becomes n2. If `node` itself was
+    /// removed, returns the next node, or else the last node.
+    fileprivate func counterpart(of node: NodeID, in earlier: Scenario) -> NodeID {
+        // Edits refer to a node by an *edit number*, which removals do not shift.
+        let editNumber = earlier.overlay.editNumber(of: node)
+        let lastNode = NodeID(nodeCount - 1)
+        return min(overlay.node(withEditNumber: editNumber), lastNode)
     }
 }

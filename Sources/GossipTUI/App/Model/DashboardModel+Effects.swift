@@ -5,25 +5,15 @@ import Formats
 import Lessons
 import Search
 
-/// Performing actions and their effects.
-///
-///     Key -> Action -> DashboardState.perform -> Effect -> execute
-///
-/// The state carries out the part of an action that concerns only the screen. It returns the rest
-/// as an `Effect`, because that needs the clusters or files, which only the model has. One kind of
-/// effect is a list of *commands* for the running cluster, such as a new topology or a partition.
-///
-/// An effect that replaces the run usually pushes the old run on `runStack` first. The user's undo
-/// key pops it.
+/// Performing actions and their effects, and undoing the effects that replace the run.
 extension DashboardModel {
-    /// Performs the action that `key` is currently bound to.
     mutating func press(_ key: Key) {
         guard let action = state.action(for: key) else { return }
         perform(action)
 
-        // During the intro, almost any key starts the playground, the default cluster. But a user
-        // who follows the README and presses `t` expects another topology too. So a few keys also
-        // perform their usual action.
+        // During the intro, almost any key starts the playground. But a user who follows the README
+        // and presses `t` expects another topology too. So a few keys also perform their usual
+        // action.
         let hasEndedIntro = action == .run(.startPlayground)
         if hasEndedIntro, let usual = state.action(for: key), IntroMode.passesOn(usual) {
             perform(usual)
@@ -33,8 +23,8 @@ extension DashboardModel {
     /// Applies `action` to the screen, and then performs its effect.
     mutating func perform(_ action: Action) {
         let previous = state.run
-        // The Pareto search offers settings that trade cost against latency. While the user tries
-        // one after another, undo should still lead to the user's original cluster.
+        // While the user tries one result of the Pareto search after another, undo should still
+        // lead to the user's original cluster.
         let triesAnotherParetoChoice = action == .pareto(.run) && state.isRunningParetoChoice
         endPauseForReading(at: action)
 
@@ -51,7 +41,7 @@ extension DashboardModel {
         let isTakenByPuzzle = handleInPuzzle(prepared.effect, from: previous)
         if !isTakenByPuzzle {
             if !triesAnotherParetoChoice, canUndo(action, with: prepared.effect, to: previous) {
-                pushRun(previous)
+                runStack.push(clusters, shownAs: previous)
             }
             announce(execute(prepared, notice: result.fullNotice, from: previous))
         }
@@ -65,7 +55,7 @@ extension DashboardModel {
     }
 
     /// An effect that is ready to be executed.
-    struct PreparedEffect {
+    private struct PreparedEffect {
         let effect: Effect
         /// The result of a trial: before a new topology, `chooseRun` may simulate a copy of the
         /// clusters to see if the values in flight arrive. `execute` reuses that work.
@@ -89,14 +79,13 @@ extension DashboardModel {
         }
     }
 
-    /// Ends the pause that playback makes by itself so that a result can be read, unless `action`
-    /// concerns the views, the display or an output such as an export.
+    /// Ends the pause for reading, unless `action` concerns the views, the display or an output.
     private mutating func endPauseForReading(at action: Action) {
         switch action {
         case .view, .display, .output: break
         case .quit, .close, .mouse, .help, .menu, .input, .selection, .message, .time, .cluster,
             .run, .lesson, .puzzle, .pareto:
-            pacing.readingPauseEnd = nil
+            pacing.cancelReadingPause()
         }
     }
 
@@ -104,7 +93,9 @@ extension DashboardModel {
 
     /// Performs an effect; `previous` is the run before its action. Returns a replacement for the
     /// action's own `notice`, if there is more to say.
-    mutating func execute(_ prepared: PreparedEffect, notice: Notice, from previous: RunState)
+    private mutating func execute(
+        _ prepared: PreparedEffect, notice: Notice, from previous: RunState
+    )
         -> Notice?
     {
         switch prepared.effect {
@@ -116,7 +107,6 @@ extension DashboardModel {
             let hasFoundEvent = clusters.stepBack(unit)
             if !hasFoundEvent { return Notice("no \(unit.name) in the 30 s before") }
         case .advance(let waypoint):
-            // Skip to the latest moment that has been simulated, and run on from there.
             clusters.seek(to: .distantFuture)
             return continueRunning(for: waypoint)
 
@@ -131,11 +121,8 @@ extension DashboardModel {
         case .closeComparison(let change):
             clusters.first.comparisonRunner.facts.closedChange = change
 
-        // A variation of the present run, such as another topology, which may be compared with it.
         case .restart(let scenario): restart(as: scenario, after: previous)
-        // An unrelated cluster, which is not compared with the present run.
         case .open(let scenario): clusters = Clusters(ClusterRun(scenario))
-        // One or more prepared clusters, such as those of a race.
         case .start(let scenes): clusters = Clusters(scenes)
         case .replay(let files):
             // The action's notice says "replayed". Remove it if the replay was cancelled.
@@ -148,17 +135,16 @@ extension DashboardModel {
         // In a puzzle, `handleInPuzzle` has taken this effect. Elsewhere it means nothing.
         case .puzzle: break
         case .showMinimalRun(let description):
-            // The minimal run is the smallest failing run that a search has found.
-            guard let minimalClusterRun else { break }
-            clusters = Clusters(minimalClusterRun)
-            return state.show(description, of: minimalClusterRun.scenario)
+            guard let minimalRun = searches.minimalRun else { break }
+            clusters = Clusters(minimalRun)
+            return state.show(description, of: minimalRun.scenario)
         case .popRun(then: nil): return popRun()
         case .popRun(then: let followUp?):
             popRun()
             perform(.run(followUp))
 
-        case .export(let path): return export(to: path)
-        case .saveTopology(let path): return saveTopology(to: path)
+        case .export(let path): return exporter.export(clusters, shownAs: state, to: path)
+        case .saveTopology(let path): return exporter.saveTopology(of: state, to: path)
         case .share(let command): return share(command)
         }
         return nil
@@ -172,5 +158,123 @@ extension DashboardModel {
         return Notice(
             "events before \(beginning.briefClockText) are only in the log, "
                 + "which --replay shows after the run")
+    }
+
+    /// Copies a shell command to the clipboard, and returns a notice that shows it. That is the
+    /// `given` command or, if it is nil, the command that repeats the run.
+    mutating func share(_ given: String?) -> Notice {
+        if let given { return exporter.copyToClipboard(SharedCommand(given)) }
+
+        // The command may contain the present time. The rounding is too little to be noticed.
+        clusters.advanceToRoundedTime(of: state)
+        do {
+            let command = try clusters.first.command(in: state.preferences.challenge)
+            return exporter.copyToClipboard(command)
+        } catch {
+            // A long run is stored in a session file for the command, and writing it has failed.
+            return .long("the run is too long for a line, and \(error)")
+        }
+    }
+
+    // MARK: Undo
+
+    /// Returns true if undo should return to the `previous` run after `action` and its `effect`.
+    private func canUndo(_ action: Action, with effect: Effect, to previous: RunState) -> Bool {
+        // Trying a result of the Pareto search counts, whatever its effect.
+        let isWorthKeeping = action == .pareto(.run) || effect.canBeUndone(in: previous.cluster)
+
+        // The mode has a say too. A lesson does not keep a chapter's run when the next chapter
+        // opens, so that undo returns to the run from before the lesson.
+        return isWorthKeeping && previous.mode.behavior.keepsRun(after: effect)
+    }
+
+    /// Returns to the previous run. If there is none, the user's own run stays, and any other mode,
+    /// such as a lesson, gives way to the playground.
+    @discardableResult
+    private mutating func popRun() -> Notice? {
+        if let entry = runStack.pop() {
+            clusters = entry.clusters
+            state.run = entry.run
+            state.input.popup = .closed
+            return Notice("back to your cluster")
+        }
+
+        if state.run.mode.traits.isUserRun {
+            var notice = Notice("there is no previous run")
+            let canReset = state.context.refusal(of: .run(.reset)) == nil
+            if canReset { notice.advice = adviceOnUndoing }
+            return notice
+        }
+
+        // Bypass the model's own `perform`, which would push the run that the user is leaving.
+        let previous = state.run
+        let result = state.perform(.run(.startPlayground), at: wallClock.now)
+        guard let effect = result.effect else { return nil }
+        return execute(PreparedEffect(effect: effect), notice: result.fullNotice, from: previous)
+    }
+
+    /// Returns to the user's own run from a prepared one, such as a lesson's.
+    mutating func returnToUserRun() {
+        while !state.run.mode.traits.isUserRun, !runStack.isEmpty { popRun() }
+    }
+
+    // MARK: Advice on undoing
+
+    // A change of the running cluster, such as a new topology, usually begins no new run, so the
+    // undo key cannot take it back. If there is no previous run, the advice says what can.
+
+    /// A sentence that names the key or command that takes back the latest change. If there is
+    /// none, it names the command that discards all changes.
+    private var adviceOnUndoing: String {
+        let context = state.context
+        guard let (command, scenario) = latestUndo else {
+            return "to discard all changes, type \(context.typedCommand("reset"))"
+        }
+
+        // A key selects the previous topology in a list, which includes the user's own graph. Name
+        // that key if it has the same effect as the command.
+        let usersGraph = state.run.exploration.topologies.extraTopologyInCycle
+        let previousInList = scenario.topology(offset: -1, own: usersGraph)
+        if command == .change(.overlay(previousInList)) {
+            let key = context.keys.label(for: .cluster(.previousTopology))
+            return "\(key) goes back to \(previousInList.title)"
+        }
+        return
+            "to undo your last change, type \(context.typedCommand(command.line(over: scenario)))"
+    }
+
+    /// The command that undoes the latest change of a setting, or the latest fault of links, and
+    /// the present scenario, to which it applies. Nil if there is no such command.
+    private var latestUndo: (command: LiveCommand, scenario: Scenario)? {
+        let session = clusters.first.session
+        var scenario = session.scenario
+        var undo: LiveCommand?
+
+        for entry in session.entries {
+            switch entry.liveCommand {
+            case .change(let change):
+                let before = scenario
+                change.apply(to: &scenario)
+                // A change that cannot be undone keeps the previous undo. For example, the
+                // dashboard itself follows a new batch interval with such a change, to the clients'
+                // schedule. The user's new interval is then still the change to undo.
+                if let changeBack = scenario.change(toReach: before) { undo = .change(changeBack) }
+            // Only a fault of links has an undo.
+            case .strike(let fault): undo = fault.links.map(LiveCommand.healLinks)
+            // A partition names no links to heal, and the other commands end a fault.
+            case .partition, .heal, .healLinks, .restart, .resume: undo = nil
+            // These change neither the settings nor the faults.
+            case .broadcast, .message: break
+            }
+        }
+        return undo.map { ($0, scenario) }
+    }
+}
+
+extension Scenario {
+    /// Returns the change that leads back to `target`, the scenario before a single change. Returns
+    /// nil if the two are equal, or if `liveChanges` cannot express their difference.
+    fileprivate func change(toReach target: Scenario) -> LiveChange? {
+        target.liveChanges(from: self)?.first
     }
 }

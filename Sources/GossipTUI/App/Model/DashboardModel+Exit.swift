@@ -7,20 +7,15 @@ import Text
 
 /// The message that is printed on exit, and its screenshot.
 ///
-/// It comes from two methods. The second is called only if the user has quit:
-///
-/// 1. `stop()` gives the verdict on *real nodes*, which are programs under test. It also gives the
-///    *minimal failing run*, if the `shrinker` has reduced a failure to such a small example.
-/// 2. `exitMessage(after:)` gives the command that repeats a simulated run.
-///
-/// Both describe the user's own run, so they first return to it, if there is one, from a lesson or
-/// another prepared run.
+/// It comes from `stop()`, followed by `exitMessage(after:)` if the user has quit. Both describe
+/// the user's own run, so they first return to it, if there is one, from a lesson or another
+/// prepared run.
 extension DashboardModel {
     /// Stops real nodes, waits for their results and saves a screenshot in their folder. Returns
     /// lines with their verdict, advice and folder, if there are such nodes, and then the command
     /// for the minimal failing run, if one was found.
     mutating func stop() throws(SystemFailure) -> [String] {
-        shrinker?.stop()
+        searches.stopShrinker()
         returnToUserRun()
         clusters.first.nodes?.stop()
 
@@ -35,8 +30,7 @@ extension DashboardModel {
             return minimalRunLines
         }
 
-        // Fetch the nodes' last events and go to the end of the run, which the verdict and the
-        // screenshot describe.
+        // The verdict and the screenshot describe the end of the run.
         _ = clusters.first.fetchRealNodeEvents(isFollowing: true)
         clusters.seek(to: .distantFuture)
         updateState()
@@ -61,10 +55,11 @@ extension DashboardModel {
         returnToUserRun()
 
         let runLines = try runMessage().map(\.onOneLine)
+        let solutions = progressStore.solutionCommands
         guard !solutions.isEmpty else { return runLines }
 
         let heading = "# Your best \(solutions.count == 1 ? "solution" : "solutions"):"
-        return runLines + [heading] + solutions.map(\.command)
+        return runLines + [heading] + solutions
     }
 
     /// Returns the lines about the user's simulated run, and saves its screenshot. Empty if there
@@ -81,7 +76,6 @@ extension DashboardModel {
         let hasUserChanges = hasUserCommands || run.session.scenario != firstScenario
         guard hasUserChanges else { return [] }
 
-        // Run on from 1.187 s to 1.2 s, say, so that the command's end time has few digits.
         clusters.advanceToRoundedTime(of: state)
         updateState()
 
@@ -105,14 +99,13 @@ extension DashboardModel {
     private mutating func commandForRun(mayWriteSessionFile: Bool) throws(SystemFailure)
         -> SharedCommand?
     {
-        // A challenge is an exercise of the Gossip Glomers series, by which the run is judged.
         let challenge = state.preferences.challenge
         if mayWriteSessionFile { return try clusters.first.command(in: challenge) }
         return clusters.first.shortCommand(in: challenge).map { SharedCommand($0) }
     }
 
-    /// Saves a screenshot in the program's folder for the user's state. Returns a shell comment
-    /// with its path or the error; empty if there is no such folder.
+    /// Saves a screenshot in the user's state folder. Returns a shell comment with its path or the
+    /// error; empty if there is no such folder.
     private func saveLastScreenshot(with command: String) -> [String] {
         guard let folder = UserFolder.state.path() else { return [] }
         do {

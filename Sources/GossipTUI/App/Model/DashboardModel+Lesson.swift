@@ -1,19 +1,12 @@
+import Drawing
 import Engine
-import Files
 import Lessons
 
-/// Opening the chapters of a lesson.
+/// Opening the chapters of a lesson, reloading its file, and recording the user's progress.
 ///
-/// A chapter is simulated twice, because its text quotes the results of its runs:
-///
-///     openChapter
-///       1. computeResults     simulates it to its end, out of sight
-///       2. presentChapter     resets the screen, and simulates it again there: `playFromStart`
-///
-/// The first simulation may be slow, so the user can leave meanwhile.
-///
-/// A chapter may be a *puzzle*, in which the user's *attempts* are graded. A chapter's *record* is
-/// the user's progress in it.
+/// A chapter is simulated twice, because its text quotes the results of its runs. First
+/// `computeResults` simulates it to its end, out of sight. That may be slow, so the user can leave
+/// meanwhile. Then `presentChapter` resets the screen, and simulates it again there.
 extension DashboardModel {
     /// Starts with a lesson, which advances automatically if `playsItself` is true. A puzzle begins
     /// with `attempt` if it is given. If `isDeferred` is true, the chapter is not run now, but in
@@ -23,20 +16,17 @@ extension DashboardModel {
         speed: Speed? = nil, isDeferred: Bool = false
     ) {
         state.preferences.lessonSpeed = speed
-        // If the program has started in the spread view, which draws how a value has spread, each
-        // chapter opens in that view.
         state.preferences.opensChaptersInSpreadView = state.run.views.showsSpread
         if playsItself {
             // A lesson that plays itself, as in a talk, neither uses nor saves the user's progress.
             autoplay = Autoplay()
-            progressPath = nil
+            progressStore.stopSaving()
             state.preferences.catalog = LessonCatalog()
         }
 
         let step = state.preferences.catalog.step(in: lesson, chapter: index)
         if isDeferred {
-            hasDeferredChapter = true
-            deferredAttempt = attempt
+            lessonLoader.deferFirstChapter(beginningWith: attempt)
             state.show(ChapterState(step))
         } else {
             openChapter(step, attempt: attempt)
@@ -46,9 +36,8 @@ extension DashboardModel {
 
     /// Runs the chapter whose text is on the screen, if its run was deferred.
     mutating func openDeferredChapter() {
-        guard hasDeferredChapter, let shown = state.run.mode.chapter else { return }
-        hasDeferredChapter = false
-        openChapter(shown.step, attempt: deferredAttempt.take())
+        guard lessonLoader.hasDeferredChapter, let shown = state.run.mode.chapter else { return }
+        openChapter(shown.step, attempt: lessonLoader.endDeferral())
     }
 
     /// Runs a chapter for its results, and shows it from the start.
@@ -104,7 +93,7 @@ extension DashboardModel {
 
     /// Gives a chapter its results, and a puzzle its first attempt. The chapter also becomes the
     /// most recent one in the user's progress.
-    mutating func computeResults(of shown: inout ChapterState, from attempt: Attempt?)
+    private mutating func computeResults(of shown: inout ChapterState, from attempt: Attempt?)
         throws
     {
         markAsMostRecent(shown)
@@ -116,10 +105,9 @@ extension DashboardModel {
         let onScreen = state.run.mode.chapter
         let reusable = onScreen?.chapter == chapter ? onScreen : nil
 
-        let findings = try runInterruptibly(for: shown.lesson) { budget -> ChapterFindings in
+        let findings = try slowWork.run(for: shown.lesson) { budget -> ChapterFindings in
             let result = try reusable?.result ?? ChapterResult(chapter, within: budget)
             let knownGrades = reusable?.knownGrades ?? []
-            // This is nil unless the chapter is a puzzle.
             let attempts = PuzzleAttempts(
                 at: chapter, result, from: attempt, record, known: knownGrades, within: budget)
             let mistake = chapter.mistakes(in: result).first?.diagnostic(in: lessonName)
@@ -130,28 +118,8 @@ extension DashboardModel {
         shown.attempts = findings.attempts
     }
 
-    /// Returns the result of `work` for `lesson`. Throws `Interruption.Abandoned` if it takes long,
-    /// and meanwhile the user leaves or saves the file.
-    func runInterruptibly<Value: Sendable>(
-        for lesson: Lesson, _ work: @escaping @Sendable (WorkBudget) throws -> Value
-    ) throws -> Value {
-        // A built-in lesson has no file to watch. The name of any other lesson is its path.
-        let isFromFile = lesson.version != nil
-        let paths = isFromFile ? [lesson.name] : []
-        return try runInterruptibly(watching: FileVersions(paths), work)
-    }
-
-    /// Returns the result of `work`. Throws `Interruption.Abandoned` if it takes long, and
-    /// meanwhile the user leaves or saves one of the `files`.
-    func runInterruptibly<Value: Sendable>(
-        watching files: FileVersions, _ work: @escaping @Sendable (WorkBudget) throws -> Value
-    ) throws -> Value {
-        guard let interruption else { return try work(WorkBudget()) }
-        return try interruption.run(unless: { files.areOutdated }, work)
-    }
-
     /// Returns the text that the screen shows for an `error` in the lesson's `file`.
-    static func errorText(for error: any Error, in file: String) -> String {
+    private static func errorText(for error: any Error, in file: String) -> String {
         if let error = error as? LessonError { return error.diagnostic(in: file) }
         let firstLine = "\(error)".prefix { !$0.isNewline }
         return String(firstLine)
@@ -160,13 +128,11 @@ extension DashboardModel {
     // MARK: The second simulation, on the screen
 
     /// Resets the screen for a newly opened chapter, and shows the chapter.
-    mutating func presentChapter(_ shown: ChapterState) {
+    private mutating func presentChapter(_ shown: ChapterState) {
         state.preferences.catalog.noteOpening(of: shown.step)
         state.input.popup = .closed
-        // Forget any version of the lesson's file that failed to load.
-        rejectedLessonVersion = nil
-        // Cancel the pause that playback may be making so that the user can read a result.
-        pacing.readingPauseEnd = nil
+        lessonLoader.forgetRejection()
+        pacing.cancelReadingPause()
 
         // The chapter's text may describe what the screen shows of the selected node, so the
         // selection must not carry over. Only a node that the chapter names is marked on the map.
@@ -187,5 +153,113 @@ extension DashboardModel {
         // chapter could not be run to its end, even those commands may take too long.
         let hasRunToEnd = shown.result != nil
         if hasRunToEnd { clusters.advance(to: shown.start) }
+    }
+
+    // MARK: Reloading
+
+    /// True if the lesson on the screen comes from a file, which may be saved again.
+    var watchesLessonFile: Bool { state.run.mode.chapter?.lesson.version != nil }
+
+    /// Reads the lesson again if its file has changed. While it has a mistake, the last good
+    /// version stays on the screen.
+    mutating func reloadLesson() {
+        // Do not interrupt the user in a menu or on the command line.
+        guard watchesLessonFile, !state.input.popup.isOpen, let shown = state.run.mode.chapter
+        else { return }
+        guard lessonLoader.needsReloading(shown.lesson) else { return }
+
+        let path = shown.lesson.name
+        // Note the version before reading, so that a save during the reading is not rejected too.
+        let version = FileVersions([path])
+        do {
+            try reopen(shown, from: path)
+        } catch is Interruption.Abandoned {
+            // The next call tries again, unless the user has left.
+        } catch {
+            lessonLoader.reject(version)
+            var lesson = LessonMode(chapterState: shown)
+            lesson.chapterState.mistake = Self.errorText(for: error, in: shown.lesson.name)
+            state.run.mode = .lesson(lesson)
+        }
+    }
+
+    /// Reads the lesson at `path`, and opens its chapter with the name of the `shown` chapter. If
+    /// there is none, it opens the chapter at the same position, or else the last chapter.
+    private mutating func reopen(_ shown: ChapterState, from path: String) throws {
+        let lesson = try slowWork.run(for: shown.lesson) { try Lesson(path: path, within: $0) }
+        let index =
+            lesson.chapters.firstIndex { $0.name == shown.chapter.name }
+            ?? min(shown.index, lesson.chapters.count - 1)
+
+        var next = ChapterState(LessonStep(lesson, index: index))
+        // The author may be editing the question, and should not land on the introduction again.
+        next.hasReadIntroduction = shown.hasReadIntroduction
+        try computeResults(of: &next, from: nil)
+        presentChapter(next)
+        announce(Notice("reloaded \(lesson.name)"))
+    }
+
+    // MARK: The user's progress
+
+    /// Reads the user's progress from the file at `path`, and saves it there from now on.
+    mutating func useProgressFile(at path: String) {
+        state.preferences.catalog.progress = progressStore.open(path)
+    }
+
+    /// Makes a chapter the most recent one in the user's progress. Saving its record unchanged does
+    /// that, and also reads the progress that other dashboards have saved to the same file.
+    private mutating func markAsMostRecent(_ shown: ChapterState) {
+        updateRecord(of: shown) { _ in }
+    }
+
+    /// Marks the chapter as done once its answer is on the screen, and notes a correct choice.
+    mutating func markChapterDoneIfAnswered() {
+        guard let shown = state.run.mode.chapter,
+            shown.stage(at: state.run.cluster.now) == .answered
+        else { return }
+
+        // A puzzle is done only once it is solved, which `handleInPuzzle` records.
+        let hasRunToEnd = shown.result != nil
+        let isPuzzle = shown.attempts != nil
+        guard hasRunToEnd, !isPuzzle else { return }
+
+        let record = state.preferences.catalog.progress[shown.chapter, of: shown.lesson]
+        let isCorrect = shown.isAnsweredCorrectly
+        let isNewProgress = !record.isDone || (isCorrect && !record.isCorrect)
+        guard isNewProgress else { return }
+
+        updateRecord(of: shown) { saved in
+            saved.isDone = true
+            saved.isCorrect = saved.isCorrect || isCorrect
+        }
+    }
+
+    /// Changes the user's progress in a chapter, and saves it.
+    mutating func updateRecord(
+        of shown: ChapterState, _ change: (inout LearnerProgress.Record) -> Void
+    ) {
+        announce(progressStore.update(&state.preferences.catalog.progress, for: shown, change))
+    }
+
+    // MARK: Autoplay
+
+    /// Advances an autoplaying lesson when its reading time is over.
+    mutating func advanceAutoplay(at now: ContinuousClock.Instant) {
+        // This is a loop so that the timer of the next page starts at once. If the run has ended,
+        // there would be no further frame to start it.
+        while pollPageTimer(wallTime: now) {
+            // After the answer, `forward` would open the puzzle that follows the chapter. Autoplay
+            // goes to the next chapter instead.
+            let chapter = state.run.mode.chapter
+            let isAnswered = chapter?.stage(at: state.run.cluster.now) == .answered
+            perform(.lesson(isAnswered ? .openChapter(chapter?.step.nextIndex) : .forward))
+        }
+    }
+
+    /// Starts the timer if the lesson shows a new page. Returns true if the page's time is over.
+    private mutating func pollPageTimer(wallTime: ContinuousClock.Instant) -> Bool {
+        let simulatedTime = state.run.cluster.snapshot.now
+        return autoplay?.pollPageTimer(
+            state.run.mode.chapter, wallTime: wallTime, simulatedTime: simulatedTime) ?? false
     }
 }

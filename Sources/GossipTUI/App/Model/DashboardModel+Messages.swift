@@ -1,11 +1,9 @@
 import Charts
 import Engine
-import Files
 import Formats
 import Text
 
-/// Selecting, altering and exporting the messages between nodes, which the messages view shows as
-/// a sequence diagram.
+/// Selecting and altering the messages of the messages view.
 ///
 /// A message has two identifiers. The user types and sees its `number`. The diagram orders and
 /// selects its rows by their `eventNumber`, that of the event that sent the message. The requests
@@ -29,7 +27,8 @@ extension DashboardModel {
             }
             select(record)
         case .alter(let command): return alter(command, from: previous)
-        case .export(let path): return exportDiagram(to: path)
+        case .export(let path):
+            return exporter.exportDiagram(of: messageSource, shownAs: state.run, to: path)
         }
         return nil
     }
@@ -115,7 +114,6 @@ extension DashboardModel {
 
         // Work on a copy, so that a failure changes nothing.
         var changed = clusters
-        // Run on from 1.187 s to 1.2 s, say, so that the command's recorded time has few digits.
         changed.advanceToRoundedTime(of: state)
         let commandTime = changed.now
 
@@ -125,9 +123,8 @@ extension DashboardModel {
             return "this message took no time, at the very start: use some latency"
         }
 
-        pushRun(previous)
+        runStack.push(clusters, shownAs: previous)
         clusters = changed
-        // If a stored session was being replayed, playback no longer pauses at its end.
         state.run.clock.sessionEnd = nil
 
         // Keep a delayed message on the screen if it is selected, so that its delay can be seen.
@@ -181,65 +178,5 @@ extension DashboardModel {
         }
         guard case .dropped = record.fate else { return nil }
         return "message \(number) is already lost"
-    }
-
-    // MARK: Export
-
-    /// Writes the messages around the visible rows to a file, and returns the notice.
-    private mutating func exportDiagram(to path: String?) -> String? {
-        let filter = state.run.messageFilter
-        let names = state.run.cluster.snapshot.names
-        // There is no fixed first row while the diagram scrolls with the newest messages.
-        let firstRow = state.run.firstMessageRow
-        let showsNewest = firstRow == nil
-        let records = messageSource.messages(DiagramExport.maxMessages, near: firstRow, filter)
-        guard let top = records.first, let bottom = records.last else {
-            return "there are no messages to export"
-        }
-
-        var diagram = SequenceDiagram(
-            title: "Messages: \(filter.words(names))", records, names: names)
-
-        // Say if the file has only a part of the messages.
-        let missing = omittedParts(before: top, after: bottom)
-        if !missing.isEmpty {
-            diagram.omissionNote =
-                "\(diagram.countAndTimesText), without \(missing.joined(separator: " and ")) ones."
-        }
-
-        // The files that this session has exported may be overwritten.
-        let export = DiagramExport(
-            diagram: diagram, keepsNewest: showsNewest, ownFiles: exportedFiles)
-        let receipt = export.write(to: path)
-        exportedFiles.formUnion(receipt.versions)
-        return receipt.notice
-    }
-
-    /// Returns the words for the messages that an export from `top` to `bottom` leaves out:
-    /// "earlier", "later", both or neither.
-    func omittedParts(before top: MessageRecord, after bottom: MessageRecord) -> [String] {
-        let filter = state.run.messageFilter
-        let hasEarlier = !messageSource.messages(1, before: top.eventNumber, filter).isEmpty
-        let hasLater = !messageSource.messages(1, from: bottom.eventNumber + 1, filter).isEmpty
-
-        var parts: [String] = []
-        if hasEarlier || mayLackForgottenMessages(before: top) { parts.append("earlier") }
-        if hasLater { parts.append("later") }
-        return parts
-    }
-
-    /// Returns true if an export that begins with `top` should say that earlier messages are
-    /// missing, because the run has forgotten its oldest ones.
-    private func mayLackForgottenMessages(before top: MessageRecord) -> Bool {
-        guard messageSource.hasForgottenMessages else { return false }
-
-        switch state.run.messageFilter {
-        case .all, .nodes: return true
-        case .inFlight: return false
-        case .value:
-            // The first message of a value is its client's request.
-            let beginsWithClientMessage = top.number == nil
-            return !beginsWithClientMessage
-        }
     }
 }

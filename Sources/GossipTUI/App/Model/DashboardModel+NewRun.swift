@@ -6,26 +6,21 @@ import Engine
 /// Most changes are applied to the present run. A single simulated cluster starts again in two
 /// cases:
 ///
-/// * The run gets a new topology or batch interval, and is to end in a *verdict*: a pass or a fail
-///   against the limits of a challenge. Each setting should be judged in a run of its own.
+/// * The run gets a new topology or batch interval, and is to end in a verdict. Each setting should
+///   be judged in a run of its own.
 /// * The run cannot take a new topology midway, as `chooseRunForTopology` decides.
 ///
 /// Real nodes get a new topology at once, to show how they cope.
-///
-/// `perform` first asks `chooseRun`. For a new run, it then calls `prepareNewRun`, which resets the
-/// screen's state, and `restart(as:after:)`, which replaces the clusters.
 extension DashboardModel {
     /// The run in which some commands take effect.
     enum RunChoice {
-        /// The present run continues. `drainedCopy` is a copy of its clusters, run on until the
-        /// values in flight have arrived; nil if the choice did not need one.
+        /// The present run continues. `drainedCopy` is nil if the choice did not need a drain.
         case presentRun(drainedCopy: DrainedClusters? = nil)
         case newRun
     }
 
     /// Decides whether `commands` are applied to the present run, or start a new run.
     func chooseRun(for commands: [LiveCommand]) -> RunChoice {
-        // Some modes, such as a race or a lesson, do not let a change start a new run.
         guard state.run.mode.traits.mayBroadcastOrStartNewRun, state.run.cluster.isSingleSimulation
         else { return .presentRun() }
 
@@ -86,7 +81,6 @@ extension DashboardModel {
         let wanted = clusters.first.scenario.applying(commands)
         let difference = ScenarioDifference(from: clusters.first.scenario, to: wanted)
 
-        // Add anti-entropy, the periodic repair of losses, if it is still off and now needed.
         let antiEntropy = antiEntropyToSwitchOn(for: commands, leadingTo: wanted)
         let scenario = antiEntropy?.scenario ?? wanted
 
@@ -98,7 +92,6 @@ extension DashboardModel {
         notice.add(antiEntropy?.clause)
         notice.add("\(state.keys.label(for: .run(.returnToPrevious))) goes back")
 
-        // If the previous run was paused before its end, the new run is paused too.
         let staysPaused = state.run.clock.playback == .paused && !clusters.isOver
         // The user is still exploring the same cluster, so keep, say, the topologies tried so far.
         state.run = state.run.forNewRun(scenario, keepsExploration: true)
@@ -113,7 +106,6 @@ extension DashboardModel {
         let difference = ScenarioDifference(from: previous.cluster.snapshot.scenario, to: scenario)
         guard difference.changesTopology else { return }
 
-        // The topology is either another one altogether, or the previous one with edits.
         if difference.replacesTopology {
             startValueForComparison()
         } else {

@@ -4,17 +4,15 @@ import Lessons
 
 /// Advancing the clusters on the screen as the wall clock advances.
 ///
-/// Unless playback stands still, the model calls `advancePlayback(by:since:)` for each frame. What
-/// moves the clusters' time depends on their nodes:
+/// The clusters' time moves in one of three ways:
 ///
 /// * Simulated nodes: playback simulates them.
-/// * *Real nodes*, which are programs under test: playback moves through their recorded events.
-/// * *Paced* nodes, which are real nodes that have been told the playback speed: they advance by
-///   themselves, and the screen follows. After a rewind, their recording is played as above.
+/// * Real nodes: playback moves through their recorded events.
+/// * Real nodes that are paced (`RealRun.isPaced`): they advance by themselves, and the screen
+///   follows. After a rewind, their recording is played as above.
 ///
 /// The user's choices, such as the speed, are in `state.run.clock`. `pacing`, which is unrelated to
-/// paced nodes, plans two departures from that speed: a *pause for reading* a result, and a
-/// *fast-forward* through the wait for a repair.
+/// paced nodes, plans the departures from that speed.
 ///
 /// Here a `Duration` is wall time, and `Instant` and `TimeSpan` are the clusters' time.
 extension DashboardModel {
@@ -24,16 +22,37 @@ extension DashboardModel {
     private static let maxLargeFrameTime = Duration.seconds(1)
     /// The wall time per frame for the simulation. The rest of the frame is for drawing.
     private static let simulationBudget = Duration.milliseconds(15)
+    /// The wall time per frame for the load test of a race.
+    private static let loadTestBudget = Duration.milliseconds(12)
     /// The simulated time between two checks for a repair, during a fast-forward.
     private static let fastForwardStep = TimeSpan.milliseconds(20)
     /// The simulated time between two checks whether a `LargeFlood` has finished.
     private static let largeFloodStep = TimeSpan.milliseconds(50)
 
+    /// Lets the clusters run for the `elapsed` wall time. That time passed before this turn's keys,
+    /// so it is not played if one of those keys has only just resumed playback.
+    mutating func passTime(_ elapsed: Duration, wasClockRunning: Bool) {
+        // Fetching the events of real nodes may advance the clusters. Playback measures its speed
+        // from the time before that.
+        let startTime = clusters.now
+        synchronizeRealNodes()
+        if wasClockRunning && state.run.isClockRunning {
+            advancePlayback(by: elapsed, since: startTime)
+        }
+
+        // At the end of the intro, the default cluster starts by itself.
+        if case .intro = state.run.mode, clusters.now >= Intro.end {
+            perform(.run(.startPlayground))
+            state.notice.prolong(at: wallClock.now)
+        }
+        continueLoadTest()
+    }
+
     /// Advances the clusters for a frame, by the first rule that applies:
     ///
     /// 1. The user has asked to run to a waypoint, such as the next delivery: continue towards it.
     /// 2. A pause for reading is under way: wait.
-    /// 3. The mode, the kind of screen that is open, wants to skip ahead: run to its waypoint.
+    /// 3. The mode wants to skip ahead: run to its waypoint.
     /// 4. In automatic slow motion, values only wait for a repair after a healed cut: fast-forward.
     /// 5. The screen follows paced nodes, which advance the run themselves: measure their speed.
     /// 6. Otherwise, play at the chosen speed.
@@ -88,7 +107,6 @@ extension DashboardModel {
         } else {
             _ = advanceClusters(to: Waypoint(limit: limit), within: Self.simulationBudget)
         }
-        // In a race, it may be time for the next heat: a value that starts in each cluster.
         announce(clusters.beginHeatIfDue(in: &state))
         pauseAtSessionEnd()
 
@@ -147,7 +165,7 @@ extension DashboardModel {
         // The snapshot in `state` is a frame old.
         if isAfterHealing, freshSnapshot.hasSpreadingValue { return }
 
-        pacing.readingPauseEnd = wallClock.now + readingTime
+        pacing.pauseForReading(until: wallClock.now + readingTime)
     }
 
     /// Returns the time to which a frame fast-forwards. Nil near the end of a replayed session,
@@ -189,6 +207,128 @@ extension DashboardModel {
     private func clusterTime(of elapsed: Duration, at speed: Speed? = nil) -> TimeSpan {
         let wallTime = TimeSpan.microseconds(Int64(elapsed / .microseconds(1)))
         return (speed ?? state.run.clock.speed).simulatedSpan(of: wallTime)
+    }
+
+    // MARK: Steps
+
+    /// Runs towards `waypoint` for at most `stepBudget`, and continues in the next frame if
+    /// necessary. Returns a notice if the step has ended without the event that it waited for.
+    mutating func continueRunning(for waypoint: Waypoint) -> Notice? {
+        switch continueStep(to: waypoint) {
+        case .underWay:
+            // This makes the next frame call this method again.
+            state.run.clock.playback = .runningTo(waypoint)
+            return nil
+
+        case .succeeded:
+            state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
+            return nil
+
+        case .missedMilestone:
+            state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
+            // The 30 s are `StepUnit.maxSearchSpan`.
+            guard let event = waypoint.milestone?.eventName else { return nil }
+            return Notice("no \(event) \(clusters.isOver ? "before the end" : "in the next 30 s")")
+        }
+    }
+
+    private mutating func continueStep(to waypoint: Waypoint) -> StepStatus {
+        // At the latest moment of paced nodes, nothing further is recorded, so the nodes have to
+        // run.
+        if clusters.first.isFollowingPacedNodes { return clusters.first.runRealNodes(to: waypoint) }
+
+        return advanceClusters(to: waypoint, within: stepBudget)
+    }
+
+    /// Simulates, or plays the recording, towards `waypoint` for about `budget` of wall time.
+    private mutating func advanceClusters(to waypoint: Waypoint, within budget: Duration)
+        -> StepStatus
+    {
+        let deadline = wallClock.now + budget
+        return clusters.advance(to: waypoint) { [wallClock] in wallClock.now < deadline }
+    }
+
+    // MARK: Real nodes
+
+    /// Sets the speed of paced nodes, and fetches the new events of real nodes.
+    private mutating func synchronizeRealNodes() {
+        let isPaced = clusters.first.hasPacedNodes
+        if isPaced { setSpeedOfPacedNodes() }
+
+        // In slow motion or in a pause, the screen falls behind nodes that are not paced.
+        let screenClock = state.run.clock
+        let playsAtLeastRealTime =
+            screenClock.playback == .playing && screenClock.speed.isAtLeastRealTime
+        let screenKeepsUp = isPaced || playsAtLeastRealTime
+        let mistakes = clusters.first.fetchRealNodeEvents(isFollowing: screenKeepsUp)
+
+        // A finished run is repeated if its verdict is in doubt. For example, the control of the
+        // clocks (through `ptrace`) can itself make a correct program fail.
+        if let (rerun, notice) = clusters.first.restartNodesIfVerdictIsInDoubt() {
+            show(rerun, notice: notice)
+            return
+        }
+        respond(toMistakes: mistakes)
+        if !isPaced { limitSpeedToRealTime() }
+    }
+
+    /// Passes the playback speed on to the nodes, except during a step or a seek, which has none.
+    private mutating func setSpeedOfPacedNodes() {
+        guard let speed = state.run.speedOfNodes else { return }
+        clusters.first.realCluster?.setSpeed(
+            thousandthsOfRealTime: speed, stopAtMistake: state.run.clock.stopsAtMistake)
+    }
+
+    /// Replaces the run on the screen with `rerun`. The `notice` tells the user why.
+    private mutating func show(_ rerun: any RealRun, notice: String) {
+        clusters = Clusters(ClusterRun(rerun))
+        state.run = state.run.forNewRun(rerun.recording.scenario)
+        announce(.long(notice))
+    }
+
+    /// Announces the first of the nodes' new `mistakes`, unless the pane with the verdict is on the
+    /// screen. Pauses playback if the nodes have stopped at a mistake.
+    private mutating func respond(toMistakes mistakes: [String]) {
+        var showsVerdictPane: Bool { ScreenLayout(state).hasFrame(for: .challenge) }
+        let mistake = mistakes.isEmpty || showsVerdictPane ? nil : mistakes.first
+
+        let hasStopped = clusters.first.hasJustStoppedAtMistake
+        if hasStopped { state.run.clock.playback = .paused }
+
+        let advice = hasStopped ? RealNodes.adviceAfterStop(state.keys) : nil
+        let parts = [mistake, advice].compactMap(\.self)
+        if !parts.isEmpty { announce(.long(parts.joined(separator: " · "))) }
+    }
+
+    /// Slows playback to real time once it has caught up with running nodes, which it cannot pass.
+    private mutating func limitSpeedToRealTime() {
+        let hasCaughtUp = clusters.first.hasRunningPrograms && !state.run.cluster.isRewound
+        let isFasterThanRealTime = state.run.clock.speed.thousandths > Speed.realTime.thousandths
+        if hasCaughtUp, isFasterThanRealTime { state.run.clock.speed = .realTime }
+    }
+
+    // MARK: The load test of a race
+
+    /// The race whose load test is on the screen and still running; nil if there is none.
+    var raceUnderLoadTest: Race? {
+        guard case .race(let mode) = state.run.mode, mode.showsRunningLoadTest(in: state.run) else {
+            return nil
+        }
+        return mode.race
+    }
+
+    /// Continues a race's load test while its statistics are on the screen.
+    private mutating func continueLoadTest() {
+        guard var race = raceUnderLoadTest else { return }
+
+        let deadline = wallClock.now + Self.loadTestBudget
+        // Take the load test out of `clusters` while it runs, so that it is not copied.
+        var loadTest = clusters.loadTest.take() ?? RaceLoadTest(race.loadTestScenarios)
+        loadTest.advance { [wallClock] in wallClock.now < deadline }
+
+        race.loadTests = loadTest.snapshots
+        state.run.mode = .race(RaceMode(race: race))
+        clusters.loadTest = loadTest
     }
 }
 

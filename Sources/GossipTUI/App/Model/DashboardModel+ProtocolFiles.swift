@@ -1,22 +1,10 @@
 import Engine
-import Files
 import Formats
 import Lessons
-import ProtocolFiles
-import Text
 
-/// Reloading protocol files, and repeating the runs with their new code.
-///
-/// A protocol file is a Python file that defines a protocol. For each frame, the model calls
-/// `reloadProtocols()`. If the user has saved new code, the run is *replayed*: it is simulated
+/// Reloading protocol files. If the user has saved new code, the run is *replayed*: it is simulated
 /// again from the start with the same commands, and the screen returns to the same moment.
 extension DashboardModel {
-    /// The result of loading a protocol file, and the versions of its sources at that time.
-    struct LoadedFile: Sendable {
-        let sources: FileVersions
-        let result: Result<ProtocolFile, ProtocolFailure>
-    }
-
     /// The protocol file to watch for each cluster, or nil for a cluster that has none to watch.
     /// The list is empty in a mode whose run is not the user's own, such as a lesson.
     var watchedProtocols: [ProtocolFile?] {
@@ -29,8 +17,7 @@ extension DashboardModel {
         }
     }
 
-    /// The scenario and the commands of the user's run; nil unless it has a protocol file. The main
-    /// loop keeps them, in case the file's code never returns.
+    /// The scenario and the commands of the user's run; nil unless it has a protocol file.
     var protocolFileSession: Session? {
         guard state.run.mode.traits.isUserRun, clusters.first.protocolFile != nil else {
             return nil
@@ -44,9 +31,8 @@ extension DashboardModel {
     mutating func showNextWarning() {
         let warnings = clusters.all.flatMap(\.history.run.warnings)
         guard state.notice.text == nil,
-            let next = warnings.first(where: { !shownWarnings.contains($0) })
+            let next = protocolLoader.takeUnseenWarning(among: warnings)
         else { return }
-        shownWarnings.insert(next)
         announce(.long(next))
     }
 
@@ -56,7 +42,8 @@ extension DashboardModel {
     /// good version keeps running.
     mutating func reloadProtocols() {
         let running = watchedProtocols
-        let (latest, failure) = latestVersions(of: running)
+        let (latest, failure) = protocolLoader.latestVersions(
+            of: running, seed: clusters.first.scenario.seed, using: slowWork)
         showRejectedSave(failure)
 
         // Both lists have an entry for each cluster. The notice names the first changed file.
@@ -75,63 +62,12 @@ extension DashboardModel {
             Notice("reloaded \(file.name)" + (settings.isEmpty ? "" : ", still with \(settings)")))
     }
 
-    /// Returns `files`, with each file that has new code replaced by its new version. If a file
-    /// cannot be loaded, it stays as it is, and `failure` is the last such error.
-    private mutating func latestVersions(of files: [ProtocolFile?])
-        -> (files: [ProtocolFile?], failure: ProtocolFailure?)
-    {
-        var latest = files
-        var lastFailure: ProtocolFailure?
-        for (index, file) in files.enumerated() {
-            guard let file, let result = load(file) else { continue }
-            switch result {
-            case .success(let saved):
-                let hasNewCode = saved.codeHash != file.codeHash
-                if hasNewCode { latest[index] = saved.keepingSettings(of: file) }
-            case .failure(let failure): lastFailure = failure
-            }
-        }
-        return (latest, lastFailure)
-    }
-
     /// Shows the error of a file that cannot be loaded, or removes the error if `failure` is nil.
     /// Either change also ends the present notice.
     private mutating func showRejectedSave(_ failure: ProtocolFailure?) {
         guard failure != state.run.cluster.fileStatus.rejectedSave else { return }
         state.run.cluster.fileStatus.rejectedSave = failure
         state.notice.clear()
-    }
-
-    /// Returns the latest save of `file`, which is loaded again only if its sources have changed.
-    /// Returns nil if loading was interrupted, or if there is no result yet and the file cannot be
-    /// read now.
-    private mutating func load(_ file: ProtocolFile) -> Result<ProtocolFile, ProtocolFailure>? {
-        let path = file.path
-        let cached = loadedFiles[path]
-        let needsLoading = cached?.sources.areOutdated ?? true
-        guard needsLoading, FileVersions.canReload(path) else { return cached?.result }
-
-        // The sources are the file and the modules that it imports.
-        var sources = FileVersions(file.declarations?.paths ?? [])
-        let seed = clusters.first.scenario.seed
-        // Only an interruption throws. A mistake in the file is in the `Result`.
-        let result = try? runInterruptibly(watching: sources) { _ in
-            Result { () throws(ProtocolFailure) in try ProtocolFile.load(path, seed: seed) }
-        }
-        guard let result else { return nil }
-
-        // Also watch the paths that this attempt has revealed.
-        switch result {
-        case .success(let saved):
-            sources.add(saved.declarations?.paths ?? [])
-        case .failure(let failure):
-            // The file may import a module that does not exist yet. Creating that module changes
-            // the folder, so the folder is watched too: `dir/.` for `dir/a.py`, and `.` for `a.py`.
-            let folder = path.pathParts.folder + "."
-            sources.add([failure.path, folder])
-        }
-        loadedFiles[path] = LoadedFile(sources: sources, result: result)
-        return result
     }
 
     // MARK: Replaying
@@ -141,7 +77,7 @@ extension DashboardModel {
     @discardableResult
     mutating func replay(with files: [ProtocolFile?]) -> Bool {
         let sources = FileVersions(files.flatMap { $0?.declarations?.paths ?? [] })
-        let replayed = try? runInterruptibly(watching: sources) { [clusters] budget in
+        let replayed = try? slowWork.run(watching: sources) { [clusters] budget in
             var clusters = clusters
             clusters.replay(with: files) { budget.wasCancelled }
             return clusters
@@ -155,7 +91,7 @@ extension DashboardModel {
         if let change = state.run.cluster.comparison?.change.id {
             clusters.first.comparisonRunner.facts.closedChange = change
         }
-        shownWarnings = []
+        protocolLoader.forgetWarnings()
         discardDetailsOfOldCode()
         resetMode(for: files)
         return true
@@ -170,7 +106,7 @@ extension DashboardModel {
     }
 
     /// Resets the mode after a replay with `files`. A race gets those files and forgets its
-    /// results. Any other mode starts afresh as the playground, the mode for free play.
+    /// results. Any other mode starts afresh as the playground.
     private mutating func resetMode(for files: [ProtocolFile?]) {
         guard case .race(var racing) = state.run.mode else {
             state.run.mode = .playground(PlaygroundMode())

@@ -5,8 +5,7 @@ import Lessons
 /// Playing a puzzle of a lesson.
 ///
 /// In a puzzle, a key that would change the running cluster is a *move* instead. The moves so far
-/// make an `Attempt`. Each new attempt is graded at once, and starts the run again. An attempt's
-/// `line` is its moves as text, separated by commas, which is how it is saved.
+/// make an `Attempt`. Each new attempt is graded at once, and starts the run again.
 extension DashboardModel {
     /// Turns the current attempt into the next attempt. Throws if the puzzle forbids the move.
     private typealias Move = @Sendable (Puzzle, Attempt) throws -> Attempt
@@ -60,7 +59,7 @@ extension DashboardModel {
     ) throws -> Grade? {
         let chapter = shown.chapter
         let knownGrades = shown.knownGrades
-        return try runInterruptibly(for: shown.lesson) { budget -> Grade? in
+        return try slowWork.run(for: shown.lesson) { budget -> Grade? in
             let next = try move(puzzle, current)
             guard next != current else { return nil }
             if let known = knownGrades.first(where: { $0.attempt == next }) { return known }
@@ -76,7 +75,6 @@ extension DashboardModel {
         case .puzzle(.replay): return .replay
         case .puzzle(.undo): return .undo
         case .share: return .share
-        // Go back to the attempt without moves.
         case .puzzle(.reset): return .move { puzzle, _ in puzzle.emptyAttempt }
         case .puzzle(.add(let moves)):
             return .move { puzzle, current in try puzzle.attempt(current.movesText + "," + moves) }
@@ -150,18 +148,10 @@ extension DashboardModel {
             }
         }
 
-        if let best = attempts.best { noteSolution(best.attempt, of: shown) }
-    }
-
-    /// Keeps `attempt` for the exit message, in place of an earlier solution of the same puzzle.
-    private mutating func noteSolution(_ attempt: Attempt, of shown: ChapterState) {
-        let solution = PuzzleSolution(
-            lessonID: shown.lesson.id, puzzleName: shown.chapter.name,
-            command: Self.command(for: attempt, in: shown))
-        solutions.removeAll {
-            $0.lessonID == solution.lessonID && $0.puzzleName == solution.puzzleName
+        if let best = attempts.best {
+            let command = Self.command(for: best.attempt, in: shown)
+            progressStore.noteSolution(of: shown, openedBy: command)
         }
-        solutions.append(solution)
     }
 
     /// Returns the shell command that opens the puzzle with `attempt`.

@@ -1,23 +1,45 @@
 import Drawing
 import Engine
-import Files
 import Formats
 import Lessons
-import Search
 
-/// The dashboard's state and its clusters: everything that reacts to keys and to time.
+/// The dashboard without its terminal: it takes keys and the passing of time, and produces the
+/// state that the screen shows.
 ///
-/// The main loop, `Dashboard`, drives it in *turns*. A turn is one call of `update`, in
-/// DashboardModel+Turn.swift:
+/// The model keeps two things in step. `clusters` has the runs themselves, and `state` has what the
+/// screen shows of them. The state decides what a key means, but cannot reach a cluster or a file,
+/// so it returns that work as an `Effect` for the model. In the other direction, `updateState`
+/// copies a *snapshot* of the clusters' moment shown into the state:
 ///
-///     DashboardInput -> press the keys -> reload saved files -> run the clusters
-///                    -> copy the moment shown into `state` -> Report
+///     Key -> Action -> state.perform -> Effect -> clusters, files
+///                      state <---- updateState ---- clusters
 ///
-/// `clusters` has the runs themselves: usually just `clusters.first`, but a race or a lesson may
-/// show others beside it. `state` has everything that the screen shows of them. A *snapshot* is the
-/// copy of one moment of a cluster that `state` gets.
+/// The main loop, `Dashboard`, drives the model in *turns*. A turn is one call of `update`, which
+/// presses the keys, reloads saved files, lets the clusters run, and prepares the next frame. It
+/// runs in `ModelThread`, because a large cluster may need seconds to simulate one frame.
 ///
-/// The model runs in `ModelThread`, because a large cluster may need seconds to simulate one frame.
+/// The rules:
+///
+/// - After a change to `clusters`, `state` is outdated until `updateState`. That follows each
+///   effect, so the next key sees the change, and it precedes each report.
+/// - Simulating for the screen gets a budget of wall time, and continues in the next turn. Work
+///   that cannot be divided goes through `slowWork`, so that the user can leave meanwhile.
+/// - Wall time comes from `wallClock` and from the turn's input. Nothing happens between turns, so
+///   whatever moves or polls must ask for its next turn in `nextTurnTime`.
+/// - A run that the user may want back is pushed on `runStack` before it is replaced.
+///
+/// Each subject with state of its own is a part, declared below. The extensions connect the parts:
+///
+///     +Effects         performs an action and its effect, or undoes it; the way to the others
+///     +NewRun          decides if commands need a new run, and starts it
+///     +Commands        applies commands to the running clusters
+///     +Demonstration   broadcasts a value that shows their effect
+///     +Messages        selects and alters single messages
+///     +Playback        moves the clusters' time: playing, stepping, and following real nodes
+///     +Lesson          opens and reloads chapters
+///     +Puzzle          turns effects into moves
+///     +ProtocolFiles   replays the runs when their code changes
+///     +Exit            writes the exit message
 struct DashboardModel: Sendable {
     /// The result of a turn, for the main loop.
     struct Report: Sendable {
@@ -33,91 +55,28 @@ struct DashboardModel: Sendable {
         let protocolFileSession: Session?
     }
 
-    /// The user's best attempt at a puzzle, for the exit message.
-    struct PuzzleSolution: Sendable {
-        let lessonID: String
-        let puzzleName: String
-        /// The shell command that opens the puzzle with this solution.
-        let command: String
-    }
+    /// The wall time per frame for the control run of a comparison.
+    private static let controlBudget = Duration.milliseconds(20)
+    /// The time between two frames while nothing but a clock changes.
+    private static let idleFrameInterval = Duration.milliseconds(100)
+    /// The polling interval for changes to the program of real nodes.
+    private static let rebuildPollInterval = Duration.seconds(1)
+    /// The polling interval for changes to the file of a lesson.
+    private static let lessonPollInterval = Duration.milliseconds(500)
+    /// The polling interval for protocol files. A save should show within half a second.
+    private static let protocolPollInterval = Duration.milliseconds(150)
+    /// The polling interval for the shrinker. It is long, so that drawing takes little CPU time
+    /// from the search.
+    private static let shrinkerPollInterval = Duration.milliseconds(200)
 
     // MARK: The runs and the screen
 
     var clusters: Clusters
     var state: DashboardState
-    /// The runs to which the user can return, with their screens, oldest first.
-    var runStack: [(clusters: Clusters, run: RunState)] = []
     /// The scenario that the program began with.
-    @Indirect var firstScenario: Scenario
-    /// True once a key has asked the program to end.
+    @Indirect private(set) var firstScenario: Scenario
+    /// True once a key has asked the program to end. Later keys are ignored.
     var hasQuit = false
-
-    // MARK: Time
-
-    var wallClock = WallClock()
-    /// The wall time between two frames.
-    let frameDuration: Duration
-    /// The wall time per frame for simulating a step or a seek, which may take several frames.
-    var stepBudget = Duration.milliseconds(30)
-    /// The automatic pauses and fast-forwards of playback.
-    var pacing = Pacing()
-    var speedMeter = SpeedMeter()
-    /// The start of the animation after a change of topology; nil if there is none.
-    var transitionStart: ContinuousClock.Instant?
-    /// The advice to show when the user waits for the simulation; nil if there is none.
-    var optimizedBuildAdvice: String?
-    /// Decides when the user has waited long enough for `optimizedBuildAdvice`.
-    var speedAdviceTimer = SpeedAdviceTimer()
-
-    // MARK: Exports
-
-    /// The screens of the last minute, which a key may export. The main loop lends them with the
-    /// keys of a turn, and they are dropped once those keys have been handled.
-    var recentScreens = RecentScreens()
-    /// The text for the clipboard after this turn; nil if there is none.
-    var copiedText: String?
-    /// The files that earlier exports have written, which may be overwritten.
-    var exportedFiles: Set<FileVersion> = []
-    /// The topology files that were written earlier, which may be overwritten.
-    var savedTopologyFiles: Set<FileVersion> = []
-
-    // MARK: Lessons
-
-    /// Advances the lesson automatically; nil if the user advances it.
-    var autoplay: Autoplay?
-    /// The file with the user's progress in lessons; nil if it is not saved.
-    var progressPath: String?
-    /// True once the user has been told that the progress cannot be saved.
-    var hasReportedProgressError = false
-    /// The version of the lesson's file that failed to reload, and is not read again; nil if there
-    /// is none.
-    var rejectedLessonVersion: FileVersions?
-    /// True if the screen shows the text of a chapter whose simulations have yet to be run.
-    var hasDeferredChapter = false
-    /// The user's moves with which that chapter begins, if it is a puzzle.
-    @Indirect var deferredAttempt: Attempt?
-    /// The best solutions of the puzzles that were played in this session.
-    var solutions: [PuzzleSolution] = []
-
-    // MARK: Protocol files
-
-    /// The latest attempt to load each protocol file, by its path.
-    var loadedFiles: [String: LoadedFile] = [:]
-    /// The warnings about protocol files that the user has seen since the latest save.
-    var shownWarnings: Set<String> = []
-
-    // MARK: Work on other threads
-
-    /// Lets a key interrupt slow work: a replay with a new protocol file, or the runs of a lesson.
-    /// It is nil outside a `ModelThread`, and such work then always runs to its end.
-    var interruption: Interruption?
-    /// The runs of the Pareto search, which looks for the settings with the best trade-off between
-    /// cost and latency; nil if there is no search.
-    var paretoRuns: BackgroundRuns?
-    /// The search for a minimal failing run; nil unless a failure is being shrunk.
-    var shrinker: BackgroundShrinker?
-    /// The minimal failing run, at its start; nil if it is not known.
-    @Indirect var minimalClusterRun: ClusterRun?
 
     /// A new snapshot of the first cluster. Unlike the snapshot in `state`, it includes the changes
     /// since the last `updateState`.
@@ -125,6 +84,35 @@ struct DashboardModel: Sendable {
         // It is not drawn, so the minimum number of recent values is enough.
         clusters.first.snapshot(recentValueCount: 0)
     }
+
+    // MARK: Settings
+
+    var wallClock = WallClock()
+    /// The wall time between two frames.
+    let frameDuration: Duration
+    /// The wall time per frame for simulating a step or a seek, which may take several frames.
+    var stepBudget = Duration.milliseconds(30)
+    /// The advice to show when the user waits for the simulation; nil if there is none.
+    var optimizedBuildAdvice: String?
+
+    // MARK: Parts
+
+    var runStack = RunStack()
+    var exporter = Exporter()
+
+    var pacing = Pacing()
+    var speedMeter = SpeedMeter()
+    private var layoutAnimation = LayoutAnimation()
+    private var speedAdviceTimer = SpeedAdviceTimer()
+
+    var lessonLoader = LessonLoader()
+    var progressStore = ProgressStore()
+    /// Nil if the user advances the lesson.
+    var autoplay: Autoplay?
+    var protocolLoader = ProtocolFileLoader()
+
+    var searches = BackgroundSearches()
+    private(set) var slowWork = SlowWork()
 
     // MARK: Starting
 
@@ -141,7 +129,7 @@ struct DashboardModel: Sendable {
     mutating func replaceInitialRun(with action: Action, speed: Speed? = nil) {
         perform(action)
         state.run.clock.speed = speed ?? state.run.clock.speed
-        runStack = []
+        runStack = RunStack()
     }
 
     /// Makes the initial run's settings those to which `:reset` returns.
@@ -153,13 +141,191 @@ struct DashboardModel: Sendable {
             hasChosenPace: exploration.hasChosenPace)
     }
 
-    /// Shows warnings about the program's arguments, if there are any.
-    mutating func announceWarnings(_ warnings: [String]) {
-        if !warnings.isEmpty { announce(.long(warnings.joined(separator: " "))) }
+    /// Lets `interruption` end slow work from now on.
+    mutating func allowInterruptions(by interruption: Interruption) {
+        slowWork = SlowWork(interruptedBy: interruption)
+    }
+
+    // MARK: A turn
+
+    /// Reacts to the keys and to the time since the last turn.
+    mutating func update(_ input: DashboardInput) -> Report {
+        let begin = wallClock.now
+        let previous = PreviousFrame(
+            isClockRunning: state.run.isClockRunning, hasBackgroundRuns: hasBackgroundRuns,
+            layout: LayoutAnimation.Layout(of: state.run.cluster.snapshot))
+
+        applyInput(input)
+        if !hasQuit {
+            openDeferredChapter()
+            reloadLesson()
+            reloadProtocols()
+            passTime(input.elapsed, wasClockRunning: previous.isClockRunning)
+            prepareFrame(after: previous, elapsed: input.elapsed)
+        }
+
+        return Report(
+            state: state, deadline: nextTurnTime(since: begin), copiedText: exporter.copiedText,
+            hasQuit: hasQuit, protocolFileSession: protocolFileSession)
+    }
+
+    /// The facts from before a turn that are needed after its keys have changed the state.
+    private struct PreviousFrame {
+        let isClockRunning: Bool
+        let hasBackgroundRuns: Bool
+        let layout: LayoutAnimation.Layout
+    }
+
+    /// True while simulations run that are not on the map.
+    private var hasBackgroundRuns: Bool { searches.isRunning || raceUnderLoadTest != nil }
+
+    /// Applies the size of the terminal and the keys, and ends a notice whose time is over.
+    private mutating func applyInput(_ input: DashboardInput) {
+        if let (columns, rows) = input.size {
+            state.display.columns = columns
+            state.display.rows = rows
+        }
+        if let text = input.noticeText { announce(Notice(text)) }
+
+        exporter.beginKeys(borrowing: input.recentScreens)
+        pressKeys(input.keys)
+        exporter.endKeys()
+
+        state.notice.expire(at: wallClock.now)
+    }
+
+    /// Presses `keys`, until one of them quits.
+    private mutating func pressKeys(_ keys: [Key]) {
+        guard !keys.isEmpty else { return }
+
+        let wasInterruptedBeforeKeys = showsInterruptedChapter
+        for key in keys where !hasQuit { press(key) }
+
+        // If the keys have not left the chapter after all, it still needs its results. Deferring it
+        // makes `openDeferredChapter` simulate it again, later in this turn.
+        let hasStayedInChapter = wasInterruptedBeforeKeys && showsInterruptedChapter
+        if hasStayedInChapter { lessonLoader.deferInterruptedChapter() }
+    }
+
+    /// True if the screen shows a lesson's chapter whose simulations were interrupted, and so gave
+    /// no results. The main loop interrupts them as soon as it sees a key that it expects to leave
+    /// the chapter. That key is then handled in the next turn.
+    private var showsInterruptedChapter: Bool { state.run.mode.chapter?.isInterrupted ?? false }
+
+    /// Takes a snapshot, and adds what the screen shows beside it.
+    private mutating func prepareFrame(after previous: PreviousFrame, elapsed: Duration) {
+        updateState(runningControlFor: Self.controlBudget)
+        showNextWarning()
+        state.run.clock.pacing = pacing.status(of: state.run, at: wallClock.now)
+        advanceAutoplay(at: wallClock.now)
+
+        layoutAnimation.update(&state.run, after: previous.layout, on: wallClock)
+        prepareLayouts()
+
+        let wasSimulating = previous.isClockRunning || previous.hasBackgroundRuns
+        adviseOnSpeed(after: wasSimulating ? elapsed : .zero)
+    }
+
+    /// Lays out the graphs on the screen that have no fixed shape. The results are discarded here,
+    /// but stay in a cache, so the main loop need not wait for them when it draws.
+    private func prepareLayouts() {
+        let snapshots = state.run.cluster.snapshots
+        let hasFreeFormGraph = snapshots.contains { $0.overlay.base.outline == .free }
+        guard hasFreeFormGraph else { return }
+
+        // Reading `pictures` computes the layout of each cluster on the screen.
+        let screen = ScreenGeometry(state: state)
+        _ = screen.pictures
+
+        // After a change of topology, an animation moves the nodes from their old places, so it
+        // needs the layout of the old topology too.
+        guard let transition = state.run.views.transition, let area = screen.clusterArea else {
+            return
+        }
+        let nodeCount = snapshots[0].neighbors.count
+        _ = ClusterLayout(
+            before: transition, nodeCount: nodeCount, columns: area.columns, rows: area.rows)
+    }
+
+    /// Tells the user how to get an optimized build, once they have waited long enough for
+    /// simulations. `elapsed` is the wall time of simulating since the last call.
+    private mutating func adviseOnSpeed(after elapsed: Duration) {
+        guard let optimizedBuildAdvice else { return }
+        speedAdviceTimer.note(elapsed, in: state.run, hasBackgroundRuns: hasBackgroundRuns)
+
+        guard speedAdviceTimer.isDue, state.notice.text == nil else { return }
+        announce(.medium(optimizedBuildAdvice))
+        speedAdviceTimer.postponeRepetition()
+    }
+
+    // MARK: Updating the state
+
+    /// Updates the state from the clusters and the background searches.
+    ///
+    /// `limit` is the wall time for which the control run may continue. The default is zero, so
+    /// that a key never waits for the control run. Nil means no limit.
+    mutating func updateState(runningControlFor limit: Duration? = .zero) {
+        var budget = TimeBudget(limit: limit, clock: wallClock)
+        state.updateState(from: &clusters, runningControlWhile: { budget.hasTimeLeft() })
+
+        pacing.plan(for: state)
+        markChapterDoneIfAnswered()
+        state.run.cluster.hasPreviousRun = !runStack.isEmpty
+        pollSearches()
+    }
+
+    private mutating func pollSearches() {
+        searches.pollPareto(&state.paretoSearch)
+        switch searches.pollShrinker(of: clusters.first, in: &state) {
+        // Now that the run is found, the action that started the search switches to that run.
+        case .found?: perform(.run(.shrink))
+        case .notFound(let reason)?: announce(.long(reason))
+        case nil: break
+        }
     }
 
     /// Shows the notice of an effect or an event. Nil leaves the present notice as it is.
     mutating func announce(_ notice: Notice?) {
         if let notice { state.notice.show(notice, at: wallClock.now) }
+    }
+
+    /// Shows warnings about the program's arguments, if there are any.
+    mutating func announceWarnings(_ warnings: [String]) {
+        if !warnings.isEmpty { announce(.long(warnings.joined(separator: " "))) }
+    }
+
+    // MARK: The next turn
+
+    /// Returns the time of the turn after the turn that began at `last`; nil to wait for a key.
+    func nextTurnTime(since last: ContinuousClock.Instant) -> ContinuousClock.Instant? {
+        let watchesNodeProgram = clusters.first.canRebuildNodes
+        let watchesProtocolFile = watchedProtocols.contains { $0 != nil }
+
+        let deadlines: [ContinuousClock.Instant?] = [
+            timeUntilNextFrame.map { last + $0 },
+            state.notice.deadline,
+            searches.isShrinking ? last + Self.shrinkerPollInterval : nil,
+            autoplay?.deadline,
+            watchesLessonFile ? last + Self.lessonPollInterval : nil,
+            watchesProtocolFile ? last + Self.protocolPollInterval : nil,
+            watchesNodeProgram ? last + Self.rebuildPollInterval : nil,
+        ]
+        return deadlines.compactMap(\.self).min()
+    }
+
+    /// The time from this frame to the next; nil if nothing moves.
+    private var timeUntilNextFrame: Duration? {
+        if hasWorkForEachFrame { return frameDuration }
+        guard state.run.isClockRunning || clusters.first.hasRunningPrograms else { return nil }
+
+        // A run is idle if it plays in slow motion and no value is moving.
+        return state.run.isIdle ? max(frameDuration, Self.idleFrameInterval) : frameDuration
+    }
+
+    /// True if an animation or a simulation out of sight goes on, even during a pause.
+    private var hasWorkForEachFrame: Bool {
+        let awaitsControlRun = state.run.cluster.comparison?.awaitsControl ?? false
+        return layoutAnimation.isRunning || searches.isSearchingPareto || raceUnderLoadTest != nil
+            || awaitsControlRun
     }
 }

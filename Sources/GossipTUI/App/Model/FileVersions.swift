@@ -1,8 +1,6 @@
 import Files
 
 /// The versions of some files at one moment, from which a later save can be noticed.
-///
-/// The dashboard polls `areOutdated` to reload a lesson or a protocol file that the user edits.
 struct FileVersions: Sendable {
     /// The version of each path; nil if the file was missing.
     private var versions: [String: FileVersion?] = [:]

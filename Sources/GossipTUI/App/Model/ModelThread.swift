@@ -4,8 +4,8 @@ import Synchronization
 
 /// Runs the dashboard's model on a background thread, one turn at a time.
 ///
-/// A turn is one call of `DashboardModel.update`. The main loop calls `begin`, and then
-/// `report(waitingAtMost:)` until it gets the turn's report. At the exit, it calls `finish`.
+/// The main loop calls `begin`, and then `report(waitingAtMost:)` until it gets the turn's report.
+/// At the exit, it calls `finish`.
 final class ModelThread: Sendable {
     private let model: Mutex<DashboardModel>
     /// The report of a finished turn, until the main loop takes it.
@@ -13,12 +13,11 @@ final class ModelThread: Sendable {
     private let queue = DispatchQueue(label: "clusters", qos: .userInteractive)
     /// Signalled once for each report.
     private let reportIsReady = DispatchSemaphore(value: 0)
-    /// Shared with the model, which uses it to run long work that can be abandoned.
     private let interruption = Interruption()
 
     init(_ model: DashboardModel) {
         var model = model
-        model.interruption = interruption
+        model.allowInterruptions(by: interruption)
         self.model = Mutex(model)
     }
 

@@ -13,11 +13,34 @@ struct SpeedAdviceTimer: Sendable {
 
     var isDue: Bool { remaining <= .zero }
 
-    mutating func noteWaiting(for elapsed: Duration) { remaining -= elapsed }
+    /// Counts `elapsed` as a wait if `run` is too slow or there are runs in the background.
+    mutating func note(_ elapsed: Duration, in run: RunState, hasBackgroundRuns: Bool) {
+        if Self.isWaiting(for: run) || hasBackgroundRuns {
+            remaining -= elapsed
+        } else {
+            noteKeepingUp(for: elapsed)
+        }
+    }
+
+    /// Returns true if the user is waiting for the simulation of the clusters on the screen.
+    private static func isWaiting(for run: RunState) -> Bool {
+        guard run.isClockRunning else { return false }
+
+        switch run.clock.playback {
+        case .paused:
+            return false
+        case .playing:
+            // `actualSpeed` is set only while the simulation is slower than the chosen speed.
+            return run.clock.actualSpeed != nil
+        case .runningTo:
+            // A step or a seek is simulated as fast as possible, and the user waits for its end.
+            return true
+        }
+    }
 
     /// Forgets a part of the wait. It does so only slowly, because a simulation that keeps up now
     /// and then is still too slow.
-    mutating func noteKeepingUp(for elapsed: Duration) {
+    private mutating func noteKeepingUp(for elapsed: Duration) {
         guard remaining < Self.delay else { return }
         remaining = min(Self.delay, remaining + elapsed / Self.decayDivisor)
     }

@@ -9,8 +9,8 @@ import Engine
 /// - Playback may *fast-forward* after a cut in the network has healed, while the values that some
 ///   nodes have missed only wait for the next repair, so that there is nothing to see.
 ///
-/// `DashboardModel` calls `plan(for:)` after the state has changed, and sets `readingPauseEnd` when
-/// playback reaches the `readingStop`.
+/// Call `plan(for:)` after the state has changed, and `pauseForReading(until:)` when playback
+/// reaches the `readingStop`.
 struct Pacing {
     /// The exception that is in effect, as the header shows it.
     enum Status: Hashable {
@@ -26,7 +26,7 @@ struct Pacing {
     private(set) var readingStop: PlaybackStop?
     /// The wall time at which the latest pause for reading ends; nil if there has been no pause,
     /// or if it was cancelled.
-    var readingPauseEnd: ContinuousClock.Instant?
+    private var readingPauseEnd: ContinuousClock.Instant?
     /// True if the speed is a slow motion that the dashboard has chosen. A speed that the user has
     /// chosen is not overridden by a fast-forward.
     private var mayFastForward = false
@@ -40,6 +40,10 @@ struct Pacing {
         newestUnrepairedValue = Self.newestUnrepairedValue(in: state.run.cluster)
         readingStop = Self.readingStop(in: state.run)
     }
+
+    mutating func pauseForReading(until end: ContinuousClock.Instant) { readingPauseEnd = end }
+
+    mutating func cancelReadingPause() { readingPauseEnd = nil }
 
     /// Returns true if playback pauses for reading at the wall time `now`.
     func isAutoPaused(at now: ContinuousClock.Instant) -> Bool {
