@@ -1,3 +1,4 @@
+import Dispatch
 import Drawing
 import Files
 import Formats
@@ -7,8 +8,8 @@ import Text
 /// The main loop, which connects the keyboard, the model and the screen. It never blocks for long
 /// on the simulation.
 ///
-/// The model runs in another thread. It takes the input so far and reports a new state, which is
-/// called a *turn*:
+/// The model runs in another thread. In each turn, it takes the input so far and reports a new
+/// state:
 ///
 ///     send `input` -> wait for the report -> show its state -> wait for a key or the deadline
 ///                     (if the turn is slow: `serveKeys`)
@@ -32,13 +33,13 @@ struct Dashboard: ~Copyable {
 
     private let clock = ContinuousClock()
     private let terminal: Terminal
-    let model: ModelThread
+    private let model: ModelThread
     /// The state on the screen: the model's latest state, plus any keys previewed since.
-    private(set) var state: DashboardState
+    private var state: DashboardState
     /// True if the terminal shows `state`.
     private var isScreenCurrent = false
     /// The input not yet sent to the model.
-    private(set) var input = DashboardInput()
+    private var input = DashboardInput()
     /// The time at which the screen opened, from which frames are timed.
     private let openingTime: ContinuousClock.Instant
     /// The screens of the last minute, which a key may export as a replay.
@@ -52,8 +53,8 @@ struct Dashboard: ~Copyable {
     /// The notice that previewed keys have set during the present slow turn; nil if there is none.
     private var keyResponse: String?
     /// The scenario and the commands up to the latest turn, for `stuckMessage`. It is nil unless
-    /// the run uses a protocol file, the user's own Python code.
-    private(set) var protocolFileSession: Session?
+    /// the run uses a protocol file.
+    private var protocolFileSession: Session?
     /// The writer of every screen to a file; nil unless the user has asked for a recording.
     var recorder: Recorder?
 
@@ -251,5 +252,54 @@ struct Dashboard: ~Copyable {
         guard recorder?.failure == nil else { return }
         recorder?.record(canvas, in: state.shownTheme, at: time)
         if let failure = recorder?.failure { input.noticeText = "recording stopped: \(failure)" }
+    }
+
+    // MARK: Shutting down
+
+    // The model may still be busy with its last turn. The program waits for it, and then asks it
+    // for the lines to print on exit. It gives up if the model is stuck in a protocol file.
+
+    /// Runs the shutdown `steps`, and returns their lines for the exit message. Prints an
+    /// explanation if the steps take more than a second.
+    static func announcingDelay(of steps: () -> [String]) -> [String] {
+        let end = DispatchSemaphore(value: 0)
+        defer { end.signal() }
+        DispatchQueue(label: "delay").asyncWithSignalStack {
+            guard end.wait(timeout: .now() + .seconds(1)) == .timedOut else { return }
+            StandardError.writeLine(
+                "gossip-tui: finishing the last step to keep the session; Ctrl-C quits now")
+        }
+        return steps()
+    }
+
+    /// If the run has a protocol file, interrupts the model, and returns true if it stays busy for
+    /// another two seconds. The user's code in that file may be in an endless loop.
+    func isStuckInProtocolFile() -> Bool {
+        state.run.cluster.snapshots.contains(where: \.runsProtocolFile)
+            && !model.ends(within: .seconds(2))
+    }
+
+    /// The exit message if the model is stuck, with the command for the run before its last turn.
+    var stuckMessage: [String] {
+        let reason = "gossip-tui: the protocol file is still running"
+        guard let arguments = protocolFileSession?.arguments else {
+            return ["\(reason), so the session is not kept"]
+        }
+        return ["\(reason); this repeats the session so far:", ClusterRun.command(arguments)]
+    }
+
+    /// Waits for the model, and returns the lines that `body` produces for printing on exit, or a
+    /// line with its error.
+    func finishModel(_ body: (inout DashboardModel) throws -> [String]) -> [String] {
+        do {
+            return try model.finish(body)
+        } catch {
+            return ["gossip-tui: the session cannot be kept: \(error)"]
+        }
+    }
+
+    /// Returns the exit message of a simulated run, after applying any remaining keys.
+    func exitMessage() -> [String] {
+        finishModel { [keys = input.keys] in try $0.exitMessage(after: keys) }
     }
 }

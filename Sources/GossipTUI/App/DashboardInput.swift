@@ -1,5 +1,4 @@
-/// The input that the main loop, `Dashboard`, collects for the next call of
-/// `DashboardModel.update`. Such a call is a *turn* of the model.
+/// The input that the main loop collects for the next turn of `DashboardModel`.
 struct DashboardInput: Sendable {
     var keys: [Key] = []
     /// The new size of the screen; nil if it is the same.

@@ -5,11 +5,9 @@ import Platform
 import Search
 import Synchronization
 
-/// Shrinks a failing run to a minimal run in the background.
+/// Shrinks a failing run in the background: it looks for a minimal run that still fails.
 ///
-/// Shrinking looks for a smaller run that still fails. The search begins when the shrinker is
-/// created, and `BackgroundSearches` reads its `progress` until it has an `outcome`.
-/// The search stops when the last reference is released.
+/// The search begins when the shrinker is created, and stops when the last reference is released.
 final class BackgroundShrinker: Sendable {
     enum Outcome: Sendable {
         /// The minimal run twice: as a cluster to play, and as a description for the user.
@@ -77,7 +75,6 @@ final class BackgroundShrinker: Sendable {
 
     private static func shrink(realNodes: any RealRun, _ shared: SharedState) -> Outcome {
         do {
-            // The search reports its number of runs so far, and stops once it is no longer wanted.
             let found = try realNodes.shrunk { runCount in
                 shared.status.withLock { status in
                     status.runCount = runCount
@@ -85,7 +82,6 @@ final class BackgroundShrinker: Sendable {
                 }
             }
 
-            // Give the user a command that repeats the minimal run with the subcommand `test`.
             var description: MinimalRun = found.run
             description.command = ClusterRun.command(["test"] + description.arguments)
             return .found(ClusterRun(found.nodes), description)

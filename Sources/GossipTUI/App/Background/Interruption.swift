@@ -49,7 +49,6 @@ final class Interruption: Sendable {
             workIsDone.signal()
         }
 
-        // Wait out the grace period, and then check regularly whether the work is still wanted.
         var timeUntilCheck = grace
         while workIsDone.wait(timeout: .now() + timeUntilCheck) == .timedOut {
             if isRequested.load(ordering: .relaxed) || isObsolete() { break }

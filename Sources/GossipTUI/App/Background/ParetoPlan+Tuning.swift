@@ -2,12 +2,11 @@ import Engine
 import Formats
 import Search
 
-/// Choosing the combinations of settings that a Pareto search tries for the user's cluster. The
-/// search simulates each of them, to find the best trade-offs between latency and messages.
+/// Choosing the combinations of settings that a Pareto search tries for the user's cluster.
 ///
-/// An *axis* is a setting with the values to try. The first axis is the batch or gossip interval,
-/// and the others come from the `SearchSpace`, such as the topology or the fan-out. The plan has
-/// the user's own settings, followed by every valid combination of one value from each axis.
+/// The first axis is the batch or gossip interval, and the others come from the `SearchSpace`, such
+/// as the topology or the fan-out. The plan has the user's own settings, followed by every valid
+/// combination of one value from each axis.
 extension ParetoPlan {
     /// A setting and one of its values, as on a command line: `batch-interval` and `100ms`.
     private typealias SettingText = (name: String, value: String)
@@ -37,7 +36,6 @@ extension ParetoPlan {
             .compactMap { Self.scenario($0, base: base) }
             .map(Self.withShortRun)
 
-        // Of each axis, the plan keeps only the name and a title for the screen.
         let titledAxes = axes.map { axis in
             ParetoPlan.Axis(
                 name: axis.name, title: SearchSpace.libraryName(of: axis.name, for: base))
@@ -49,7 +47,6 @@ extension ParetoPlan {
 
     /// Returns the settings to vary, with their values. The interval comes first.
     private static func axes(for base: Scenario) -> [SearchSpace.Axis] {
-        // The space offers the interval as its `period`, and the remaining settings as `others`.
         let space = SearchSpace(for: base, given: [])
 
         // Also try no batches at all, if the protocol can do without them.
@@ -115,8 +112,7 @@ extension ParetoPlan {
 
             let lastIndex = axis.values.count - 1
             let gapCount = valuesPerAxis - 1
-            // This is position * lastIndex / gapCount, rounded to the nearest index. For example,
-            // 4 of 6 values are those at 0, 2, 3 and 5.
+            // Round to the nearest index. For example, 4 of 6 values are those at 0, 2, 3 and 5.
             let indices = (0..<valuesPerAxis).map { position in
                 (position * lastIndex + gapCount / 2) / gapCount
             }

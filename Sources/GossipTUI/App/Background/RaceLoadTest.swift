@@ -3,10 +3,9 @@ import Engine
 /// A load test of all clusters of a race. It runs as fast as possible, to collect statistics over
 /// thousands of values.
 ///
-/// In a race, several clusters spread the same values side by side. It shows one value at a time,
-/// which says nothing about the cost under load. Its statistics therefore come from these separate
-/// runs. They have the scenario's load or, if it lacks clients or a time limit, by default 100
-/// requests per second for 20 s.
+/// A race shows one value at a time, which says nothing about the cost under load. Its statistics
+/// therefore come from these separate runs. They have the scenario's load or, if it lacks clients
+/// or a time limit, by default 100 requests per second for 20 s.
 struct RaceLoadTest: Sendable {
     private var runs: [WatchedRun]
 

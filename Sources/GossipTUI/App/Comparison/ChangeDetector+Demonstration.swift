@@ -4,17 +4,13 @@ import Formats
 
 /// Finding the value that the map follows after a change: its `Demonstration`.
 ///
-/// A new topology or a partition is visible only when a value spreads through it. So the dashboard
-/// usually broadcasts a value at the instant of the change, and the user may broadcast more later.
-/// The map follows the latest of these broadcasts. If there is none, it follows another value:
+/// The map follows the latest broadcast since the change, whether the dashboard or the user has
+/// made it. If there is none, it follows another value:
 ///
 ///     change          value if there is no broadcast
 ///     topology        the clients' next value at the slowest origin of the worse topology
 ///     healing         a value from before the healing, which is now being repaired
 ///     anything else   the clients' next value
-///
-/// A demonstration's `start` is the time of its command: the broadcast, or else the change. If it
-/// has a `readingTime`, playback may pause for that long once the value has spread.
 extension ChangeDetector {
     /// Returns the demonstration of the latest `change` or, if that is nil, of a broadcast alone.
     /// Returns nil if there is nothing to follow.
@@ -104,7 +100,7 @@ extension ChangeDetector {
     }
 
     /// Returns the demonstration of the latest broadcast; nil if there was none since the last
-    /// *intervention*, which is a new setting, a fault, or the end of a fault.
+    /// `CommandSummary.Intervention`.
     ///
     /// The broadcast that the dashboard adds to a change counts as the user's (`isByUser`). The
     /// run's opening broadcast and scripted broadcasts do not, and are ignored.
@@ -171,5 +167,62 @@ extension ChangeDetector {
     private var cornerBroadcast: LiveCommand? {
         let broadcast = run.scenario.firstBroadcastOnDashboard
         return broadcast == run.scenario.firstBroadcast ? nil : broadcast
+    }
+
+    // MARK: The repair
+
+    // After a partition has healed, playback pauses on the repaired map. The *old* values are those
+    // from before the healing. A value is *complete* once every live node has it. While the old
+    // values are repaired, clients go on sending *later* values. The pause waits for both, and then
+    // for redundant copies to arrive:
+    //
+    //     ────┬──────────────┬─────────────────┬──────────────────────┬────▶ simulated time
+    //       start        repairEnd      convergenceTime    convergenceTime + pauseDelay
+    //      (healed)     (old values      (later values      (`isBeingRepaired` ends,
+    //                    are complete)    have spread)       and playback pauses)
+    //
+    // The demonstration describes the moment shown, and is computed again for each frame. Playback
+    // may fast-forward while it `isBeingRepaired`.
+
+    /// Returns the demonstration of a `healing` at `start`, in which the map follows `value`.
+    private func repairDemonstration(
+        of healing: FaultProgress.Healing, with value: ValueID, at start: Instant
+    ) -> Demonstration {
+        var shown = Demonstration(
+            start: start, value: value, readingTime: Demonstration.partitionReadingTime)
+
+        // Before `repairEnd`: some node still lacks an old value.
+        let incomplete = healing.incompleteOldValues
+        guard incomplete.isEmpty else {
+            shown.isBeingRepaired = incomplete.contains(where: \.state.isUnderWay)
+            return shown
+        }
+
+        // If no old value has become complete since the healing, there was no repair to wait for.
+        guard let repairEnd = healing.latestCompletion else { return shown }
+
+        // The remaining wait applies only to clients that send one value at a time, and rest once
+        // it has spread. `pauseDelay` is a little shorter than that rest.
+        guard let pauseDelay = snapshot.delayBeforeReadingPause else { return shown }
+
+        // A value that begins by the earliest possible pause would be on the paused map, so the
+        // pause waits for it. Any value after that is ignored, which bounds the wait.
+        let earliestPause = repairEnd + pauseDelay
+        let laterValues = snapshot.recentValues.filter {
+            $0.acceptedAt >= start && $0.acceptedAt <= earliestPause
+        }.map(\.value)
+
+        // Before `convergenceTime`: a later value is still spreading.
+        if laterValues.contains(where: { snapshot.valueStates.state(of: $0).isUnderWay }) {
+            shown.isBeingRepaired = true
+            return shown
+        }
+
+        // After `convergenceTime`: only the delay remains.
+        let lastArrivals = laterValues.compactMap { run.arrivals(of: $0)?.arrivals.last?.at }
+        let convergenceTime = lastArrivals.reduce(repairEnd, max)
+        shown.convergenceTime = convergenceTime
+        shown.isBeingRepaired = snapshot.now <= convergenceTime + pauseDelay
+        return shown
     }
 }

@@ -7,15 +7,15 @@ import Engine
 /// healing, and the latest change of a setting is the new topology.
 ///
 /// The *settings* are the topology, the network and the protocol. Three other changes do not count
-/// as settings: the clients' load, the options for random faults, and adding *anti-entropy* (the
-/// periodic repair of losses) to a protocol that already spreads values.
+/// as settings: the clients' load, the options for random faults, and adding anti-entropy to a
+/// protocol that already spreads values.
 struct CommandSummary {
     /// A command, or a group of simultaneous commands, that changes a setting, or that starts or
     /// ends a fault.
     struct Intervention {
         enum Kind {
             case settings
-            /// A cut (a fault that blocks links), or its healing.
+            /// A cut, or its healing.
             case cutOrHealing
             /// Another fault, or its end.
             case otherFault
@@ -138,8 +138,7 @@ struct CommandSummary {
 }
 
 extension SettingChange {
-    /// Returns true if the *baseline*, with which this change is compared, gets the anti-entropy
-    /// that `present` has gained.
+    /// Returns true if the baseline gets the anti-entropy that `present` has gained.
     ///
     /// The baseline is `present` with the settings from before this change, including the whole old
     /// protocol. That protocol is given the anti-entropy only if it spreads values by the same rule

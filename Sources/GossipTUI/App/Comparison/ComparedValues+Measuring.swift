@@ -1,16 +1,7 @@
 import Drawing
 import Engine
 
-/// Measuring one side of a comparison, which the screen shows as a histogram of latencies.
-///
-/// A *delivery* is the arrival of a value at a node, and is *timely* if no fault has delayed it.
-/// The histogram counts timely deliveries. The *backlog* has the deliveries not yet made.
-///
-/// A side takes its values from a *period*, a part of a run. Its `selection` says which:
-///
-///     .all           every value, even one that a fault has delayed at some nodes
-///     .undisturbed   the values that no fault has delayed at any node
-///     .paired        the values that an experiment has simulated with and without a change
+/// Measuring one side of a comparison from a period of a run.
 extension ComparedValues {
     /// Measures all values that were broadcast in one `period` of `run`, whose state is `snapshot`.
     /// The side has an `origin`, the node at which a value began, if there is just one value.

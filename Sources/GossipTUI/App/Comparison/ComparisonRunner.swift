@@ -8,13 +8,8 @@ import Formats
 /// * for a setting, a control run, which repeats the same values without the change;
 /// * for a setting of a cluster that cannot be simulated twice, the values before the change;
 /// * for a fault, the values before it.
-///
-/// Each `ClusterRun` has a runner. The dashboard calls `measure` for its first cluster whenever it
-/// updates its state.
 struct ComparisonRunner: Sendable {
-    /// The inputs of a comparison that the run's history does not record, which `ChangeDetector`
-    /// reads and a session file saves. `predecessor` is the scenario of the run that this run has
-    /// replaced, and `closedChange` is the change whose comparison the user has closed.
+    /// The inputs of a comparison that the run's history does not record.
     var facts = ComparisonFacts()
     /// The experiment with the control run for the latest change; nil if there is none. It is kept
     /// from frame to frame, so that each frame only continues the simulation.

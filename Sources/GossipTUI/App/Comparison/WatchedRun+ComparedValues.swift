@@ -2,12 +2,9 @@ import Drawing
 import Engine
 import Formats
 
-/// Comparing the values before an event with those since, within one run. `ComparisonRunner` does
-/// that when it has no *control run*, a second simulation of the same values without the change.
-/// For example, there is none for a fault, for real nodes, or for a very large cluster.
-///
-/// The two *sides* of such a comparison are the earlier values (`baseline`) and the later ones
-/// (`changed`). A value is *undisturbed* if no fault has delayed it.
+/// Comparing the values before an event (`baseline`) with those since (`changed`), within one run.
+/// `ComparisonRunner` does that when it has no control run: for a fault, for real nodes, or for a
+/// very large cluster, for example.
 extension WatchedRun {
     /// Returns the values before and since an `episode` of faults began; nil for real nodes, whose
     /// own histogram has the figures of their verdict.
@@ -23,8 +20,8 @@ extension WatchedRun {
     /// Returns the values before and since the latest change of settings; nil unless the two sides
     /// are comparable. Both must have a steady load, or each a single value from the same origin.
     ///
-    /// `antiEntropyStart` is the time at which anti-entropy, the periodic repair of losses, was
-    /// last switched on during the run; zero if it never was.
+    /// `antiEntropyStart` is the time at which anti-entropy was last switched on during the run;
+    /// zero if it never was.
     func valuesBeforeAndSinceNewSettings(at snapshot: ClusterSnapshot, antiEntropyStart: Instant)
         -> Pair<ComparedValues>?
     {

@@ -118,8 +118,7 @@ extension DashboardModel {
             outcome.advice = notice.advice
             return outcome
         case .discardEarlierRun: clusters.first.discardEarlierRun()
-        case .closeComparison(let change):
-            clusters.first.comparisonRunner.facts.closedChange = change
+        case .closeComparison(let change): clusters.first.closeComparison(of: change)
 
         case .restart(let scenario): restart(as: scenario, after: previous)
         case .open(let scenario): clusters = Clusters(ClusterRun(scenario))

@@ -275,7 +275,7 @@ extension DashboardModel {
     /// Passes the playback speed on to the nodes, except during a step or a seek, which has none.
     private mutating func setSpeedOfPacedNodes() {
         guard let speed = state.run.speedOfNodes else { return }
-        clusters.first.realCluster?.setSpeed(
+        clusters.first.setSpeedOfRealNodes(
             thousandthsOfRealTime: speed, stopAtMistake: state.run.clock.stopsAtMistake)
     }
 

@@ -89,7 +89,7 @@ extension DashboardModel {
         // Close the comparison of the latest change, so that the charts compare the new code with
         // the old code instead.
         if let change = state.run.cluster.comparison?.change.id {
-            clusters.first.comparisonRunner.facts.closedChange = change
+            clusters.first.closeComparison(of: change)
         }
         protocolLoader.forgetWarnings()
         discardDetailsOfOldCode()

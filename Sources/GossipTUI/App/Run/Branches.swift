@@ -3,8 +3,7 @@ import Engine
 /// The parts of a run that `ClusterRun` keeps when its history is rewritten.
 ///
 /// There are two kinds of rewrites. A command that the user gives after a rewind replaces the rest
-/// of the run. A *replay* repeats all commands with another version of the run's protocol file,
-/// which is a protocol written in Python.
+/// of the run. A *replay* repeats all commands with another version of the run's protocol file.
 struct Branches: Sendable {
     /// A run as it was before a rewrite. The charts show it beside the present run.
     struct ReplacedRun: Sendable {
@@ -35,7 +34,6 @@ struct Branches: Sendable {
         let isRewound = !history.isLive
         guard isRewound else { return }
 
-        // `history.live` is the run at its recorded end, and `history.run` at the moment shown.
         replaced = ReplacedRun(history.live, forkTime: history.run.now)
     }
 

@@ -25,8 +25,7 @@ struct SharedCommand {
 /// The shell command that repeats a run, which the user can send to someone else.
 ///
 /// If they can do so briefly, the command's options describe the whole run. Otherwise, the command
-/// opens a file with the session (the scenario and its timed commands), or the results folder of
-/// programs under test.
+/// opens a file with the session, or the results folder of real nodes.
 extension ClusterRun {
     /// The length of the longest command that still fits into a chat message. The command for the
     /// example in the README needs over 300 characters.
@@ -71,14 +70,14 @@ extension ClusterRun {
     /// Returns the command that reproduces the run. If there is no short command, writes the
     /// session to a file and returns a command that opens it.
     func command(in challenge: BroadcastChallenge? = nil) throws(SystemFailure) -> SharedCommand {
-        // Programs under test have already stored their run in a folder.
+        // Real nodes have already stored their run in a folder.
         if let resultsFolder {
             return SharedCommand(Self.command(["--replay", resultsFolder]), needing: .folder)
         }
         if let command = shortCommand(in: challenge) { return SharedCommand(command) }
 
         do {
-            // A protocol that the user has written in Python is passed as a file of its own.
+            // A protocol file is passed as a file of its own.
             let protocolOption = scenario.protocolFile.map { ["--protocol", $0.path] } ?? []
             let sessionPath = try save(session(in: challenge))
             let arguments = ["--scenario", sessionPath] + protocolOption
@@ -96,7 +95,6 @@ extension ClusterRun {
             throw SystemFailure("there is no folder for the session: HOME is not set")
         }
 
-        // The file is named after the digest, a hash of the run, in digits and letters.
         let digest = String(session.digest ?? 0, radix: 36)
         let path = "\(folder)/\(digest).json"
         do {

@@ -1,19 +1,11 @@
 import Drawing
 import Engine
 
-/// The parts of a run that the screen needs beside its snapshot.
+/// The parts of a run that the screen needs beside its snapshot. The panes have no access to the
+/// simulator, so these parts are copied into a `RunDetails` for each frame.
 ///
-/// The panes draw from `DashboardState`, which has no access to the simulator. So for each frame,
-/// `DashboardState.updateState` copies what they need into a `RunDetails`. Several parts are
-/// fetched only if their pane is visible.
-///
-/// The details concern up to three broadcast values, which are often the same one:
-///
-/// * The *shown* value, `shownValue.value`, is on the map.
-/// * The *last complete* value, `shownValue.finishedValue`, has reached every node. It is an
-///   earlier value while the shown value is still spreading.
-/// * The *explained* value, `shownValue.explainedValue`, is the last complete value if values come
-///   one at a time. Under load, it is normally the slowest value.
+/// They concern up to three values, which are often the same one: the `value`, the `finishedValue`
+/// and the `explainedValue` of `ShownValue`.
 extension ClusterRun {
     /// The simulated time for which the map marks a lost message.
     private static let lossMarkTime = TimeSpan.milliseconds(60)
@@ -96,8 +88,7 @@ extension ClusterRun {
         }
     }
 
-    /// Adds the state of all nodes, and the *earlier run*: the one that the user has replaced by
-    /// rewinding and then giving a command.
+    /// Adds the state of all nodes, and the `EarlierRun`.
     private func addWholeCluster(to details: inout RunDetails, for state: DashboardState) {
         details.membership = history.run.membership
         details.heldRanges = history.run.heldRanges(limit: ValueSets.maxDepth)
@@ -134,8 +125,8 @@ extension ClusterRun {
         return path(of: explainedValue, to: nil)
     }
 
-    /// Returns the arrival with which a value got across a *cut*, a set of blocked links, after it
-    /// had healed; nil if there is none.
+    /// Returns the arrival with which a value got across a cut after it had healed; nil if there is
+    /// none.
     func arrivalAcrossCut(in value: ValueArrivals) -> ValueArrivals.Arrival? {
         // Find the latest cut that healed while the value was spreading.
         guard let lastArrivalTime = value.arrivals.last?.at else { return nil }
@@ -165,5 +156,67 @@ extension ClusterRun {
             end: history.end.instant, isLive: history.isLive, marks: history.markedEvents,
             broadcasts: broadcasts.map(\.moment.instant), mistakes: nodes?.mistakeTimes ?? [],
             firstBatching: initialScenario.broadcastProtocol.batching)
+    }
+
+    // MARK: The log
+
+    // The log has the run's numbered events, and the lines that a protocol file has printed between
+    // them. Scrolling freezes it, as `LogBrowser` describes.
+
+    /// The number of lines that stay visible, however far the log is scrolled.
+    private static let minLogLines = 10
+
+    /// Adds the events that the log pane shows.
+    private func addLog(to details: inout RunDetails, for state: DashboardState) {
+        let log = state.run.views.log
+
+        // Fetch the events that are scrolled away too, and then cut them off.
+        let entries = history.run.journal.latest(
+            state.rows + log.offset, of: log.filter.kinds,
+            about: log.filter.node, before: log.end ?? .max)
+        let hiddenCount = Self.hiddenLineCount(of: entries.count, scrolledBy: log.offset)
+        details.entries = Array(entries.prefix(entries.count - hiddenCount))
+
+        // A mistake in a protocol file ends the run, but the log must not call that a finish.
+        if protocolFailure != nil { details.entries.removeAll { $0.event == .entered(.finished) } }
+
+        // For real nodes, the log also describes the contents of replies and messages.
+        for entry in details.entries {
+            details.answers[entry.number] = nodes?.recording.keyedAnswer(atEvent: entry.number)
+            details.messages[entry.number] = nodes?.recording.shortDescription(
+                atEvent: entry.number)
+        }
+    }
+
+    /// Returns the lines that a protocol file has printed, and that belong among the log's
+    /// `entries`.
+    func printedEntries(
+        among entries: [NumberedEvent], for state: DashboardState
+    ) -> [ProtocolFileStatus.PrintedEntry] {
+        let log = state.run.views.log
+        guard protocolFile != nil, log.filter.showsPrinted, ScreenLayout(state).isVisible(.log)
+        else { return [] }
+
+        var lines = history.run.printedLines.filter {
+            log.filter.node == nil || $0.line.node == log.filter.node
+        }
+
+        // A frozen log leaves out what was printed after its last visible event.
+        if let end = log.end {
+            let lastNumber = entries.last?.number ?? end
+            lines.removeAll { $0.number > lastNumber }
+        }
+
+        // Without any events, the log's offset scrolls the printed lines instead.
+        let hiddenCount =
+            entries.isEmpty ? Self.hiddenLineCount(of: lines.count, scrolledBy: log.offset) : 0
+        return lines.dropLast(hiddenCount).suffix(state.rows)
+            .map { ProtocolFileStatus.PrintedEntry(number: $0.number, line: $0.line) }
+    }
+
+    /// Returns the number of lines that scrolling hides: `offset`, unless that would leave fewer
+    /// than `minLogLines`.
+    private static func hiddenLineCount(of lineCount: Int, scrolledBy offset: Int) -> Int {
+        min(offset, max(0, lineCount - minLogLines))
     }
 }

@@ -5,24 +5,18 @@ import Lessons
 /// One run of a simulated or real cluster, which the user can watch, rewind and give commands.
 ///
 /// The screen shows one moment of the run, the *moment shown*. That is the latest moment, unless
-/// the user has rewound.
-///
-/// A *protocol file* is a protocol written in Python, whose mistakes can stop the run. When the
-/// user saves a new version of that file, the run is replayed with it.
+/// the user has rewound. Everything that changes the run is in this file. The extensions only read
+/// it: `+Details` for the panes, `+Command` for sharing, and the one beside `RealCluster`.
 struct ClusterRun: Sendable {
-    /// The recorded run. `history.run` is the cluster's state at the moment shown.
-    var history: RunHistory
-    /// The real nodes, which are programs under test; nil for a simulated cluster.
-    @Indirect var realCluster: RealCluster?
-    /// The commands of a lesson, or of a *race*, where clusters spread values side by side.
-    var script = ScriptedCommands()
-    /// Moves `history` by steps, forward and back.
-    var stepper = Stepper()
-    /// The parts of the run that are no longer in `history`: the run before the user rewound and
-    /// changed it, and the commands of a run that has failed.
+    /// The recorded run. `history.run` is the cluster at the moment shown, and `history.live` is
+    /// the cluster at the end of the recording.
+    private(set) var history: RunHistory
+    /// Nil for a simulated cluster.
+    @Indirect private(set) var realCluster: RealCluster?
+    private var script = ScriptedCommands()
+    private var stepper = Stepper()
     private(set) var branches = Branches()
-    /// Measures the effect of the latest change of settings.
-    var comparisonRunner = ComparisonRunner()
+    private(set) var comparisonRunner = ComparisonRunner()
 
     private var isSimulated: Bool { realCluster == nil }
 
@@ -124,11 +118,15 @@ struct ClusterRun: Sendable {
     /// The mistake in that file that has stopped the run at the moment shown; nil if none has.
     var protocolFailure: ProtocolFailure? { history.run.protocolFailure }
 
-    /// Compares the run before and after `change`, working while `shouldContinue` returns true.
     mutating func measureChange(
         _ change: LatestChange?, at snapshot: ClusterSnapshot, while shouldContinue: () -> Bool
     ) -> Comparison? {
         comparisonRunner.measure(change, in: history, at: snapshot, while: shouldContinue)
+    }
+
+    /// Ends the comparison of `change` for good.
+    mutating func closeComparison(of change: ChangeID) {
+        comparisonRunner.facts.closedChange = change
     }
 
     // MARK: Time
@@ -144,6 +142,11 @@ struct ClusterRun: Sendable {
         guard var real = realCluster.take() else { return [] }
         defer { realCluster = real }
         return real.fetchEvents(&history, isFollowing: isFollowing)
+    }
+
+    /// Sets the speed of real nodes, if there are any. A speed of 0 pauses them.
+    mutating func setSpeedOfRealNodes(thousandthsOfRealTime speed: Int, stopAtMistake: Bool) {
+        realCluster?.setSpeed(thousandthsOfRealTime: speed, stopAtMistake: stopAtMistake)
     }
 
     /// Shows another moment of the part seen so far.
@@ -202,4 +205,138 @@ struct ClusterRun: Sendable {
 
     /// Removes from the charts the run that a replay or a change in the past has replaced.
     mutating func discardEarlierRun() { branches.replaced = nil }
+
+    // MARK: Steps
+
+    /// Continues a step to `waypoint` while `shouldContinue` returns true, by simulating, or by
+    /// playing what real nodes have recorded.
+    mutating func advance(to waypoint: Waypoint, while shouldContinue: (_ now: Instant) -> Bool)
+        -> StepStatus
+    {
+        let progress = stepper.advance(
+            &history, to: waypoint, following: script, while: shouldContinue)
+
+        // The stepper also reports `reachedLimit` if a recording ends before the time limit. With
+        // paced nodes the step then goes on, and `runRealNodes` runs the remainder.
+        let hasRecordingEndedEarly = progress == .reachedLimit && now < waypoint.limit
+        if hasRecordingEndedEarly, hasPacedNodes { return .underWay }
+        return progress.status(for: waypoint)
+    }
+
+    /// Continues a step beyond the end of the recording, by making paced real nodes run.
+    mutating func runRealNodes(to waypoint: Waypoint) -> StepStatus {
+        // After any milestone, the nodes run on briefly, so that the rest of its wave arrives too.
+        let restOfWave = history.waveDuration
+        guard let progress = realCluster?.run(to: waypoint, timeAfterMilestone: restOfWave) else {
+            preconditionFailure("A simulated cluster has no real nodes to run.")
+        }
+
+        if progress == .foundMilestone { stepper.recordWaveStep(at: waypoint, now: now) }
+        return progress.status(for: waypoint)
+    }
+
+    /// Goes back by a step. Returns false if there was no event to step back to.
+    mutating func stepBack(_ unit: StepUnit) -> Bool { stepper.stepBack(&history, by: unit) }
+
+    // MARK: Altering a message
+
+    // A command that drops, delays or duplicates a message works on a message in flight. If the
+    // user picks a message whose flight is over, the run goes back to its sending, and the command
+    // replaces the rest of the run from there.
+
+    /// Applies a command to a message. Returns false if there is no moment to go back to, because
+    /// the message arrived at time zero.
+    mutating func alter(_ command: MessageCommand) -> Bool {
+        // Process the events that are due now, so that the message's fate is up to date.
+        advance(to: now)
+
+        if let number = command.number, let record = history.run.message(number: number) {
+            let canStillArrive = record.fate == .inFlight && history.run.phase != .finished
+            if !canStillArrive { return alterInPast(record, with: command) }
+        }
+        apply(.message(command))
+        return true
+    }
+
+    /// Goes back to the sending of the message in `record`, and applies `command` there. Returns
+    /// false if the message was sent and arrived at time zero.
+    private mutating func alterInPast(_ record: MessageRecord, with command: MessageCommand) -> Bool
+    {
+        let sentAt = record.sentAt
+        let hadLatency = record.endedAt != sentAt
+        guard hadLatency else { return alterBeforeSending(at: sentAt, with: command) }
+
+        seek(to: sentAt)
+        apply(.message(command))
+        processEvents(dueBy: sentAt)
+        return true
+    }
+
+    /// Applies `command` a microsecond before `sentAt`, for a message that had no latency and so
+    /// was never seen in flight. Returns false if there is no such earlier moment.
+    private mutating func alterBeforeSending(at sentAt: Instant, with command: MessageCommand)
+        -> Bool
+    {
+        guard sentAt > .zero else { return false }
+
+        // Replacing the rest of the run discards these commands, which may have caused the message.
+        let commandsAtSending = history.entries.filter { $0.moment.instant == sentAt }
+
+        seek(to: sentAt - .microseconds(1))
+        apply(.message(command))
+        processEvents(dueBy: sentAt)
+
+        for entry in commandsAtSending { history.apply(entry.liveCommand) }
+        processEvents(dueBy: sentAt)
+        return true
+    }
+
+    /// Processes the events up to and including `instant`, which may be the present instant.
+    private mutating func processEvents(dueBy instant: Instant) { history.advance(to: instant) }
+
+    // MARK: Snapshots
+
+    /// The number of recent values that a snapshot lists, even if fewer are asked for.
+    private static let minRecentValueCount = 64
+
+    /// Returns the state at the moment shown. It lists the newest values, up to the larger of
+    /// `recentValueCount` and `minRecentValueCount`, and also has `value` if that is older.
+    func snapshot(recentValueCount: Int, including value: ValueID? = nil) -> ClusterSnapshot {
+        var snapshot = history.run.snapshot(newest: max(Self.minRecentValueCount, recentValueCount))
+        if let value, let oldestRecent = snapshot.recentValues.first,
+            value.index < oldestRecent.value.index
+        {
+            snapshot.followedOlderValue =
+                history.run.spreads(of: value.index..<value.index + 1).first
+        }
+
+        // A mistake in a protocol file puts the run into the phase `finished`. Hide that, or the
+        // screen would present the statistics as final results.
+        if protocolFailure != nil { snapshot.phase = .operating }
+
+        // Real nodes report the stable latency once, for their whole run, so it fits only
+        // statistics of all of it.
+        let coversWholeRun = isOver && snapshot.statistics.since == .zero
+        if coversWholeRun, let latencies = realCluster?.nodes.stableLatencies {
+            snapshot.statistics.stable = latencies
+        }
+        return snapshot
+    }
+
+    // MARK: The whole run
+
+    /// The session, from which the whole run can be repeated.
+    var session: Session {
+        var session = Session(
+            scenario: initialScenario, entries: history.entries, end: history.end,
+            digest: history.live.digest)
+        session.comparisonFacts = comparisonRunner.facts
+        return session
+    }
+
+    /// The report on everything seen so far.
+    var report: RunReport { history.live.finalReport }
+
+    /// The statistics of the run, divided at each change of settings or load, oldest first.
+    var stretches: [WatchedRun.Stretch] { history.live.stretches }
 }

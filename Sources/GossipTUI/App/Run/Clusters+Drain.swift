@@ -1,8 +1,7 @@
 import Drawing
 import Engine
 
-/// *Draining*: running on until no value is spreading, so that a change of the topology or of the
-/// batch interval meets no value midway. `DrainedClusters` does this to a copy of the clusters.
+/// *Draining*: running on until no value is spreading. `DrainedClusters` has the reason.
 ///
 /// Such a moment comes only if the clients leave a gap between their values:
 ///
@@ -133,8 +132,8 @@ extension ClusterSnapshot {
             && scenario.broadcastProtocol.traits.goal == nil
     }
 
-    /// True if some value is in a message or waits to be sent. A *stranded* value, which has missed
-    /// a node and waits for a repair, does not count.
+    /// True if some value is in a message or waits to be sent. A stranded value, which has missed a
+    /// node and waits for a repair, does not count.
     var hasSpreadingValue: Bool {
         valueStates.incomplete.contains { $0.state.isUnderWay && !$0.state.isStranded }
     }

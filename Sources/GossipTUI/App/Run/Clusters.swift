@@ -3,12 +3,12 @@ import Engine
 import Formats
 import Lessons
 
-/// The cluster on the screen, or the clusters of a *race*, which spread the same values side by
-/// side, and are kept at the same simulated time.
+/// The cluster on the screen, or the clusters of a race or a lesson, which run side by side and are
+/// kept at the same simulated time.
 ///
 /// `DashboardModel` moves time and applies commands through this type, so that all clusters get
-/// them together. If one cluster ends early, the others continue. If a protocol file (a protocol
-/// written in Python) fails in one cluster, they all stop.
+/// them together. If one cluster ends early, the others continue. If a protocol file fails in one
+/// cluster, they all stop. `+Drain` runs them until no value is spreading.
 struct Clusters: Sendable {
     /// The only cluster, or the first cluster of a race.
     var first: ClusterRun
@@ -18,7 +18,7 @@ struct Clusters: Sendable {
     var loadTest: RaceLoadTest?
     /// The moment that the latest `replay` aimed for, if a protocol file failed before it;
     /// otherwise nil. The next replay aims for it again, unless a command has cleared it.
-    var unreachedMoment: Instant?
+    private var unreachedMoment: Instant?
 
     init(_ first: ClusterRun, against rivals: [ClusterRun] = []) {
         self.first = first
@@ -55,9 +55,7 @@ struct Clusters: Sendable {
 
     // MARK: Time
 
-    /// Continues a *step* while `shouldContinue` returns true. A step is the whole way to
-    /// `waypoint`, which is a time limit and perhaps an event to stop at before it, the
-    /// *milestone*. It may take several frames.
+    /// Continues a step to `waypoint` while `shouldContinue` returns true.
     ///
     /// The first cluster that is still running is the *leader*, whose events end a step. The other
     /// clusters follow it to the same time.
@@ -94,7 +92,7 @@ struct Clusters: Sendable {
     }
 
     /// Calls `change` for each cluster, in the order of `all`.
-    mutating func changeAll(_ change: (inout ClusterRun) -> Void) {
+    private mutating func changeAll(_ change: (inout ClusterRun) -> Void) {
         change(&first)
         for index in rivals.indices { change(&rivals[index]) }
     }
@@ -165,8 +163,86 @@ struct Clusters: Sendable {
 
     /// Discards the runs that a command or a replay has replaced, if this is a race. The charts
     /// compare a single cluster with its replaced run, but a cluster in a race with its rivals.
-    mutating func discardReplacedRunsInRace() {
+    private mutating func discardReplacedRunsInRace() {
         if !rivals.isEmpty { changeAll { $0.discardEarlierRun() } }
+    }
+
+    // MARK: A race
+
+    /// Starts the next heat of a race (see `RaceCourse`) if one is due. If a lap has just been
+    /// completed, pauses playback on its result instead, and returns a notice about that. In all
+    /// other cases, returns nil.
+    mutating func beginHeatIfDue(in state: inout DashboardState) -> Notice? {
+        guard case .race(var mode) = state.run.mode, let dueTime = mode.nextValueTime(in: state),
+            protocolFailure == nil, now >= dueTime
+        else { return nil }
+        defer { state.run.mode = .race(mode) }
+
+        // After a rewind and a new command, laps that had ended later no longer count.
+        mode.race.course.lapEnds.removeAll { $0 > now }
+
+        let previousLapCount = mode.race.lapCountAtLastValue
+        mode.race.lapCountAtLastValue = mode.race.course.lapCount(in: state.run.cluster.snapshot)
+        if mode.race.lapCountAtLastValue > previousLapCount {
+            return pauseAfterLap(of: &mode.race, in: &state)
+        }
+
+        mode.race.lapPauseTime = nil
+        mode.race.latestValueRequestTime = now
+        startRaceValue(at: mode.race.course.nextOrigin(in: state.run.cluster.snapshot))
+        return nil
+    }
+
+    /// Records the end of a lap, and pauses. Returns a notice that stays until the next key.
+    private func pauseAfterLap(of race: inout Race, in state: inout DashboardState) -> Notice {
+        race.course.lapEnds.append(now)
+        race.lapPauseTime = now
+        state.run.clock.playback = .paused
+
+        let key = state.keys.label(for: .time(.togglePause))
+        return Notice("every origin has raced; \(key) starts another lap", for: nil)
+    }
+
+    // MARK: Replaying
+
+    /// Repeats runs with new versions of their protocol files, and returns to the same moment, or
+    /// to an earlier failure. Ends early if `isCancelled` returns true.
+    ///
+    /// `files` has an entry for each cluster, in the order of `all`. A cluster is not repeated if
+    /// its entry is nil, or is the version that it already runs.
+    mutating func replay(with files: [ProtocolFile?], unless isCancelled: () -> Bool) {
+        // If a failure has kept the previous replay from its moment, aim for that moment again.
+        var target = now
+        if protocolFailure != nil, let unreachedMoment { target = max(target, unreachedMoment) }
+
+        let failureTimes = replayEach(with: files, unless: isCancelled)
+        guard !isCancelled() else { return }
+
+        if let failureTime = failureTimes.min(), failureTime < target {
+            seek(to: failureTime)
+            unreachedMoment = target
+        } else {
+            seek(to: target)
+            unreachedMoment = nil
+        }
+        loadTest = nil
+        discardReplacedRunsInRace()
+    }
+
+    /// Repeats each run that has a new version in `files`. Returns the times of their failures.
+    private mutating func replayEach(with files: [ProtocolFile?], unless isCancelled: () -> Bool)
+        -> [Instant]
+    {
+        var failureTimes: [Instant] = []
+        var remainingFiles = files[...]
+        changeAll { run in
+            guard let entry = remainingFiles.popFirst() else { return }
+            guard let file = entry, file != run.protocolFile else { return }
+
+            run.replay(with: file, unless: isCancelled)
+            if run.protocolFailure != nil { failureTimes.append(run.now) }
+        }
+        return failureTimes
     }
 }
 

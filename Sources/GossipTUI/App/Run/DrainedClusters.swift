@@ -37,8 +37,8 @@ struct DrainedClusters {
         // Any change of the load among the commands is part of `workload`, which is set below.
         var result = commands.filter { !$0.changesLoad }
 
-        // Clients may send by a schedule, their *pace*, such as a value every 20 ms. `rate 0` has
-        // removed that schedule, so restore it before the rate switches the clients on again.
+        // `rate 0` has removed the clients' pace, so restore it before the rate switches them on
+        // again.
         if let pace = workload.pace { result.append(.change(.pace(pace))) }
         result.append(.change(.rate(workload.rate)))
         return result

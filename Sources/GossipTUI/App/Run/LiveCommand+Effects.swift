@@ -1,9 +1,6 @@
 import Engine
 
 /// Questions about what a command does to a running cluster.
-///
-/// `DashboardModel` asks them to prepare for a command. For example, it may switch anti-entropy on
-/// before a command that `losesValues`. A `strike` is a command that injects a fault.
 extension LiveCommand {
     /// The change of the scenario; nil if the command does something else.
     var change: LiveChange? { if case .change(let change) = self { change } else { nil } }

@@ -7,9 +7,6 @@ import Formats
 /// messages, so that number would mean something else there. This type therefore remembers the
 /// message's link and content, and looks for a similar message in the new run. The events differ
 /// too, so a command keeps only its time, and not its place among them.
-///
-/// `Branches.replay` takes the commands from the old history, and calls `history(of:unless:)` for
-/// the new one.
 struct PortableCommands: Sendable {
     private struct TimedCommand: Sendable {
         let instant: Instant

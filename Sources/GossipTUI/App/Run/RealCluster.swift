@@ -1,8 +1,6 @@
 import Engine
 
-/// The real nodes of a run, and what the dashboard has asked of them.
-///
-/// Real nodes are programs under test, which run outside the dashboard. `ClusterRun` sends them
+/// The real nodes of a run, and what the dashboard has asked of them. `ClusterRun` sends them
 /// commands and steps through this type, and copies their events into its history.
 struct RealCluster: Sendable {
     /// The memory for the events in the history. Older events remain only in the log.
@@ -23,8 +21,8 @@ struct RealCluster: Sendable {
         nodes.run(atThousandths: speed, stopAtMistake: stopAtMistake)
     }
 
-    /// Makes the nodes take a *step*: they run until the time limit of `waypoint`. If the event
-    /// that is its *milestone* comes first, they stop `timeAfterMilestone` after that event.
+    /// Makes the nodes run until the time limit of `waypoint`. If its milestone comes first, they
+    /// stop `timeAfterMilestone` after that event.
     ///
     /// The first call begins the step, and later calls with the same waypoint poll it.
     mutating func run(to waypoint: Waypoint, timeAfterMilestone: TimeSpan) -> StepProgress {
@@ -48,9 +46,9 @@ struct RealCluster: Sendable {
         }
     }
 
-    /// Adds the new events of the nodes to `history`, and returns descriptions of the new mistakes
-    /// that the tester has found in their behaviour. If `isFollowing` is true and the screen showed
-    /// the latest moment, advances to the new latest moment.
+    /// Adds the new events of the nodes to `history`, and returns descriptions of their new
+    /// mistakes. If `isFollowing` is true and the screen showed the latest moment, advances to the
+    /// new latest moment.
     mutating func fetchEvents(_ history: inout RunHistory, isFollowing: Bool) -> [String] {
         guard let mistakes = nodes.takeUpdates() else { return [] }
 
@@ -73,14 +71,13 @@ struct RealCluster: Sendable {
 
 /// Access to the real nodes of a run, if it has any.
 extension ClusterRun {
-    /// The real nodes that are shown; nil for a simulated cluster.
+    /// Nil for a simulated cluster.
     var nodes: (any RealRun)? { realCluster?.nodes }
 
     /// True if real nodes are running, and so may produce events while the screen is paused.
     var hasRunningPrograms: Bool { nodes?.isRunning ?? false }
 
-    /// True if real nodes are running and follow the playback speed, so that they also pause and
-    /// step with the screen. Nodes that are not paced run in real time.
+    /// True if real nodes are running, and are paced (`RealRun.isPaced`).
     var hasPacedNodes: Bool {
         guard let nodes else { return false }
         return nodes.isRunning && nodes.isPaced
@@ -102,7 +99,6 @@ extension ClusterRun {
     /// are exactly the nodes that can be rebuilt.
     var hasStartedRealNodes: Bool { canRebuildNodes }
 
-    /// True if real nodes are running, or have a folder of results.
     var hasRealNodesOrResults: Bool { resultsFolder != nil || hasRunningPrograms }
 
     /// Starts the programs again if the verdict on their finished run cannot be trusted. Returns

@@ -3,12 +3,8 @@ package import Search
 
 /// The real nodes of a run on the screen, live or recorded.
 ///
-/// Real nodes are programs under test. The dashboard polls them with `takeUpdates()`, and shows
-/// their `recording`. The tester implements this protocol, so that the dashboard can be built
-/// without the tester.
-///
-/// A *mistake* is wrong behaviour that the tester has found in a node. *Paced* nodes follow the
-/// playback speed, and so can be paused and stepped; other nodes run in real time.
+/// The dashboard polls them with `takeUpdates()`, and shows their `recording`. The tester
+/// implements this protocol, so that the dashboard can be built without the tester.
 package protocol RealRun: Sendable {
     /// Everything that has happened so far.
     var recording: Recording { get }
@@ -16,14 +12,15 @@ package protocol RealRun: Sendable {
     var store: String? { get }
     /// True while the programs are alive, even if they are paused.
     var isRunning: Bool { get }
-    /// True if the nodes are paced. Unlike `isRunning`, it stays true after the run has ended.
+    /// True if the nodes are *paced*: they follow the playback speed, and so can be paused and
+    /// stepped. Other nodes run in real time. Unlike `isRunning`, it stays true after the run has
+    /// ended.
     var isPaced: Bool { get }
     /// True if the nodes can be started again, with a program that may have changed.
     var canBeRebuilt: Bool { get }
     /// The times of all mistakes, and of the first anomaly in the clients' operations.
     var mistakeTimes: [Instant] { get }
-    /// The times that values took to appear in all reads, as the Maelstrom test suite would report
-    /// them; nil before the end.
+    /// The stable latencies, as Maelstrom would report them; nil before the end.
     var stableLatencies: LatencyHistogram? { get }
 
     // MARK: Reading events

@@ -3,8 +3,7 @@ import Lessons
 
 /// The commands that a run gets from a lesson or a race, and not from the user.
 ///
-/// `ClusterRun` advances its history through this type, so that each *cue*, a lesson's command at
-/// a set time, is applied on the way. `contains` tells these commands from the user's.
+/// `ClusterRun` advances its history through this type, so that each cue is applied on the way.
 struct ScriptedCommands: Sendable {
     /// The commands that a chapter of the lesson runs at set times, in order.
     var cues: [Chapter.Cue] = []

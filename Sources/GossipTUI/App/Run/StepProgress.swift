@@ -1,10 +1,7 @@
 /// The state of a step towards a `Waypoint`, which may take several frames.
-///
-/// A waypoint is a time limit, and may have a *milestone*: an event that ends the step earlier.
 enum StepProgress {
     /// The step is not over, so the caller must continue it.
     case underWay
-    /// The milestone has occurred.
     case foundMilestone
     /// The step has come to its time limit, or to the end of the run or of its recording.
     case reachedLimit

@@ -1,7 +1,7 @@
 import Engine
 
-/// Steps of real nodes, which are programs under test. They cannot be simulated ahead, so they run
-/// until one of their events, or the time limit, ends the step.
+/// Steps of real nodes. They cannot be simulated ahead, so they run until one of their events, or
+/// the time limit, ends the step.
 extension StepUnit {
     /// Returns true if `event` ends a step of real nodes.
     ///

@@ -1,17 +1,7 @@
 import Engine
 import Lessons
 
-/// Moves a run forward to a `Waypoint`, and back by steps, for `ClusterRun`.
-///
-/// A waypoint is a time limit, and may have a *milestone*: a kind of event that ends the step
-/// earlier. Milestones are given as a `StepUnit`:
-///
-///     .wave     the next message from which a node learns a value, together with all messages
-///               that arrive at nearly the same time
-///     .single   the next event of any kind, the next delivery, or the next batch
-///     .upload   the next value that a certain node queues for sending
-///
-/// The fourth unit, `.time`, is no milestone. A step by a fixed time has only a limit.
+/// Moves a run forward to a `Waypoint`, and back by a `StepUnit`.
 ///
 /// The run advances in short *slices* of simulated time, so that the caller can stop it in time for
 /// the next frame.
@@ -71,9 +61,8 @@ struct Stepper: Sendable {
     /// Forgets the steps. Call this after a replay, whose events have other times.
     mutating func forgetSteps() { waveSteps = [] }
 
-    /// Runs to the next `milestone` event, to `limit` or to the next cue, whichever comes first. A
-    /// *cue* is a lesson's command at a set time. Returns true if the event has occurred, or if the
-    /// step ends at the cue instead.
+    /// Runs to the next `milestone` event, to `limit` or to the next cue, whichever comes first.
+    /// Returns true if the event has occurred, or if the step ends at the cue instead.
     private static func step(
         _ history: inout RunHistory, to milestone: StepUnit, until limit: Instant,
         following script: ScriptedCommands

@@ -3,13 +3,6 @@ import Engine
 import Lessons
 
 /// Passing each action to the parts of the state that it concerns.
-///
-/// An `Action` is the meaning of a key, a click or a typed line. The state changes only what the
-/// screen shows. Its `ActionResult` may have a notice for the user, and an `Effect` on clusters or
-/// files, which `DashboardModel` then performs.
-///
-/// The *mode* is the activity, such as free play, a race or a lesson. The *view* is the set of
-/// panes on the screen.
 extension DashboardState {
     /// Applies `action`, and shows its notice in place of the last. The model performs its effect.
     mutating func perform(_ action: Action, at now: ContinuousClock.Instant) -> ActionResult {
@@ -71,7 +64,6 @@ extension DashboardState {
             return .done
         }
 
-        // The user has chosen only one end of a link.
         if run.selection.linkStart != nil {
             run.selection.linkStart = nil
             return .notice("no link is changed")
@@ -94,7 +86,6 @@ extension DashboardState {
     /// Closes the first thing, in the order below, that is open. If nothing is, the mode decides
     /// what to close.
     private mutating func closePartOfView() -> ActionResult {
-        // The uplink pane, which shows a node's queue of outgoing messages.
         if run.views.mainPane == .uplink {
             run.views.current = .map
             return .done
@@ -107,8 +98,8 @@ extension DashboardState {
             return .done
         }
 
-        // The earlier run: the run as it went before the user rewound it and made a change. The
-        // charts still show it, unless they show a comparison instead, which is then closed first.
+        // The charts still show the `EarlierRun`, unless they show a comparison instead, which is
+        // then closed first.
         if run.cluster.details.earlierRun != nil {
             if let comparison = run.cluster.comparison, comparison.isShownInsteadOfEarlierRun {
                 return .perform(.closeComparison(comparison.change.id))
@@ -218,7 +209,6 @@ extension DashboardState {
 
     // MARK: The Pareto search and lessons
 
-    /// Starts or stops the search for the settings with the best trade-off of cost and latency.
     private mutating func toggleParetoSearch() -> ActionResult {
         if paretoSearch.isSearching {
             paretoSearch.stop()

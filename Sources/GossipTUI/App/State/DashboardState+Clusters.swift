@@ -6,12 +6,6 @@ import Formats
 ///
 /// The steps build on each other: the snapshot comes first, then the comparison of the latest
 /// change, then the value that the map shows, and last the details about that value.
-///
-/// * A race or a lesson may have several clusters. Those beside the first are its *rivals*.
-/// * The *comparison* measures the effect of the latest change, such as a new topology. It may need
-///   a *control run*, a hidden run without that change.
-/// * The *demonstration* is the broadcast value that shows the effect of the user's latest command.
-/// * The *focus* is the value that the dashboard has chosen for the map.
 extension DashboardState {
     /// Takes the latest snapshot and details from the clusters. A control run advances while
     /// `shouldContinue` returns true.
@@ -33,7 +27,6 @@ extension DashboardState {
         updateDetails(from: clusters)
         run.cluster.timeline = clusters.timeline
 
-        // Note which of the features that the dashboard suggests to a new user have been seen.
         preferences.seenSteps.formUnion(TourStep.shown(in: run))
     }
 
@@ -43,7 +36,6 @@ extension DashboardState {
         updateState(from: &clusters, runningControlWhile: { true })
     }
 
-    /// Takes the snapshot of the first cluster, which lists its newest values.
     private mutating func updateSnapshot(from clusters: Clusters) {
         run.cluster.snapshot = clusters.first.snapshot(
             recentValueCount: max(drawableValueCount, valueCountToIncludeDemonstration),
@@ -213,7 +205,6 @@ extension DashboardState {
             run.views.spread.forecasts = []
             return
         }
-        // `shownValue` wraps `selection.value` with the facts about its progress.
         let progress = run.shownValue
         run.views.spread.updateForecasts(from: clusters, for: progress)
     }

@@ -77,7 +77,6 @@ extension DashboardState {
             return .notice(notice)
         }
 
-        // A line such as `set fanout=4` changes the settings of a protocol file.
         if let change = FileSettingsChange(words, in: run), let replay = try change.replay() {
             return replay
         }
@@ -97,13 +96,12 @@ extension DashboardState {
     private mutating func parseAndApply(_ line: String, words: [String]) throws -> ActionResult {
         let snapshot = run.cluster.snapshot
         let scenario = snapshot.scenario
-        // Real nodes have names of their own, by which the line may refer to them.
         let hasRealNodes = run.cluster.realNodes != nil
         let nodes = hasRealNodes ? NodeResolver(scenario, realNodes: snapshot.names) : nil
 
-        // Anti-entropy, the periodic repair of losses, may still be off. A line that tunes it, such
-        // as `gossip-interval 200ms`, then also switches it on: the line's settings are applied to
-        // a copy of the scenario that has anti-entropy.
+        // Anti-entropy may still be off. A line that tunes it, such as `gossip-interval 200ms`,
+        // then also switches it on: the line's settings are applied to a copy of the scenario that
+        // has anti-entropy.
         let activation = run.exploration.antiEntropyActivation(neededBy: words, in: context)
         let scenarioWithAntiEntropy = activation?.scenario
         let action = try TypedCommand.action(

@@ -8,14 +8,10 @@ extension DashboardState {
 
     /// The keys of the settings menu.
     private static let menuActions: [Key: Action] = [
-        // Select a row.
         .up: .menu(.choose(-1)), "k": .menu(.choose(-1)), .pageUp: .menu(.choose(-menuPageRows)),
         .down: .menu(.choose(1)), "j": .menu(.choose(1)), .pageDown: .menu(.choose(menuPageRows)),
-        // Step to the setting's previous value.
         .left: .menu(.change(-1)), "h": .menu(.change(-1)),
-        // Step to its next value.
         .right: .menu(.change(1)), "l": .menu(.change(1)),
-        // Type a value, or close the menu.
         .enter: .menu(.typeValue), ":": .menu(.typeValue), .escape: .close,
     ]
 

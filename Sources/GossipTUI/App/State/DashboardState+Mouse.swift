@@ -5,10 +5,7 @@ import Lessons
 /// The meaning of clicks, drags and the wheel.
 ///
 /// A gesture arrives as a press, any number of drags, and a release. `run.selection.drag` remembers
-/// the press, so that the release can tell a click from a drag: its `node` is the node that was
-/// pressed, and its `pressInPicture` is the press if that was in the picture of the cluster.
-///
-/// The *spread* is the view that shows a value's broadcast tree in place of the map.
+/// the press, so that the release can tell a click from a drag.
 extension DashboardState {
     /// The number of lines by which one step of the wheel scrolls.
     private static let linesPerWheelStep = 3

@@ -11,10 +11,10 @@ import Text
 /// `DashboardModel` performs the returned `Effect`, and replaces the clusters. Between the two,
 /// `run.cluster.snapshot` still shows the old cluster.
 ///
-/// `run.exploration` has the user's choices so far, such as the topologies tried. A new run with
-/// `keepsExploration` continues the user's experiment, and so keeps them.
+/// A new run with `keepsExploration` continues the user's experiment, and so keeps the choices in
+/// `run.exploration`.
 extension DashboardState {
-    /// Applies an `action` that the *mode*, such as a race or the playground, has not handled.
+    /// Applies an `action` that the mode has not handled.
     mutating func startRun(_ action: RunAction) -> ActionResult {
         switch action {
         case .again: return runAgain(seed: run.cluster.snapshot.scenario.seed)
@@ -35,7 +35,7 @@ extension DashboardState {
             return .perform(open(preferences.openingCluster), notice: notice)
         case .openThousandNodes: return startWave()
         case .returnToPrevious: return .perform(.popRun())
-        // Shrinking, the search for a minimal run that fails, is up to the modes that offer it.
+        // Shrinking is up to the modes that offer it.
         case .shrink: return .done
         }
     }
@@ -93,7 +93,7 @@ extension DashboardState {
         let isPreset = words.contains("preset")
         if preferences.hasAutomaticSpeed, isPreset { run.clock.speed = .realTime }
 
-        // Anti-entropy, the periodic repair of losses, may be deferred until a scenario needs it.
+        // Anti-entropy may be deferred until a scenario needs it.
         let antiEntropy =
             run.exploration.enablesAntiEntropyAtFault ? AntiEntropyActivation(for: requested) : nil
         var scenario = antiEntropy?.scenario ?? requested
@@ -116,9 +116,9 @@ extension DashboardState {
         return result
     }
 
-    /// Returns a note for each *fan-out*, the number of nodes to which a node sends, that had to
-    /// shrink with the cluster of `scenario`; empty if none had to. For example, `node-count 3`
-    /// leaves each node 2 others, and may get "; gossip-fanout is reduced to 2".
+    /// Returns a note for each fan-out that had to shrink with the cluster of `scenario`; empty if
+    /// none had to. For example, `node-count 3` leaves each node 2 others, and may get ";
+    /// gossip-fanout is reduced to 2".
     private func reducedFanouts(in scenario: Scenario) -> String {
         let highest = scenario.highestFanout
         let fanouts = ["dissemination-fanout", "gossip-fanout"].compactMap(Setting.named)
@@ -186,8 +186,8 @@ extension DashboardState {
     // MARK: The Pareto search
 
     /// Applies the combination of settings that the user has chosen from the results of the Pareto
-    /// search, which looks for the best trade-off between cost and latency. The run is not
-    /// restarted if that can be avoided. Either way, the user can undo the choice.
+    /// search. The run is not restarted if that can be avoided. Either way, the user can undo the
+    /// choice.
     mutating func applyParetoChoice() -> ActionResult {
         guard let choice = paretoSearch.selectedCombination else { return .done }
 
@@ -284,7 +284,7 @@ extension DashboardState {
         run.views.messages.scope = .all
     }
 
-    /// Returns true if a chapter opens with the *spread*, the view of a value's broadcast tree.
+    /// Returns true if a chapter opens in the spread view.
     private func opensWithSpread(_ shown: ChapterState) -> Bool {
         // If the user has opened or closed it in a puzzle, that choice lasts through the further
         // attempts at the same puzzle.

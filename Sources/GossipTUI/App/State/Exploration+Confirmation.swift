@@ -6,9 +6,8 @@ import Formats
 /// Such a line changes nothing in the run. It only tells the dashboard to leave the setting alone.
 /// There are two such settings:
 ///
-/// * *Anti-entropy*, the periodic repair of losses, may be switched on at the first fault.
-/// * The *pace*, the timing of the clients' load, may become steady when the user changes the batch
-///   interval, because batching saves messages only if values keep coming.
+/// - Anti-entropy may be switched on at the first fault.
+/// - The clients' pace may become a `SteadyLoad` when the user changes the batch interval.
 extension Exploration {
     /// Records the user's choice if the `words` of a line confirm one of the two settings, and
     /// returns a notice about it. Returns nil for any other line.

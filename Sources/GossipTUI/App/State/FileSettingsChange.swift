@@ -1,8 +1,8 @@
 import Engine
 import Formats
 
-/// A typed line such as `:set fanout=4`, which changes the settings of a *protocol file*, a
-/// protocol that the user has written. The run is then replayed with the new settings.
+/// A typed line such as `:set fanout=4`, which changes the settings of a protocol file. The run is
+/// then replayed with the new settings.
 ///
 /// A race has several clusters. There, the line changes each file that has the settings.
 struct FileSettingsChange {

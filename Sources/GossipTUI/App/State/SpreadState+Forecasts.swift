@@ -1,6 +1,5 @@
 import Engine
 
-/// Forecasts for the spread view, which draws the tree along which a value reaches the nodes.
 extension SpreadState {
     /// The largest cluster in which the shown value is simulated in advance.
     private static let maxForecastNodes = 2_048

@@ -3,8 +3,7 @@ import Lessons
 
 /// The timer of an autoplaying lesson, which advances after enough time to read each page.
 ///
-/// A *page* is one stage of a chapter, such as its question or its answer. `DashboardModel` calls
-/// `pollPageTimer` for each frame, and moves on when that returns true.
+/// A *page* is one stage of a chapter, such as its question or its answer.
 struct Autoplay {
     private struct Page: Equatable {
         let chapterIndex: Int

@@ -2,8 +2,8 @@ import Engine
 
 /// Measures whether the simulation keeps up with the chosen speed.
 ///
-/// The model notes each frame. After each `window` of wall time, the meter compares the sums,
-/// updates `actualSpeed` for the screen, and starts again.
+/// After each `window` of wall time, the meter compares the sums of its frames, updates
+/// `actualSpeed`, and starts again.
 struct SpeedMeter {
     /// The wall time of one measurement.
     private static let window = Duration.milliseconds(500)
