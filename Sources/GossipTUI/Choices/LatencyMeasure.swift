@@ -4,8 +4,7 @@ enum LatencyMeasure: String, CaseIterable, Hashable {
     case delivery
     /// The time until the last node has a value.
     case lastNode = "last-node"
-    /// The time after which no read misses a value. Maelstrom, the test harness, estimates the
-    /// latency in this way, since it sees only the clients' requests.
+    /// The time after which no read misses a value, which is Maelstrom's estimate.
     case stable
 
     /// Descriptions for a title, longest first, so that the title can take the first that fits.

@@ -1,7 +1,7 @@
 /// The identity of a pane, which is one part of the main screen, such as the log.
 ///
-/// A *view* is an arrangement of panes. This is not an enum, so that each view can declare its own
-/// panes, such as `.log`, in an extension. A view may also show the panes of other views.
+/// This is not an enum, so that each view can declare its own panes, such as `.log`, in an
+/// extension. A view may also show the panes of other views.
 struct PaneKind: Hashable {
     /// The label in front of the line that summarizes the pane.
     let name: String

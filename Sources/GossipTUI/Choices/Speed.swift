@@ -15,7 +15,6 @@ struct Speed: Hashable {
 
     /// The speed of the opening scenario: slow enough for the eye to follow one hop of 100 ms.
     static let opening = Speed(thousandths: 250)
-    /// The wall clock's speed.
     static let realTime = Speed(thousandths: 1_000)
 
     /// Returns the highest speed at which `span` of simulated time lasts at least six seconds on

@@ -5,8 +5,8 @@ import Text
 /// The opening animation: a value floods 1,024 nodes, a partition stops the next value, and
 /// anti-entropy repairs the loss.
 ///
-/// It is an ordinary simulation with timed commands, or *cues*. `IntroScreen` draws it with a
-/// caption that follows the same times.
+/// It is an ordinary simulation with cues. `IntroScreen` draws it with a caption that follows the
+/// same times.
 enum Intro {
     /// The time at which the animation ends.
     static let end = Instant.zero + .seconds(16)
@@ -80,7 +80,6 @@ enum Intro {
     static func caption(for snapshot: ClusterSnapshot) -> String {
         let now = snapshot.now.sinceStart
         let nodeCount = snapshot.neighbors.count
-        // The number of nodes that have the newest value; 0 before the first value.
         let holderCount = snapshot.recentValues.last?.holderCount ?? 0
         let progress = "\(holderCount.grouped) \(holderCount == 1 ? "has" : "have") it."
         // The longest time that a value took to reach every node; empty until one has.

@@ -2,8 +2,6 @@ import Lessons
 
 /// The lessons that the user can open, and the user's progress in each. They are the built-in
 /// lessons, called *courses*, and any lesson files. `ContentsScreen` lists them.
-///
-/// A *step* (`LessonStep`) is a position in a lesson: a chapter, or the puzzle after a chapter.
 struct LessonCatalog: Hashable {
     var progress = LearnerProgress()
     /// The lessons from files that were opened in this session.

@@ -24,8 +24,8 @@ struct PuzzleAttempts: Hashable {
     /// puzzle.
     ///
     /// - Parameters:
-    ///   - result: The chapter's precomputed results, with the grades of no moves (`start`) and of
-    ///     the author's solution (`sample`).
+    ///   - result: The chapter's precomputed results, with the grades of no moves and of the
+    ///     author's solution.
     ///   - given: The attempt to begin with; nil for the attempt in `record`.
     ///   - record: The user's stored progress, with the last attempt and the best solution.
     ///   - known: Grades whose moves need not be run again.

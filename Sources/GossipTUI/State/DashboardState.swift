@@ -6,6 +6,10 @@ import Engine
 ///
 /// Starting a new run, or undoing that, replaces `run`. The other parts, such as the user's
 /// preferences, carry over from run to run.
+///
+/// The extensions are in `App/State`, because they need the layout of the screen or the clusters.
+/// `+Keys`, `+Mouse` and `+CommandLine` turn input into actions, `+Actions` and `+Runs` apply
+/// those, and `+Clusters` copies the clusters into the state.
 struct DashboardState: Hashable {
     var run: RunState
     var preferences: Preferences
@@ -67,19 +71,17 @@ struct DashboardState: Hashable {
     var latencyMeasure: LatencyMeasure { preferences.measure(of: run.cluster, in: run.mode) }
 
     /// True if the keys `.` and `,` step from one queued value to the next in the selected node's
-    /// uplink, which is its queue of outgoing messages. They do so while the uplink is on the
-    /// screen, unless the user has chosen another step length.
+    /// uplink. They do so while the uplink is on the screen, unless the user has chosen another
+    /// step length.
     var stepsThroughUplink: Bool {
         let showsUplink = run.views.mainPane == .uplink && run.cluster.hasUplinks
-        // The default step, `.wave`, goes to the next message from which a node learns a value.
         let hasDefaultStep = preferences.stepUnit == .wave
         return showsUplink && hasDefaultStep
     }
 
     // MARK: Judging the run
 
-    /// The challenges in which a simulated run is judged. They are those of Gossip Glomers, a
-    /// series of exercises in distributed systems, and have names such as 3d.
+    /// The challenges in which a simulated run is judged.
     var challenges: [BroadcastChallenge] { challenges(for: run.cluster.snapshot.scenario) }
 
     private func challenges(for scenario: Scenario) -> [BroadcastChallenge] {
@@ -112,7 +114,6 @@ struct DashboardState: Hashable {
         guard getsVerdict else { return [] }
         if let realNodes = run.cluster.realNodes { return realNodes.outcomes }
 
-        // If a mistake in the user's own protocol file has stopped the run, show only that.
         if let failure = run.cluster.fileStatus.failure {
             return [Outcome("ERROR", failure.place, .broken)]
         }

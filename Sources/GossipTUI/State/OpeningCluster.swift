@@ -6,8 +6,7 @@ import Formats
 struct OpeningCluster: Hashable {
     @Indirect var scenario = Scenario.interactiveDefault.withoutAntiEntropy
     var speed = Speed.opening
-    /// True if the cluster starts without anti-entropy, the periodic exchange that repairs lost
-    /// values, and its first fault switches anti-entropy on.
+    /// True if anti-entropy is deferred, as `Exploration` describes.
     var defersAntiEntropy = true
     /// True if the user has chosen how often the clients send values. Otherwise a new batch
     /// interval may make them send more often, as `SteadyLoad` describes.

@@ -7,9 +7,6 @@ import Text
 ///
 ///     3d NOT PASSED  median 449 ms, limit 400
 ///     └─── word ──┘  └─────── reason ───────┘
-///
-/// 3d is a *challenge*: a Gossip Glomers exercise, which prescribes a cluster and a load. Some
-/// challenges also set limits for latency and messages.
 package struct Outcome: Hashable, Sendable {
     /// The verdict in capitals, after the name of the challenge if there is one: `3d NOT PASSED`.
     package let word: String
@@ -34,7 +31,6 @@ package struct Outcome: Hashable, Sendable {
             reason = verdict.reasons.first ?? result.passQualifier ?? ""
         }
 
-        // A gap is a reason why the run cannot be judged, such as that it is unfinished.
         let status: LimitStatus =
             if verdict == .passed {
                 .kept
@@ -53,7 +49,6 @@ package struct Outcome: Hashable, Sendable {
         let result = challenge.result(of: [ChallengeEvidence(snapshot)])
         let verdict = result.overallVerdict
 
-        // A missed limit is one kind of failure. A gap is a reason why the run cannot be judged.
         let hasFailed = !verdict.failures.isEmpty
         let awaitsEnd = verdict.gaps.contains(.unfinished) && snapshot.phase != .finished
         let hasLimits = challenge.limits != nil

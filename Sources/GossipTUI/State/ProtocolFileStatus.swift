@@ -1,7 +1,6 @@
 import Engine
 
-/// The output and the mistakes of the protocol files on the screen. A protocol file is a protocol
-/// that the user has written in Python; it is loaded again whenever the user saves it.
+/// The output and the mistakes of the protocol files on the screen.
 struct ProtocolFileStatus: Hashable {
     /// A line that the file's code has printed.
     struct PrintedEntry: Hashable {

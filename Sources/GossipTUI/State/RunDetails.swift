@@ -4,11 +4,8 @@ import Engine
 /// The facts about a run that the panes need beyond its `ClusterSnapshot`.
 ///
 /// `ClusterRun.details(for:)` fetches most of them, some only for the panes on the screen, so a
-/// field may be empty just because nothing shows it. The *shown value* is the value on the map, and
-/// its *arrivals* record when each node got it, and from where.
-///
-/// A race shows several clusters, and so may a chapter of a lesson. The clusters after the first
-/// are its *rivals*. A field is about the first cluster unless it says otherwise.
+/// field may be empty just because nothing shows it. A field is about the first cluster unless it
+/// says otherwise. The shown value is that of `ShownValue`.
 struct RunDetails: Hashable {
     // MARK: Events and messages
 

@@ -1,8 +1,7 @@
 import Drawing
 import Engine
 
-/// A step of the tour for new users, through the ideas of the article "Efficient Gossip in
-/// Distributed Systems" in its order.
+/// A step of the tour for new users, through the ideas of the article in its order.
 ///
 /// The screen hints at the key for the first step that the user has not seen yet, such as "t turns
 /// the grid into a heap". `Preferences.seenSteps` collects the steps that `shown(in:)` reports.
@@ -80,7 +79,6 @@ enum TourStep: CaseIterable, Hashable {
         if case .race = run.mode { return [.race] }
         guard applies(to: run) else { return [] }
 
-        // The screen shows the effect of the user's latest change in a comparison.
         let change = run.cluster.comparison?.change
         let comparesCut = change?.faults?.isByLinkCommand ?? false
         let comparesHealedCut = change?.healingOfCut != nil

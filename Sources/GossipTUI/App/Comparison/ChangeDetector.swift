@@ -291,7 +291,7 @@ struct ChangeDetector {
 
 extension ScenarioDifference {
     /// True if the share of lost messages is the only setting that differs.
-    var changesOnlyLoss: Bool {
+    fileprivate var changesOnlyLoss: Bool {
         var baseline = scenarios.baseline
         baseline.network.loss = scenarios.changed.network.loss
         return !isEmpty && baseline == scenarios.changed

@@ -178,8 +178,7 @@ struct Clusters: Sendable {
         else { return nil }
         defer { state.run.mode = .race(mode) }
 
-        // After a rewind and a new command, laps that had ended later no longer count.
-        mode.race.course.lapEnds.removeAll { $0 > now }
+        mode.race.course.forgetLaps(endedAfter: now)
 
         let previousLapCount = mode.race.lapCountAtLastValue
         mode.race.lapCountAtLastValue = mode.race.course.lapCount(in: state.run.cluster.snapshot)
@@ -195,7 +194,7 @@ struct Clusters: Sendable {
 
     /// Records the end of a lap, and pauses. Returns a notice that stays until the next key.
     private func pauseAfterLap(of race: inout Race, in state: inout DashboardState) -> Notice {
-        race.course.lapEnds.append(now)
+        race.course.endLap(at: now)
         race.lapPauseTime = now
         state.run.clock.playback = .paused
 

@@ -9,9 +9,6 @@ import Lessons
 /// `DashboardState.apply` makes the changes that concern only the screen. Work that needs the
 /// clusters, a file or time is returned as an `Effect`. Most cases wrap one of the enums below,
 /// which group the requests by subject.
-///
-/// A *run* is one execution of a cluster from time 0. The *playground* is the main screen. *Real
-/// nodes* are the user's own programs, which run in place of a simulated cluster.
 enum Action: Hashable {
     case quit
     /// Closes the open popup, clears the selection, or leaves the mode, such as a race.
@@ -95,9 +92,9 @@ enum ViewAction: Hashable {
     case show(PaneKind)
     /// Switches between the map and the statistics.
     case toggleStatistics
-    /// Switches between the map and the spread, the view of a value's broadcast tree.
+    /// Switches between the map and the spread.
     case toggleSpread
-    /// Opens or closes the pane of the selected node's uplink, its queue of outgoing messages.
+    /// Opens or closes the pane of the selected node's uplink.
     case toggleUplink
     /// Gives the main pane the whole screen if true; nil toggles.
     case zoom(Bool?)
@@ -201,15 +198,14 @@ enum RunAction: Hashable {
     case openThousandNodes
     /// Returns to the previous run.
     case returnToPrevious
-    /// Starts or stops *shrinking*, the search for a minimal run that fails as this run did. Once
-    /// the search has found such a run, shows it.
+    /// Starts or stops shrinking (see `ShrinkState`). Once the search has found a minimal run,
+    /// shows it.
     case shrink
 }
 
 // MARK: Lessons, the search for settings, and files
 
-/// A request about lessons. A lesson, which the screen calls a course, is a series of chapters. A
-/// `LessonStep` is a chapter, or the puzzle that follows a chapter.
+/// A request about lessons, which the screen calls courses.
 enum LessonAction: Hashable {
     /// Starts the chapter with this index in the latest lesson. Nil toggles: it resumes that
     /// lesson, or leaves it if it is on the screen.
@@ -247,8 +243,7 @@ enum PuzzleAction: Hashable {
     case explainAllowedMoves
 }
 
-/// A request about the Pareto front: the combinations of settings that no other combination beats
-/// in every measure.
+/// A request about the Pareto front.
 enum ParetoAction: Hashable {
     /// Opens the trade-off pane and searches for the front, or stops the search.
     case toggleSearch

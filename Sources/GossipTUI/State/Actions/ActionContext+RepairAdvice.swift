@@ -47,8 +47,7 @@ extension ActionContext {
 }
 
 extension ClusterSnapshot {
-    /// True if a split brain stops values: groups of nodes have declared each other dead, and make
-    /// no contact.
+    /// True if a split brain stops values.
     var needsRejoin: Bool { valueStates.incomplete.contains { $0.state == .splitBrain } }
 
     /// True if values have stopped, and switching on gossip may deliver them.

@@ -5,12 +5,10 @@ import Formats
 ///
 /// The parts of `DashboardState` get a context when they apply an action. A *refusal* is the text
 /// that tells the user why an action is not possible. The footer and the help use the same refusals
-/// to leave keys out. *Real nodes* are the user's own programs, which run in place of a simulated
-/// cluster.
+/// to leave keys out.
 struct ActionContext {
     let mode: Mode
     let cluster: ClusterState
-    /// The key bindings; `keys.mainScreen` has those of the main screen.
     let keys: KeyMap
 
     /// Returns the reason why `feature` is missing now; nil if it is there.

@@ -1,7 +1,6 @@
 /// The work and the notice that an action asks for, beyond its own changes to the state.
 ///
-/// The *notice* is the line of text above the footer. A refused action has a notice with the
-/// reason, and no effect.
+/// A refused action has a notice with the reason, and no effect.
 struct ActionResult: Hashable {
     /// The work that is left to `DashboardModel`; nil if there is none.
     var effect: Effect?

@@ -5,8 +5,7 @@ import Formats
 /// The commands and notices for the keys that step through topologies and batch intervals.
 ///
 /// These methods just return commands. `DashboardModel.chooseRun` later decides whether they change
-/// the present run or start a new one. For example, a run that ends in a *verdict*, a pass or a
-/// fail against the limits of a challenge, may be restarted to judge the new setting by itself.
+/// the present run or start a new one.
 ///
 /// `request` refuses commands once the run is over. Where a new run can follow, the methods let
 /// their commands through with `requestAfterEnd` instead.
@@ -72,9 +71,8 @@ extension ClusterCommands {
     ///
     ///     none ─▶ 50 ms ─▶ 100 ms ─▶ 200 ms ─▶ 500 ms ─▶ 20 ms ─▶ none
     ///
-    /// The first press gives 50 ms, the interval in "Efficient Gossip in Distributed Systems", the
-    /// article that this project implements. That is why the shortest interval comes last. A
-    /// protocol that always batches skips "none".
+    /// The first press gives 50 ms, the interval in the article. That is why the shortest interval
+    /// comes last. A protocol that always batches skips "none".
     private static func nextBatchInterval(of broadcastProtocol: BroadcastProtocol) -> TimeSpan? {
         let ascending: [TimeSpan] = [50, 100, 200, 500].map { .milliseconds($0) }
         let shortest = TimeSpan.milliseconds(20)

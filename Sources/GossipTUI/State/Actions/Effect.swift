@@ -7,9 +7,6 @@ import Search
 ///
 /// `DashboardState` has only snapshots of the clusters. So it returns an effect in its
 /// `ActionResult`, and `DashboardModel`, which owns the running clusters, performs it.
-///
-/// A *run* is one execution of a cluster from time 0. The model keeps a stack of previous runs, to
-/// which the user can return.
 enum Effect: Hashable {
     case quit
 
@@ -46,7 +43,7 @@ enum Effect: Hashable {
     /// Starts a chapter, or the puzzle after it. With `atAnswer`, a chapter opens at its end.
     indirect case openLesson(LessonStep, atAnswer: Bool = false)
     case puzzle(PuzzleAction)
-    /// Plays the result of *shrinking*: a minimal run that fails as the user's run did.
+    /// Plays the result of shrinking.
     indirect case showMinimalRun(MinimalRun)
     /// Returns to the previous run, and then performs the action there, if one is given.
     case popRun(then: RunAction? = nil)
@@ -61,7 +58,7 @@ enum Effect: Hashable {
     case share(String?)
 
     /// Returns true if the effect replaces the run of `cluster`, and the user could return to that
-    /// run. A new run of real nodes, the user's own programs, ends their previous run for good.
+    /// run. A new run of real nodes ends their previous run for good.
     func canBeUndone(in cluster: ClusterState) -> Bool {
         let isSimulated = cluster.realNodes == nil
         return switch self {

@@ -4,7 +4,6 @@ import Engine
 ///
 /// `Action.features` lists the needs of each action, and `ActionContext.refusal` says why one is
 /// missing. For example, changing the topology needs `clusterSettings`, which a race lacks.
-/// *Real nodes* are the user's own programs, which run in place of a simulated cluster.
 enum Feature {
     /// Starting other simulated clusters, as for a race or a lesson. Real nodes lack it.
     case simulator

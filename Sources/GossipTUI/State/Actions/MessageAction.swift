@@ -2,10 +2,7 @@ import ArgumentParser
 import Engine
 import Formats
 
-/// A request about the messages between nodes, from a key or a typed command.
-///
-/// The *diagram* is the sequence diagram, which lists one message in each row. `MessageBrowser` has
-/// its filter, or *scope*, and the selected message.
+/// A request about the messages in the sequence diagram, whose state is in `MessageBrowser`.
 enum MessageAction: Hashable {
     /// Opens the diagram with this filter; nil for the next filter.
     case filter(MessageBrowser.Scope?)

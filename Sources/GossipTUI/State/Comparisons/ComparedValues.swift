@@ -2,9 +2,8 @@ import Engine
 
 /// One side of a comparison: some broadcast values, and how fast they have spread.
 ///
-/// Each side selects its values from one *period*, a part of a run. A *delivery* is the arrival of
-/// one value at one node. It is *late* if a fault has delayed it, and otherwise *timely*. A value
-/// is *undisturbed* if none of its deliveries is late.
+/// Each side selects its values from one `RunPeriod`. A delivery is *timely* unless it is late. A
+/// value is *undisturbed* if none of its deliveries is late.
 struct ComparedValues: Hashable {
     /// The values of a period that are compared.
     enum Selection {
@@ -61,11 +60,8 @@ struct ComparedValues: Hashable {
 
     // MARK: The samples of a histogram
 
-    /// Returns the timely *samples* of a `measure`:
-    ///
-    ///     .delivery   one for each delivery
-    ///     .lastNode   one for each value: the time until every live node has it (`propagation`)
-    ///     .stable     one for each value: the time until no client's read misses it
+    /// Returns the timely samples of a `measure`: one for each delivery for `.delivery`, and
+    /// otherwise one for each value.
     ///
     /// The timely samples of values are those of the period's undisturbed values. No `selection`
     /// omits any of these, so they come straight from `period`.

@@ -1,16 +1,13 @@
 import Engine
 
-/// The user's latest change, such as another batch interval or a partition, with the latencies
-/// that were measured without the change (the *baseline*) and with it.
+/// The user's latest change, such as another batch interval or a partition, with the latencies that
+/// were measured without the change (the baseline) and with it.
 ///
 /// It is derived from the history of the run, in two steps:
 ///
 ///     history ──ChangeDetector──▶ LatestChange ──ComparisonRunner──▶ Comparison
 ///
 /// `ChangeSummary` turns it into words and bars, and `HistogramPairPane` draws its two histograms.
-///
-/// For a changed setting, the baseline usually comes from a *control run*: a second simulation that
-/// repeats the same values with the old setting.
 struct Comparison: Hashable {
     /// A batch interval that the user had tried before the two that are compared.
     struct EarlierInterval: Hashable {
@@ -36,8 +33,7 @@ struct Comparison: Hashable {
     /// The value that began with a change of settings that has no control run; nil for none.
     var firstValue: FirstValue?
 
-    /// True if the screen shows this comparison in place of the *earlier run*, the run as it went
-    /// before a rewind.
+    /// True if the screen shows this comparison in place of the `EarlierRun`.
     var isShownInsteadOfEarlierRun: Bool { measuredSides != nil && change.faults == nil }
 
     /// True if a control run has yet to catch up with the moment shown, or a trial to finish.

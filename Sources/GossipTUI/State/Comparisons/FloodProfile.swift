@@ -1,7 +1,6 @@
 import Engine
 
-/// The hops, the time and the messages that a flood needs in one topology. In a *flood*, a value
-/// starts at an *origin*, and every node forwards it to its neighbours.
+/// The hops, the time and the messages that a flood needs in one topology.
 ///
 /// The figures are computed from the graph rather than measured, because the worst case needs a
 /// flood from every origin.

@@ -1,16 +1,8 @@
 import Engine
 
-// A `LatencyMeasure` is the user's choice among three kinds of latency. This file connects it to
-// the engine's histograms and metrics:
-//
-//     measure      histogram      the time from a value's broadcast until
-//     .delivery    deliveries     one node has it, with a sample for each node
-//     .lastNode    propagation    every live node has it
-//     .stable      stable         no read misses it any more, as the test tool Maelstrom measures
+// The engine's histograms and metrics for each `LatencyMeasure`.
 
 extension RunPeriod {
-    /// Returns the histogram of `measure` for the values of this period, a part of a run with
-    /// unchanged settings.
     func latencies(_ measure: LatencyMeasure) -> LatencyHistogram {
         switch measure {
         case .delivery: deliveries
@@ -21,7 +13,6 @@ extension RunPeriod {
 }
 
 extension RunFigures {
-    /// Returns the histogram of `measure` in these statistics.
     func latencies(_ measure: LatencyMeasure) -> LatencyHistogram {
         switch measure {
         case .delivery: deliveryLatencies
@@ -48,8 +39,8 @@ extension LatencyMeasure {
         }
     }
 
-    /// Returns the measure to show until the user chooses one. The Gossip Glomers challenges set
-    /// their limits on the stable latency, so a scenario with their cluster and load shows that.
+    /// Returns the measure to show until the user chooses one. The challenges set their limits on
+    /// the stable latency, so a scenario with their cluster and load shows that.
     static func standard(for scenario: Scenario) -> LatencyMeasure {
         ChallengeLimits.areMeant(for: scenario) ? .stable : .delivery
     }

@@ -6,12 +6,11 @@ import Formats
 /// `ChangeDetector` derives it from the history, so a rewound or replayed run finds the same
 /// change. `ComparisonRunner` then measures it, which gives a `Comparison`.
 ///
-/// A change of settings is measured against a *control run*, a second simulation that repeats the
-/// same broadcasts with the old settings. That is not always possible, for example with real
-/// programs, a script or a very large cluster. Then the values broadcast before the change are
-/// compared with those broadcast since.
+/// A change of settings is measured against a control run, a second simulation that repeats the
+/// same broadcasts with the old settings. That is not always possible, for example with real nodes,
+/// a script or a very large cluster. Then the values broadcast before the change are compared with
+/// those broadcast since.
 struct LatestChange: Hashable {
-    /// The subject of the change.
     enum Kind: Hashable {
         /// Another topology, which is compared with the previous topology.
         case topology(TopologyComparison)
@@ -31,16 +30,15 @@ struct LatestChange: Hashable {
     let difference: ScenarioDifference
     /// The change of settings that the control run leaves out; nil for faults.
     var settingChange: SettingChange?
-    /// The latest time at which a command switched on anti-entropy, the periodic repair of lost
-    /// values; zero if none has, and for faults. Values from before this time are not
-    /// compared with later ones, or its effect would be mistaken for that of the new settings.
+    /// The latest time at which a command switched on anti-entropy; zero if none has, and for
+    /// faults. Values from before this time are not compared with later ones, or its effect would
+    /// be mistaken for that of the new settings.
     var antiEntropyStart = Instant.zero
 
     /// The ways of batching that the user had tried before the two in `difference`, each with
     /// another interval; empty unless the change is of the batch interval alone.
     var earlierBatchings: [Batching] = []
 
-    /// The time at which the change was made.
     var time: Instant { id.start }
 
     /// True if a summary of the change in words is shown beside the map of the cluster.

@@ -6,9 +6,6 @@ import Engine
 /// The search runs the combinations of settings that a `ParetoPlan` lists. One combination
 /// *dominates* another if it is better in latency or messages, and no worse in the other. The front
 /// consists of the combinations that are not dominated.
-///
-/// The *challenges* are the Gossip Glomers exercises 3d and 3e, which limit latency and messages.
-/// A plan either is for their standard setup, or varies the user's own settings.
 struct ParetoFront: Hashable {
     /// A combination of settings on the front.
     struct Point: Hashable {
@@ -32,7 +29,6 @@ struct ParetoFront: Hashable {
     /// The chart positions of the dominated combinations.
     private(set) var dominatedPositions: [TradeOff] = []
 
-    /// Creates an empty front.
     init() {}
 
     /// Creates the front from `report`, which has the outcomes of the combinations of `plan`.

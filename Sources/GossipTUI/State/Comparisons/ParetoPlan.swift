@@ -2,15 +2,13 @@ import Engine
 import Formats
 import Text
 
-/// The combinations of settings that a Pareto search compares, all for the same cluster and load.
-/// The search looks for the best trade-offs between latency and messages. It runs each combination
-/// a few times without faults, about 300 short runs in all, and `ParetoSearch` collects the
-/// results.
+/// The combinations of settings that a `ParetoSearch` compares, all for the same cluster and load.
+/// The search runs each combination a few times without faults, about 300 short runs in all.
 ///
 /// There are two kinds of plan:
 ///
-/// - `challenge` is for the cluster of the Gossip Glomers challenges, the exercises that set limits
-///   for latency and messages. It combines each topology with each batch interval.
+/// - `challenge` is for the cluster of the challenges 3d and 3e. It combines each topology with
+///   each batch interval.
 /// - Any other cluster gets a plan of its own, which `ParetoPlan+Tuning.swift` builds. It keeps the
 ///   user's protocol, and combines values of its `axes`: the interval between a node's messages
 ///   and, where the protocol has them, the topology and settings such as the fan-out.
@@ -102,6 +100,47 @@ struct ParetoPlan: Hashable {
         let defaults = Scenario()
         return scenario.network == defaults.network && scenario.workload.valueSize == 0
     }
+
+    // MARK: Names on the screen
+
+    // A name mentions only the settings in which the combinations differ, the plan's `axes`.
+
+    /// Returns the settings of a combination by name: `gossip_interval 100ms, gossip_nodes 3`.
+    func name(of scenario: Scenario) -> String {
+        words(for: scenario) { axis, value in "\(axis.title) \(value)" }
+    }
+
+    /// Returns the same settings without their names, to label a point in a chart: `100ms, 3 nodes,
+    /// x4` for memberlist's `gossip_interval`, `gossip_nodes` and `retransmit_mult`.
+    func label(of scenario: Scenario) -> String {
+        words(for: scenario) { axis, value in
+            if axis.name.hasSuffix("-fanout") { return Int(value)?.withNoun("node") ?? value }
+            return axis.name == "retransmit-mult" ? "x\(value)" : value
+        }
+    }
+
+    /// Returns the `phrase` for each axis and its value in `scenario`, joined by commas. If only
+    /// the topology and the interval vary, they need no phrases: `tree4, 50 ms`.
+    private func words(for scenario: Scenario, _ phrase: (Axis, String) -> String) -> String {
+        if isForChallenge || variesOnlyTopologyAndInterval(scenario) {
+            return scenario.combinationName
+        }
+        return axes.compactMap { axis in
+            Setting.named(axis.name).map { phrase(axis, $0.value(scenario).text) }
+        }.joined(separator: ", ")
+    }
+
+    /// Returns true if a plan for the protocol of `scenario` varies just these two settings.
+    ///
+    /// Every plan varies the interval. It also varies the topology if the protocol sends along it
+    /// rather than choosing its own peers, and any settings that the protocol itself offers for
+    /// tuning, such as a fan-out.
+    private func variesOnlyTopologyAndInterval(_ scenario: Scenario) -> Bool {
+        let traits = scenario.broadcastProtocol.traits
+        let sendsAlongTopology = traits.routing == .scenarioTopology
+        let offersOwnSettings = !traits.tuning.settings.isEmpty
+        return sendsAlongTopology && !offersOwnSettings
+    }
 }
 
 // MARK: The challenge
@@ -137,5 +176,16 @@ extension ParetoPlan {
             return flood
         }
         return floods + [direct]
+    }
+}
+
+extension Scenario {
+    /// The topology and the time between batches: `tree4, 50 ms`. A protocol that does not use the
+    /// given topology has its own name in place of the topology: `direct, 50 ms`.
+    var combinationName: String {
+        let spreading = broadcastProtocol
+        let topologyOrProtocol =
+            spreading.traits.routing == .scenarioTopology ? overlay.title : spreading.rule.name
+        return "\(topologyOrProtocol), \(spreading.batching.interval?.spaced ?? "0 ms")"
     }
 }

@@ -1,24 +1,17 @@
 import Charts
 import Engine
 
-/// The search for the Pareto front of latency and messages, and the user's choice of a point on it.
-/// The *front* consists of the combinations of settings that no other combination *dominates*, by
-/// being better in one of the two and no worse in the other.
+/// The search for the `ParetoFront`, and the user's choice of a point on it.
 ///
 /// The `plan` lists combinations of settings, and each is run with several seeds. This type runs
 /// nothing itself: after `search`, the model runs the `remainingRuns` in the background, and passes
 /// their outcomes to `add` in the same order. Each call computes the front again, so `TradeOffPane`
 /// can draw it while the search goes on.
-///
-/// The *challenges* are the Gossip Glomers exercises 3d and 3e, which limit latency and messages.
-/// For their standard setup there is a ready-made plan (`plan.isForChallenge`). Any other plan
-/// varies the user's own scenario, `plan.baseScenario`.
 struct ParetoSearch: Hashable {
     private(set) var plan = ParetoPlan.challenge
     /// The outcomes of the runs finished so far: of every combination with the first seed, then of
     /// every combination with the second seed, and so on.
     private var outcomes: [RunOutcome] = []
-    /// True while the search is running.
     private(set) var isSearching = false
     /// The front according to the `outcomes` so far.
     private var front = ParetoFront()
@@ -27,11 +20,8 @@ struct ParetoSearch: Hashable {
     /// The scenario from the front that the user has last applied to the cluster; nil if none.
     @Indirect var appliedScenario: Scenario?
 
-    /// The combinations on the front, by ascending latency.
     var combinations: [ParetoFront.Point] { front.points }
-    /// The chart positions of the dominated combinations.
     var dominatedPoints: [TradeOff] { front.dominatedPositions }
-    /// The recommended combination on the front; nil if there is none.
     var best: ParetoFront.Point? { front.best }
 
     private var runCount: Int { plan.scenarios.count * plan.seedCount }

@@ -3,9 +3,6 @@ import Formats
 
 /// The order in which the key `t` steps through the topologies, and the default rival in a race,
 /// which is usually the next topology in that order.
-///
-/// "The article" is "Efficient Gossip in Distributed Systems", whose setups the `blog-` presets
-/// reproduce.
 extension Scenario {
     /// The topologies, with the most instructive first: the article's three, then the extremes,
     /// then the other built-in ones, and last the generators with their default arguments.
@@ -30,8 +27,7 @@ extension Scenario {
 
     /// The rival of a protocol that ignores the topology, and so would tie with any other topology.
     ///
-    /// It is the preset with the article's solution to the Gossip Glomers challenges, exercises
-    /// that prescribe a cluster and a load.
+    /// It is the preset with the article's solution to the challenges.
     private var rivalOfProtocolWithoutTopology: String {
         let preset = NamedScenario.blogHeapBatched
         let hasClusterAndLoadOfPreset = ChallengeLimits.areMeant(for: self)

@@ -4,8 +4,6 @@ import Engine
 ///
 /// `TopologyTable` creates it when the user changes the topology. The dashboard then broadcasts a
 /// value at `origin`, the node from which the worse topology is slowest, to show the difference.
-///
-/// In a *flood*, every node forwards the value to its neighbours.
 struct TopologyComparison: Hashable {
     typealias Flood = FloodProfile.Flood
 
@@ -36,7 +34,6 @@ struct TopologyComparison: Hashable {
     var winner: TopologyTable.Row { graphs[winningSide] }
     var loser: TopologyTable.Row { graphs[winningSide.opposite] }
 
-    /// The winner and the loser.
     var ranking: [TopologyTable.Row] { [winner, loser] }
 
     /// The node from which a value shows the difference best; nil if there is none.

@@ -1,16 +1,15 @@
 import Drawing
 import Engine
 
-/// The topologies that the user has tried, each with a `FloodProfile`: the hops, the time and the
-/// messages that a flood needs in it under the present settings.
+/// The topologies that the user has tried, each with its `FloodProfile` under the present settings.
 ///
 /// `TopologiesPane` lists the rows, and `comparison(with:in:)` compares two of them after a change
 /// of topology. A row stays after a seek or a restart. It is computed again only if a setting
 /// changes on which it depends.
 ///
-/// A topology is an `Overlay`. Most are built for whatever size the cluster has. A topology has a
-/// *fixed size* if it is a graph from a file, or if the user's *edits* add or remove nodes. The
-/// *table size* is the cluster's size before such edits.
+/// Most topologies are built for whatever size the cluster has. A topology has a *fixed size* if it
+/// is a graph from a file, or if the user's edits add or remove nodes. The *table size* is the
+/// cluster's size before such edits.
 struct TopologyTable: Hashable {
     /// One topology, with the computed reach and cost of a flood over it.
     struct Row: Hashable {

@@ -10,9 +10,9 @@ import Formats
 struct CommandGuesser {
     /// The first word in lower case, without the punctuation of other command lines: `latency` for
     /// `--latency=200`.
-    let verb: String
+    private let verb: String
     /// The words after the verb, without filler words such as `to`.
-    let arguments: [String]
+    private let arguments: [String]
 
     /// Each command, with the other words that users may type for it.
     private static let otherWords: KeyValuePairs<String, [String]> = [
@@ -63,7 +63,7 @@ struct CommandGuesser {
     // MARK: Guesses
 
     /// The commands that the first word may stand for, the most likely first.
-    var likelyCommandNames: [String] {
+    private var likelyCommandNames: [String] {
         let meant = Self.otherWords.filter { $0.value.contains(verb) }.map(\.key)
         if let known = TypedCommand.named(verb) { return [known.name] + meant }
         guard meant.isEmpty else { return meant }
@@ -87,7 +87,6 @@ struct CommandGuesser {
         // `protocol plumtree`.
         if arguments.isEmpty, TypedCommand.named(verb) == nil {
             lines += ["preset", "view", "select"].map { "\($0) \(verb)" }
-            // `BareWord.allNames` has the topologies, presets, kinds of gossip and protocols.
             if BareWord.allNames.contains(verb) { lines.append("protocol \(verb)") }
         }
 
@@ -147,5 +146,47 @@ struct CommandGuesser {
         // because `cut n3 n4` would be accepted first, and cuts only the link between the two.
         let meansIsolation = arguments.first == "off"
         return meansIsolation ? [withCommas] : [withCommas, withSpaces]
+    }
+
+    // MARK: Examples
+
+    /// Lines that show how the command is used, for a line whose meaning could not be guessed. They
+    /// ignore the typed arguments and, like the guesses, need not be valid.
+    var examples: [String] {
+        // If the command is only a guess and the user gave arguments, an example might do the
+        // opposite of what those arguments ask for.
+        let isCommandGuessed = TypedCommand.named(verb) == nil
+        if isCommandGuessed && !arguments.isEmpty { return [] }
+
+        // `race` gets no example. Its error for an unknown rival already says what to type.
+        guard let name = likelyCommandNames.first, name != "race",
+            let command = TypedCommand.named(name)
+        else { return [] }
+
+        // Leave out names of protocol files, because trying such a line would read the file.
+        let sampleArguments = Self.exampleArguments(for: command, named: name).filter {
+            !BareWord.isProtocolFile($0)
+        }
+        return sampleArguments.map { "\(name) \($0)" } + [name]
+    }
+
+    /// Returns the arguments to try in an example of `command`, in order of preference.
+    private static func exampleArguments(for command: TypedCommand, named name: String) -> [String]
+    {
+        var candidates: [String] = []
+        // `example` may list alternatives, separated by commas.
+        if let firstExample = command.example?.split(separator: ", ").first {
+            candidates.append(String(firstExample))
+        }
+        candidates += command.choices
+
+        // For a setting, try the values that the settings menu offers, the larger half first.
+        let menuValues = Setting.named(name)?.menuSteps ?? []
+        candidates += menuValues.dropFirst(menuValues.count / 2)
+        candidates += menuValues
+
+        // The command may take one node, or two.
+        candidates += ["n1", "n0 n1"]
+        return candidates
     }
 }

@@ -20,8 +20,8 @@ struct CommandLine: Hashable {
     /// True if the whole text is selected, as it is after the line was refused. Typing then
     /// replaces the text, whereas an editing key only ends the selection.
     private(set) var isSelected: Bool
-    /// The settings of a protocol written in Python, with their present values, such as `fanout=3`.
-    /// The command `set` changes them.
+    /// The settings of a protocol file with their present values, such as `fanout=3`. The command
+    /// `set` changes them.
     let assignments: [String]
 
     init(
@@ -118,10 +118,10 @@ struct CommandLine: Hashable {
 
     // MARK: The text around the cursor
 
-    var textBeforeCursor: String { String(text.prefix(cursor)) }
+    private var textBeforeCursor: String { String(text.prefix(cursor)) }
     private var textAfterCursor: String { String(text.dropFirst(cursor)) }
     /// The text between the last blank before the cursor, and the cursor.
-    var wordBeforeCursor: String {
+    private var wordBeforeCursor: String {
         String(textBeforeCursor.reversed().prefix { $0 != " " }.reversed())
     }
 
@@ -174,5 +174,53 @@ struct CommandLine: Hashable {
         if historyIndex == history.count { draft = text }
         historyIndex = index
         replaceAll(with: index == history.count ? draft : history[index])
+    }
+
+    // MARK: Suggestions
+
+    // The footer shows these while the user types. Most come from `TypedCommand`, but those of the
+    // command `set` come from `assignments`.
+
+    /// The possible completions of the word at the cursor.
+    var candidates: [String] {
+        if offersCommonWords { return TypedCommand.commonWords }
+        if isTypingAssignment { return settingNames(completing: wordBeforeCursor) }
+        return TypedCommand.candidates(after: textBeforeCursor)
+    }
+
+    /// An example of the value expected at the cursor, such as `50ms`; nil if there are candidates
+    /// or nothing is expected.
+    var example: String? {
+        if isTypingAssignment { return presentValue(after: wordBeforeCursor) }
+        return TypedCommand.example(after: textBeforeCursor)
+    }
+
+    // MARK: Short lists that Tab expands
+
+    /// True if only the most common commands are offered. That is so on an empty line, where the
+    /// first Tab explains those commands, and the second Tab lists all commands.
+    var offersCommonWords: Bool { text.isEmpty && tabCount < 2 }
+
+    /// True if the footer offers only the usual rival for the command `race`. Tab then lists the
+    /// other rivals.
+    var offersUsualRival: Bool { text == "race " && tabCount == 0 }
+
+    // MARK: The command `set`
+
+    private var isTypingAssignment: Bool {
+        !assignments.isEmpty && textBeforeCursor.hasPrefix("set ")
+    }
+
+    /// Returns the names that extend `word`, each with its equals sign: `fanout=` for `fan`.
+    private func settingNames(completing word: String) -> [String] {
+        let names = assignments.map { assignment in "\(assignment.prefix { $0 != "=" })=" }
+        return names.filter { $0.hasPrefix(word) && $0 != word }
+    }
+
+    /// Returns `now 3` for the word `fanout=`; nil unless `word` is a name with its equals sign.
+    private func presentValue(after word: String) -> String? {
+        guard word.hasSuffix("="), let assignment = assignments.first(where: { $0.hasPrefix(word) })
+        else { return nil }
+        return "now \(assignment.dropFirst(word.count))"
     }
 }

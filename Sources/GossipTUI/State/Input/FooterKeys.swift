@@ -3,9 +3,9 @@ import Engine
 
 /// The keys that the footer, the screen's last line, offers: `space pause  t topology  q quit`.
 ///
-/// A view (a screen, such as the map or the log) or a mode (such as a race) lists the actions that
-/// matter in it. The `KeyMap` has the key and the usual word for each action, and `words` overrides
-/// single words. `Footer` draws as many of the keys as fit.
+/// A view or a mode lists the actions that matter in it. The `KeyMap` has the key and the usual
+/// word for each action, and `words` overrides single words. `Footer` draws as many of the keys as
+/// fit.
 struct FooterKeys {
     /// The actions to show, most important first.
     var actions: [Action]
@@ -32,7 +32,6 @@ struct FooterKeys {
     /// The faults of the selected node.
     static let faults: [Action] = [.cluster(.killOrRestart), .cluster(.pauseOrResume)]
 
-    /// The steps forward and back.
     static let steps: [Action] = [.time(.step(nil)), .time(.stepBack(nil))]
 
     /// The actions on the selected message.
@@ -78,8 +77,8 @@ struct FooterKeys {
         let view = run.views.current
         var footer = view.definition.footer(in: state)
 
-        // The uplink is the selected node's queue of outgoing messages. The keys for its pane, or
-        // the key that opens the pane, go before those of the view.
+        // The keys for the uplink's pane, or the key that opens the pane, go before those of the
+        // view.
         if run.views.mainPane == .uplink {
             footer.actions = [.view(.toggleUplink), .time(.togglePause)] + steps + footer.actions
             footer = footer.relabeling(.view(.toggleUplink), "close")
@@ -102,7 +101,7 @@ struct FooterKeys {
     private func adjustingWords(to run: RunState) -> FooterKeys {
         var footer = self
 
-        // While the tree of a value's spread replaces the map, its key leads back to the map.
+        // While the spread replaces the map, its key leads back to the map.
         if run.views.showsSpread { footer = footer.relabeling(.view(.toggleSpread), "map") }
         if run.cluster.hasPreviousRun {
             footer = footer.relabeling(.run(.returnToPrevious), "undo")

@@ -9,8 +9,7 @@ struct KeyMap: Hashable {
     /// Keys that cannot be changed, so that there is always a way out.
     static let fixed: [(key: Key, action: Action)] = [(.control("c"), .quit), (.escape, .close)]
 
-    /// The rows of the main screen, on which the user watches the cluster, in the order of the help
-    /// and the footer.
+    /// The rows of the main screen, in the order of the help and the footer.
     private(set) var mainScreen = KeyTable.mainScreen
     /// The names of the rows whose keys the user has set.
     private var customizedNames: Set<String> = []
@@ -47,8 +46,8 @@ struct KeyMap: Hashable {
         for key in keys where !distinctKeys.contains(key) { distinctKeys.append(key) }
         mainScreen[index].keys = distinctKeys
 
-        // Aliases are further keys that the help does not show. The default aliases go, but the
-        // action keeps its fixed keys as aliases: Ctrl-C still quits.
+        // The default aliases go, but the action keeps its fixed keys as aliases: Ctrl-C still
+        // quits.
         let action = mainScreen[index].action
         let fixedKeys = Self.fixed.filter { $0.action == action }.map(\.key)
         mainScreen[index].aliases = fixedKeys.filter { !keys.contains($0) }

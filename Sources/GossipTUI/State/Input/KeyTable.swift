@@ -19,8 +19,7 @@ import Engine
 /// An argument of nil in an action, as in `.broadcast(at: nil)`, leaves the choice to the
 /// dashboard, which then takes, for example, the selected node or the next theme.
 enum KeyTable {
-    /// The keys of the main screen, on which the user watches the cluster, in the order of the help
-    /// and the footer.
+    /// The keys of the main screen, in the order of the help and the footer.
     static let mainScreen = leading + ofViews + trailing
 
     /// The rows that views define for themselves, in their `definition`.

@@ -20,8 +20,8 @@ struct ParameterMenu {
     /// The parameters that the present mode offers, whether they have an effect or not.
     var parameters: [Parameter] { state.run.mode.behavior.parameters(in: state) }
 
-    /// The parameters that apply to this kind of node. Real nodes are the user's own programs, so
-    /// the settings of the simulated protocol do not apply to them.
+    /// The parameters that apply to this kind of node. The settings of the simulated protocol do
+    /// not apply to real nodes.
     var usualParameters: [Parameter] {
         let hasProtocolSettings = state.context.refusal(of: .protocolSettings) == nil
         if hasProtocolSettings { return Parameter.allCases }

@@ -5,10 +5,6 @@ import Formats
 import Lessons
 
 /// The commands after `:` that exist only on the dashboard, such as `view nodes` and `seek 8.2`.
-///
-/// Each row of the table has the command's name, the `choices` and the `example` that completion
-/// offers, and a closure that turns the arguments into an `Action`. The closure can read them as
-/// plain `words`, or as `nodeReferences`, which are also split at commas, as in `n1,n4`.
 extension TypedCommand {
     /// The table of commands. A `simple` command takes at most one word: `alone` is its action
     /// without the word, and its closure gets the word as `$0`.
@@ -73,7 +69,6 @@ extension TypedCommand {
         simple("glyphs", choices: GlyphSet.allCases.map(\.rawValue), example: "blocks") {
             .display(.glyphs(try choice($0, of: "set of symbols")))
         },
-        // A `BareWord` names a rival in one word, such as the topology `heap`.
         TypedCommand(name: "race", choices: BareWord.allNames) { arguments in
             try race(of: arguments.scenario, against: arguments.words)
         },

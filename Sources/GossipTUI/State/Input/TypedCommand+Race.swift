@@ -9,8 +9,7 @@ import Formats
 ///     :race heap ring                             against one rival for each word
 ///     :race topology tree4 batch-interval 50ms    against one rival with these settings
 ///
-/// A *bare word*, such as `heap`, has no name of a setting before it. It is a topology, a preset
-/// (a named scenario), a protocol, a protocol file, or a kind of gossip such as `push`.
+/// A `BareWord`, such as `heap`, has no name of a setting before it.
 extension TypedCommand {
     /// A cluster to race against.
     private struct Rival {
@@ -30,7 +29,6 @@ extension TypedCommand {
         return try race(of: present, againstBareWords: words)
     }
 
-    /// Returns true if `word` names a setting, as `topology` does.
     private static func isNameOfSetting(_ word: String) -> Bool {
         guard let entry = TypedCommand.named(word) else { return false }
         return entry.kind == .option || entry.kind == .flag

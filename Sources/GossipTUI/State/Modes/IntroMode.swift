@@ -1,7 +1,6 @@
 import Engine
 
-/// The opening animation. Its end, the mouse, or any key that does not quit starts the
-/// *playground*, the main screen. The action for that is `.run(.play)`.
+/// The opening animation. Its end, the mouse, or any key that does not quit starts the playground.
 struct IntroMode: ModeBehavior, Hashable {
     /// The hint at the keys, which the screen shows below the animation's caption.
     static let keysText = "any key: try it yourself   q: quit"

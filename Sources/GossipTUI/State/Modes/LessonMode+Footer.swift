@@ -6,20 +6,10 @@ import Lessons
 ///
 /// A lesson's own keys are not in the main screen's key table, so they are listed here by hand.
 /// They must agree with `action(for:in:)`. `LessonScreen` shows as many entries as fit.
-///
-/// A chapter plays a run and stops it on the way, so its keys depend on its `stage`:
-///
-///     watching          the run plays, up to the question if there is one
-///     reading           the run has stopped, and the chapter's text is still shown
-///     asking            the question is shown, and waits for the user's choice
-///     playingToAnswer   the run plays on
-///     answered          the run has ended, and no question is left
 extension LessonMode {
-    /// An entry of the footer.
     struct Entry {
         /// The entry's key; nil if it stands for several keys.
         let key: Key?
-        /// The name of the key or keys on the screen.
         let label: String
         /// The meaning of the key.
         let word: String
@@ -85,7 +75,6 @@ extension LessonMode {
             entries.append(Entry("m", chapterState.showsMore ? "question" : "text"))
         }
 
-        // `y` switches the curves between the nodes that have the value and those that lack it.
         if chapter.view.hasCurves {
             entries.append(Entry("y", chapterState.curveMeasure.other.word))
         }
@@ -177,8 +166,8 @@ extension LessonMode {
 
     // MARK: Keys of the main screen
 
-    /// Returns the entry that switches between the map and the spread, a value's broadcast tree;
-    /// nil if the lesson has no key for that.
+    /// Returns the entry that switches between the map and the spread; nil if the lesson has no key
+    /// for that.
     private func spreadEntry(in state: DashboardState) -> Entry? {
         guard let key = boundKey(for: .view(.toggleSpread), in: state) else { return nil }
 

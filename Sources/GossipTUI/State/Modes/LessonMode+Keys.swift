@@ -1,11 +1,7 @@
 import Engine
 import Lessons
 
-/// The keys of a lesson's chapters, which are fixed rather than taken from the user's key bindings.
-/// A chapter that is a puzzle has further keys, which are in `LessonMode+PuzzleKeys.swift`.
-///
-/// A chapter's run stops for the text (the stage `reading`), the question (`asking`) and the answer
-/// (`answered`).
+/// The keys of a lesson, which are fixed rather than taken from the user's key bindings.
 extension LessonMode {
     /// Returns the action of `key`. Whatever is on top gets the key first: the help, which any
     /// key but Ctrl-C closes, then the list of courses, a puzzle, and the chapter.
@@ -62,14 +58,13 @@ extension LessonMode {
         case "m" where stage == .answered && !chapterState.chapter.furtherReadingOrHint.isEmpty:
             return .lesson(.toggleMore)
 
-        // `y` changes the quantity that the chapter's curves plot.
         case "y" where chapterState.chapter.view.hasCurves: return .display(.nextLatencyScale)
 
         case .character(let digit)
         where digit.isWholeNumber && [.reading, .asking].contains(stage):
             return answerAction(for: digit, at: stage)
 
-        // One key of the main screen works here too: the one that shows a value's broadcast tree.
+        // One key of the main screen works here too: the one that shows the spread.
         default:
             let usual = KeyMap.action(for: key, in: state.keys.mainScreen)
             return usual == .view(.toggleSpread) ? usual : nil
@@ -127,5 +122,121 @@ extension LessonMode {
         if case .lesson(.openLesson) = action { return true }
         if case .lesson(.openStep) = action { return true }
         return action == .run(.returnToPrevious)
+    }
+
+    // MARK: A puzzle
+
+    // Some moves need a *pair* of nodes, which the user picks one after the other, or joins by a
+    // drag of the mouse. If the puzzle allows changes of links, the pair's link is added or
+    // removed. If it allows drops but no such changes (`dragDropsMessage`), a message between the
+    // two is dropped.
+
+    /// Returns the action of `key` in a puzzle; nil if it has the same meaning as in any chapter.
+    private func puzzleAction(for key: Key, at puzzle: Puzzle, in state: DashboardState) -> Action?
+    {
+        // ← and → turn pages, as in any chapter, unless they select nodes.
+        if key == .left || key == .right, !chapterState.selectsWithArrows { return nil }
+
+        // The key keeps its meaning from the main screen, if puzzles allow that.
+        let mainScreenAction = KeyMap.action(for: key, in: state.keys.mainScreen)
+        if let mainScreenAction, let action = meaning(of: mainScreenAction, at: puzzle, in: state) {
+            return action
+        }
+
+        // Otherwise it may be one of the puzzle's own keys.
+        let hasSelection = isPickingPair(in: state) || state.run.selectedMessage != nil
+        let hasHint = !chapterState.chapter.furtherReadingOrHint.isEmpty
+        let hasProofOrHint = puzzle.proof != nil || hasHint
+        switch key {
+        case .escape where hasSelection: return .close
+        case " ": return .puzzle(.replay)
+        case "u", .backspace: return .puzzle(.undo)
+        case "R": return .puzzle(.reset)
+        case "s": return .output(.share)
+        case "m" where hasProofOrHint: return .lesson(.toggleMore)
+        default: return nil
+        }
+    }
+
+    /// Returns true if the user has picked the first node of a pair, and not yet the second.
+    private func isPickingPair(in state: DashboardState) -> Bool {
+        state.run.selection.linkStart != nil
+    }
+
+    /// Returns the meaning of an action of the main screen in a puzzle; nil if it has none.
+    private func meaning(of action: Action, at puzzle: Puzzle, in state: DashboardState) -> Action?
+    {
+        // The key that picks an end of a link on the main screen picks a node of any pair here.
+        let pickNode = Action.cluster(.pickLinkEnd)
+        if action == pickNode {
+            let usesPairs =
+                puzzle.allowedChanges.contains(.links) || puzzle.allowedChanges.contains(.drops)
+            return usesPairs ? action : .puzzle(.explainAllowedMoves)
+        }
+
+        // The menu's key, usually Enter, also confirms the second node of a pair.
+        if action == .menu(.open) {
+            if isPickingPair(in: state) { return pickNode }
+            return state.menu.parameters.isEmpty ? nil : action
+        }
+
+        // With no message selected, the key that drops one lets the user pick its two nodes.
+        let dropSelectedMessage = Action.message(.alter(.drop, nil))
+        if action == dropSelectedMessage {
+            let needsPair = puzzle.dragDropsMessage && state.run.selectedMessage == nil
+            return needsPair ? pickNode : action
+        }
+        return worksAsOnMainScreen(action) ? action : nil
+    }
+
+    /// Returns true for the actions that a puzzle takes over unchanged.
+    private func worksAsOnMainScreen(_ action: Action) -> Bool {
+        switch action {
+        case .cluster(.killOrRestart), .cluster(.nextTopology), .cluster(.previousTopology),
+            .cluster(.cycleBatchInterval), .selection(.move), .input(.openCommandLine), .message:
+            return true
+        case .quit, .close, .mouse, .help, .menu, .input, .display, .view, .selection, .time,
+            .cluster, .run, .lesson, .puzzle, .pareto, .output:
+            return false
+        }
+    }
+
+    // MARK: The contents
+
+    // The *contents* list the lessons, which the screen calls courses. Up and down choose a lesson,
+    // or a step of that lesson. Right and left change between these levels.
+
+    /// Returns the action of `key` while the cursor of the list is at `selection`.
+    private func contentsAction(
+        for key: Key, at selection: ContentsSelection, in state: DashboardState
+    ) -> Action? {
+        let lessons = state.preferences.catalog.lessons
+        let lesson = lessons[selection.lesson]
+        var next = selection
+        switch key {
+        case .escape, "c": return .lesson(.showContents(nil))
+        case .enter, " ": return openingAction(selection, in: state)
+        case .left, "h": next.step = nil  // Back to the lessons.
+        case .right, "l", .control("i"):
+            // Enter the lesson's steps at the chapter where the user left off. Ctrl-I is Tab.
+            let index = state.preferences.catalog.progress.chapterIndexToResume(in: lesson)
+            next.step = selection.step ?? lesson.steps.firstIndex { $0.chapterIndex == index }
+        case .up, "k", .down, "j":
+            let offset = (key == .up || key == "k") ? -1 : 1
+            if let step = selection.step {
+                next.step = min(max(0, step + offset), lesson.steps.count - 1)
+            } else {
+                next.lesson = min(max(0, selection.lesson + offset), lessons.count - 1)
+            }
+        default: return nil
+        }
+        return .lesson(.showContents(next))
+    }
+
+    /// Returns the action that opens the selected step, or else resumes the selected lesson.
+    func openingAction(_ selection: ContentsSelection, in state: DashboardState) -> Action {
+        let lesson = state.preferences.catalog.lessons[selection.lesson]
+        guard let step = selection.step else { return .lesson(.openLesson(lesson, chapter: nil)) }
+        return .lesson(.openStep(lesson.steps[step]))
     }
 }

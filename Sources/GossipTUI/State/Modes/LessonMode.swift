@@ -5,16 +5,13 @@ import Lessons
 
 /// The dashboard's mode while a lesson is open.
 ///
-/// A lesson is a sequence of chapters. A chapter plays a prepared run of one or more clusters. The
-/// run may stop for a question, and then plays on to reveal the answer. Some chapters end with a
-/// *puzzle*, in which the user's actions on the cluster are *moves*, and are graded.
+/// `chapterState` has the chapter and its stages. Some chapters end with a puzzle, in which the
+/// user's actions on the cluster are *moves*, and are graded.
 ///
-/// The mode is a value that is stored in `state.run.mode`, so its methods do not mutate `self`.
-/// They store a changed copy there, usually through `updateChapter`.
-///
-/// `LessonMode+Navigation.swift` has the actions that go forward and back, and leave the lesson.
+/// This file applies the actions, and is the only one of the type that changes the chapter: it
+/// stores a changed copy of the mode, usually through `updateChapter`. `+Keys` turns keys into
+/// those actions, and `+Footer` lists the keys.
 struct LessonMode: ModeBehavior, Hashable {
-    /// The chapter on the screen, and the user's progress in it.
     @Indirect var chapterState: ChapterState
 
     /// True if the chapter's puzzle is on the screen.
@@ -40,10 +37,8 @@ struct LessonMode: ModeBehavior, Hashable {
         traits.commandsAreMoves = true
         traits.selectsMessages = true
         traits.click = puzzle.allowedChanges.contains(.crashes) ? .crash : .nothing
-        // A drag from node to node either drops a message between them, or changes their link.
         traits.drag = puzzle.dragDropsMessage ? .drop : .link
         traits.cutsAcrossLinks = puzzle.allowedChanges.contains(.links)
-        // The map marks the messages that the user has dropped in this attempt at the puzzle.
         let currentAttempt = attempts.current.attempt
         traits.drops = currentAttempt.drops
         return traits
@@ -61,7 +56,7 @@ struct LessonMode: ModeBehavior, Hashable {
             updateChapter(in: &state) { $0.chosenCurveMeasure = $0.curveMeasure.other }
             return .done
         case .view(.toggleSpread) where state.run.views.showsSpread:
-            // Leaving the spread, a value's broadcast tree, returns to the chapter's own view.
+            // Leaving the spread returns to the chapter's own view.
             state.run.views.spread.isShown = false
             state.run.views.open(chapterState.viewWithoutSpread)
             return .done
@@ -79,7 +74,6 @@ struct LessonMode: ModeBehavior, Hashable {
             return state.apply(.menu(.typeValue))
         case .run(.reset) where isPuzzle: return .perform(.puzzle(.reset))
         case .run(.shrink):
-            // To shrink a run is to search for a smaller run with the same failure.
             if isPuzzle { return leaveAndShrink(in: &state) }
             return .notice("a lesson cannot be shrunk; L leaves it, and keeps its cluster")
         case .quit, .close, .mouse, .help, .menu, .input, .display, .view, .selection, .message,
@@ -102,7 +96,7 @@ struct LessonMode: ModeBehavior, Hashable {
     }
 
     /// Replaces the mode in `state` with this mode, after a `change` to its chapter.
-    func updateChapter(
+    private func updateChapter(
         in state: inout DashboardState, _ change: (inout ChapterState) -> Void
     ) {
         var next = self
@@ -136,10 +130,154 @@ struct LessonMode: ModeBehavior, Hashable {
     func nextStop(in state: DashboardState) -> PlaybackStop? {
         PlaybackStop(instant: chapterState.nextStopTime)
     }
+
+    // MARK: Moving through the lesson
+
+    /// Applies `action`; returns nil if it has the same meaning as outside a lesson.
+    private func apply(_ action: LessonAction, in state: inout DashboardState) -> ActionResult? {
+        switch action {
+        // The key that opens a lesson also leaves it.
+        case .openChapter(nil): return leave(in: &state)
+        case .openChapter(let index?):
+            return .perform(.openLesson(LessonStep(chapterState.step.lesson, index: index)))
+        case .openLesson, .openStep: return nil
+        case .returnToStep(let step): return .perform(.openLesson(step, atAnswer: true))
+        case .back: return goBack(in: &state)
+        case .forward: return goForward(in: &state)
+        case .showContents(let selection):
+            updateChapter(in: &state) { $0.contentsSelection = selection }
+        case .answer(let choice): updateChapter(in: &state) { $0.answer(choice) }
+        case .toggleMore: updateChapter(in: &state) { $0.showsMore.toggle() }
+        case .toggleHelp: updateChapter(in: &state) { $0.showsHelp.toggle() }
+        }
+        return .done
+    }
+
+    /// Returns to the chapter's previous stop, and rewinds the run to it.
+    private func goBack(in state: inout DashboardState) -> ActionResult {
+        guard let earlier = chapterState.stateAtPreviousStop else { return .done }
+
+        state.run.mode = .lesson(LessonMode(chapterState: earlier))
+        // End any pause by the user. The run still waits, because its stage is a stop.
+        state.run.clock.playback = .playing
+
+        // Going from `asking` back to `reading` needs no rewind: both are at the same instant.
+        let needsRewind = state.run.cluster.now > earlier.nextStopTime
+        return needsRewind ? .perform(.seek(earlier.nextStopTime)) : .done
+    }
+
+    /// Goes to the next stop or, from the answer or a puzzle, to the lesson's next step.
+    private func goForward(in state: inout DashboardState) -> ActionResult {
+        if isPuzzle { return openNextStep() }
+
+        switch chapterState.stage(at: state.run.cluster.now) {
+        case .reading:
+            updateChapter(in: &state) { $0.hasReadIntroduction = true }
+            return .done
+        case .watching, .playingToAnswer:
+            // Fast-forward to the question or the answer. Marking the introduction as read skips
+            // the stage `reading` on arrival, and does not change the time of the stop.
+            let nextStop = Waypoint(limit: chapterState.nextStopTime, resumesPlayback: true)
+            updateChapter(in: &state) { $0.hasReadIntroduction = true }
+            return .perform(.advance(nextStop))
+        case .asking:
+            // The user skips the question.
+            updateChapter(in: &state) { chapter in
+                chapter.hasReadIntroduction = true
+                chapter.answer(nil)
+            }
+            return .done
+        case .answered: return openNextStep()
+        }
+    }
+
+    /// Asks the model to open the next chapter or puzzle; does nothing at the lesson's end.
+    private func openNextStep() -> ActionResult {
+        guard let next = chapterState.step.next else { return .done }
+        return .perform(.openLesson(next))
+    }
+
+    // MARK: Leaving
+
+    /// Hands the chapter's cluster over to the user in the playground. A chapter with several
+    /// clusters becomes a race.
+    private func leave(in state: inout DashboardState) -> ActionResult {
+        if chapterState.scenes.count > 1 { return leaveForRace(in: &state) }
+
+        state.run.mode = .playground(PlaygroundMode())
+        // Forget a link of which the user has chosen only the first node.
+        state.run.selection.linkStart = nil
+        let key = state.keys.label(for: .lesson(.openChapter(nil)))
+        return .notice("Try anything. \(key) opens the lesson again.")
+    }
+
+    /// Races the chapter's clusters, or starts only the first if their sizes differ.
+    private func leaveForRace(in state: inout DashboardState) -> ActionResult {
+        let first = chapterState.scenes[0]
+        let haveSameSize = chapterState.scenes.allSatisfy {
+            $0.scenario.nodeCount == first.scenario.nodeCount
+        }
+        guard haveSameSize else {
+            state.run = state.run.forNewRun(first.scenario)
+            let notice = "A race needs clusters of one size, so this is '\(first.name)' alone."
+            return .perform(.start([first]), notice: notice)
+        }
+        return state.start(race: chapterState.scenes.map(\.scenario), names: clusterNames)
+    }
+
+    /// Leaves a puzzle to shrink its run. If the run cannot be shrunk, the puzzle stays, and the
+    /// result says why.
+    private func leaveAndShrink(in state: inout DashboardState) -> ActionResult {
+        // Only the playground can shrink, so switch to it and try. The notice of leaving is unused.
+        let puzzleRun = state.run
+        _ = leave(in: &state)
+        let result = state.apply(.run(.shrink))
+        if case .playground(let playground) = state.run.mode, playground.shrinking.isSearching {
+            return result
+        }
+
+        // No search has begun, so return to the puzzle.
+        state.run = puzzleRun
+        return result
+    }
+
+    // MARK: The focus
+
+    // While a chapter's run plays, the dashboard moves the focus on from value to value, at moments
+    // that depend on the speed of playback. But where the run stops for the chapter's text,
+    // question or answer, the picture must fit that text at any speed. So the lesson chooses the
+    // focus there.
+
+    func focus(in run: RunState) -> ValueID? {
+        let playbackFocus = run.selection.focus
+        let isStopped = holdsClock(at: run.cluster.now)
+        guard isStopped else { return playbackFocus }
+
+        let snapshot = run.cluster.snapshot
+        let isUnderLoad = snapshot.scenario.workload.rate > 0
+        if isUnderLoad { return middleSpreadingValue(in: snapshot) ?? newestValue(in: snapshot) }
+
+        // Playback stays with a complete value for some wall time. At a high speed, it may still do
+        // so when the text is about a newer value.
+        guard let playbackFocus else { return nil }
+        let isComplete = snapshot.valueStates.state(of: playbackFocus) == .complete
+        return isComplete ? newestValue(in: snapshot) : playbackFocus
+    }
+
+    /// Returns the value of median age among the recent values that are still spreading, if any.
+    private func middleSpreadingValue(in snapshot: ClusterSnapshot) -> ValueID? {
+        let values = snapshot.recentValues.map(\.value)
+        let spreading = values.filter { snapshot.valueStates.state(of: $0).isMoving }
+        return spreading.isEmpty ? nil : spreading[spreading.count / 2]
+    }
+
+    private func newestValue(in snapshot: ClusterSnapshot) -> ValueID? {
+        snapshot.recentValues.last?.value
+    }
 }
 
 extension ChapterState {
-    /// The view that the chapter has while the spread, a value's broadcast tree, is not shown.
+    /// The view that the chapter has while the spread is not shown.
     ///
     /// Lessons have their own list of views. This is the dashboard's view of the same name, or the
     /// map if there is none.

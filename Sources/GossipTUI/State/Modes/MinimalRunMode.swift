@@ -2,8 +2,7 @@ import Drawing
 import Engine
 import Search
 
-/// The playback of a `MinimalRun`. That is the result of *shrinking*, the search for the smallest
-/// run that still fails as the user's run did.
+/// The playback of a `MinimalRun`, the result of shrinking.
 ///
 /// The run comes with `timelineEntries`: lines of text that describe its events. Playback pauses
 /// briefly at each line, so that it can be read, unless the user has raised the speed.
@@ -48,7 +47,7 @@ struct MinimalRunMode: ModeBehavior, Hashable {
     }
 
     /// Responds to a command of the user that is about to change the cluster. The lines would no
-    /// longer describe what happens, so the mode switches to the playground, the main screen.
+    /// longer describe what happens, so the mode switches to the playground.
     func noteCommand(in state: inout DashboardState) {
         state.run.mode = .playground(PlaygroundMode(shrinking: .found(run)))
     }

@@ -5,9 +5,9 @@ import Formats
 ///
 /// Two activities have no case of their own:
 ///
-/// * Testing *real nodes*, the user's own programs. They take the place of the simulated cluster in
-///   the playground and in the minimal run.
-/// * Solving a puzzle, or comparing clusters in a lesson. Both are chapters of a lesson.
+/// - Testing real nodes. They take the place of the simulated cluster in the playground and in the
+///   minimal run.
+/// - Solving a puzzle, or comparing clusters in a lesson. Both are chapters of a lesson.
 ///
 /// Code that works in several modes asks `behavior` or `traits` for the fact that it needs.
 enum Mode: Hashable {

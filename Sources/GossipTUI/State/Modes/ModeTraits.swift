@@ -1,7 +1,6 @@
 import Engine
 
-/// The facts about a mode that code for all modes needs. The defaults are those of the
-/// *playground*, the main screen.
+/// The facts about a mode that code for all modes needs. The defaults are those of the playground.
 ///
 /// Such code asks for a trait instead of testing for a mode. For example, a `click` on a node
 /// broadcasts in the playground, and crashes the node in some puzzles.
@@ -37,8 +36,8 @@ struct ModeTraits {
     /// True if the run is the user's own, and not a prepared one such as a lesson's. On quitting,
     /// the program may print the command that repeats such a run.
     var isUserRun = true
-    /// True if the run may get a verdict, such as passed or failed. It gets one only if a challenge
-    /// applies to it, or if its nodes are the user's own programs.
+    /// True if the run may get a verdict. It gets one only if a challenge applies to it, or if its
+    /// nodes are real.
     var allowsVerdict = true
     /// True if a lesson's text explains the picture. Among the consequences:
     ///

@@ -3,11 +3,9 @@ import Engine
 import Formats
 import Text
 
-/// Free play with one cluster: the main screen. Its nodes are simulated, or they are *real nodes*,
-/// the user's own programs.
+/// Free play with one cluster of simulated or real nodes: the main screen.
 ///
-/// A failed run can be *shrunk*: a search in the background looks for a minimal run that still
-/// fails. One key starts the search, stops it, and shows its result:
+/// A failed run can be shrunk. One key starts the search, stops it, and shows its result:
 ///
 ///     idle ── key ─▶ searching ── success ─▶ found ── key ─▶ MinimalRunMode
 ///       ▲──── key ──────┘
@@ -21,7 +19,7 @@ struct PlaygroundMode: ModeBehavior, Hashable {
     /// Closes the first of these that is open:
     ///
     /// 1. The comparison that shows the effect of the user's latest change.
-    /// 2. The pane with the selected node's uplink, its queue of outgoing messages.
+    /// 2. The pane with the selected node's uplink.
     /// 3. The "wave", a demonstration with 1,024 nodes. The run before it returns.
     func close(in state: inout DashboardState) -> ActionResult {
         if let comparison = state.run.cluster.comparison {

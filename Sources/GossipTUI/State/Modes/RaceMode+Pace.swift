@@ -2,14 +2,12 @@ import Engine
 
 /// The clock of a race: how fast values play, and when the next one is due.
 ///
-/// A *heat* is the spreading of one value in all clusters. In a *lap*, each running node is the
-/// origin of one heat. A short rest follows each heat, so that its result can be read:
+/// A short rest follows each heat, so that its result can be read:
 ///
 ///     ──┤ heat ├─ rest ─┤ heat ├─ rest ─ … ─┤ last heat ├─ rest ─ pause ─┤ next lap
 ///
 /// Unless the user chooses a speed, the first heats of a lap play in slow motion, and later heats
-/// faster and faster. *Wall time* is the time that passes for the user, and
-/// `speed.simulatedSpan(of:)` converts it to simulated time.
+/// faster and faster.
 extension RaceMode {
     // MARK: The speed
 

@@ -6,8 +6,7 @@ import Text
 
 /// The facts that the screen needs about a race: what it shows, its footer, and its header.
 ///
-/// A race has three views: the maps, the *spread* (each value's broadcast tree), and the statistics
-/// of a *load test*, in which clients send values.
+/// A race has three views: the maps, the spread, and the statistics of the load test.
 extension RaceMode {
     /// Returns true if the screen has the chart of the value's progress.
     func showsChart(in state: DashboardState) -> Bool {
@@ -19,7 +18,6 @@ extension RaceMode {
 
     /// Returns true while the load test is on the screen and still running.
     func showsRunningLoadTest(in run: RunState) -> Bool {
-        // A mistake in the user's protocol file ends the run.
         let hasProtocolFileFailed = run.cluster.fileStatus.failure != nil
         guard run.views.current == .statistics, !hasProtocolFileFailed else { return false }
 
@@ -110,8 +108,7 @@ extension RaceMode {
     }
 
     /// Returns the length of the rounds, as in "100 ms rounds", if the first cluster spreads values
-    /// only by anti-entropy, the periodic exchange with random peers, and all clusters use the same
-    /// synchronous rounds. Nil otherwise.
+    /// only by anti-entropy, and all clusters use the same synchronous rounds. Nil otherwise.
     private func roundsPhrase(in cluster: ClusterState) -> String? {
         let forwardingRule = cluster.snapshot.scenario.broadcastProtocol.rule
         guard forwardingRule.sendsNothing, let roundLength = cluster.snapshots.commonRoundLength

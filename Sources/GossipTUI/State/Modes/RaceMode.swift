@@ -6,9 +6,8 @@ import Lessons
 /// A race: the same values start in several clusters, one value at a time. The first cluster is the
 /// user's own, and the others are its *rivals*.
 ///
-/// The spreading of one value is a *heat*. The race starts each value itself, so the clients of the
-/// clusters on the screen are silent. The statistics come from a *load test*: a separate run of
-/// each cluster, in which clients do send values.
+/// The race starts each value itself, so the clients of the clusters on the screen are silent.
+/// `Race` has its state, and `RaceCourse` its heats and laps.
 ///
 /// This file has the race's actions. `RaceMode+Pace.swift` decides when each value starts, and
 /// `RaceMode+Screen.swift` has the footer and the header.

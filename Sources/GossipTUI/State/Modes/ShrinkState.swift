@@ -25,8 +25,7 @@ enum ShrinkState: Hashable {
     var isSearching: Bool { if case .searching = self { true } else { false } }
 }
 
-/// The timing for the playback of a minimal run, the result of shrinking. Its `timelineEntries` are
-/// lines of text that describe its events, and playback stops at each line.
+/// The timing for the playback of a minimal run, which stops at each of its `timelineEntries`.
 ///
 /// A line prints its time in whole milliseconds: events at 12.0 ms and at 12.7 ms both read
 /// `0.012 s`. Playback therefore treats times less than a millisecond apart as one moment.

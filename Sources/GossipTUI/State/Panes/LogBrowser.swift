@@ -15,8 +15,8 @@ struct LogBrowser: Hashable {
 
     /// Returns the filter to show when the user asks for the next filter.
     ///
-    /// The usual order is all events, and then each kind of event alone. A protocol that the user
-    /// has written in a file can also print lines. Their filter comes after that of all events.
+    /// The usual order is all events, and then each kind of event alone. A protocol file can also
+    /// print lines. Their filter comes after that of all events.
     func nextFilter(in scenario: Scenario) -> LogFilter {
         let hasProtocolFile = scenario.protocolFile != nil
         let showsAllEvents = filter.kinds == Journal.Kind.allCases

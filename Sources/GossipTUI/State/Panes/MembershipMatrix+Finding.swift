@@ -2,11 +2,6 @@ import Drawing
 import Engine
 import Text
 
-/// The caption for a `MembershipMatrix`, which has a row for each node: the status that its failure
-/// detector gives to each other node.
-///
-/// The `unionOfRows` has the nodes that any node suspects or has declared dead. In a *split brain*,
-/// groups of nodes have declared each other dead.
 extension MembershipMatrix {
     /// Returns the most important fact of the matrix, as a sentence with its style.
     ///

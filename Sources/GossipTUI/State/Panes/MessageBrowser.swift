@@ -3,9 +3,8 @@ import Formats
 
 /// The user's choices about messages: the filter of the sequence diagram, and the selection.
 ///
-/// The sequence diagram lists the messages between nodes, one in each row. A message is identified
-/// by the number of the event that sent it. The messages that these choices put on the screen are
-/// in the `MessageWindow`.
+/// A message is identified by the number of the event that sent it. The messages that these choices
+/// put on the screen are in the `MessageWindow`.
 struct MessageBrowser: Hashable {
     /// The messages that the diagram shows.
     enum Scope: Hashable {

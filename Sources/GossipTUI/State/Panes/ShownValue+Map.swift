@@ -1,13 +1,11 @@
 import Drawing
 import Engine
 
-/// The colours and the lines with which the map shows the spread of one value, the *shown* `value`.
+/// The colours and the lines with which the map shows the spread of the shown value.
 ///
-/// Both are made from the value's *arrivals*, which record when each node got it, and from where.
-/// The times give the colours (`arrivalMaps`), and the senders give the lines (`drawnTree`).
-///
-/// A race or a lesson may show several clusters: a first one and its *rivals*. The arrays have an
-/// entry for each cluster, in that order.
+/// Both are made from the value's arrivals: the times give the colours (`arrivalMaps`), and the
+/// senders give the lines (`drawnTree`). The arrays have an entry for each cluster, the first one
+/// followed by its rivals.
 extension ShownValue {
     /// The arrivals of the shown value in each cluster; nil where they are unknown.
     var arrivalsByCluster: [ValueArrivals?] {
@@ -63,7 +61,6 @@ extension ShownValue {
             return max(timeByHops, snapshot.scenario.estimatedGossipTime)
         }
 
-        // Double the longest estimate until it covers the median time of values that met no fault.
         let medianMeasuredTime = cluster.details.medianFaultFreeLatency
         return ArrivalMap.doubling(estimates.reduce(.zero, max), covering: medianMeasuredTime)
     }
@@ -118,7 +115,6 @@ extension ClusterSnapshot {
         return scenario.expectedPropagationTime(knownHops: eccentricity(of: origin))
     }
 
-    /// The inputs of a breadth-first search, as the key of its cache.
     private struct Search: Equatable, Sendable {
         let origin: NodeID
         let neighbors: [[NodeID]]

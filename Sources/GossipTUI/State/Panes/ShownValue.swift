@@ -15,7 +15,6 @@ struct ShownValue {
     let selection: Selection
 
     var snapshot: ClusterSnapshot { cluster.snapshot }
-    /// The shown value; nil if there is none.
     var value: ValueID? { selection.value }
     /// True if the user has chosen the shown value, and false if the dashboard has.
     var isSelectedByUser: Bool { selection.followedValue != nil }

@@ -64,7 +64,6 @@ struct SuspicionView {
             statuses: matrix.rows.indices.map { list.status(of: NodeID($0)) }, observer: observer,
             probe: probe)
 
-        // Remove everything that the map would draw about values.
         pane.snapshot.valueCount = 0
         pane.snapshot.recentValues = []
         pane.snapshot.outdatedNodes = NodeSet()
@@ -131,9 +130,8 @@ extension SuspicionView {
             selectedNode: selection.node)
     }
 
-    /// Returns true if the map should show the cluster's `demonstration` instead: a value that was
-    /// broadcast to show the effect of the user's latest command. That value takes precedence for a
-    /// while, unless the rumour is newer.
+    /// Returns true if the map should show the cluster's `demonstration` instead. That value takes
+    /// precedence for a while, unless the rumour is newer.
     private static func demonstrationTakesPrecedence(
         over rumor: FailureRumor?, in cluster: ClusterState
     ) -> Bool {

@@ -5,8 +5,7 @@ import Formats
 /// The cluster at the moment shown, as the model last reported it, and facts derived from that.
 ///
 /// This is a part of `RunState`, and has only snapshots: `DashboardModel` owns the running
-/// clusters. Usually there is one simulated cluster. A race or a lesson may add `rivals`. *Real
-/// nodes*, the user's own programs, may take the place of the simulation.
+/// clusters.
 struct ClusterState: Hashable {
     /// The memory limit for a run's measurements, in bytes.
     private static let maxBytes = 600_000_000
@@ -16,12 +15,9 @@ struct ClusterState: Hashable {
     var rivals: [ClusterSnapshot] = []
     /// The facts about real nodes; nil for simulated clusters.
     @Indirect var realNodes: RealNodes?
-    /// The measurements that panes need beyond the snapshot, such as the path of a value.
     @Indirect var details = RunDetails()
-    /// The state of the user's protocol file, such as an error in its code.
     @Indirect var fileStatus = ProtocolFileStatus()
-    /// The comparison that shows the effect of the user's latest change; nil if nothing has
-    /// changed, or if the comparison has ended or the user has closed it.
+    /// Nil if nothing has changed, or if the comparison has ended or the user has closed it.
     @Indirect var comparison: Comparison?
     /// The broadcast that shows the effect of the user's latest command on the map; nil for none.
     @Indirect var demonstration: Demonstration?
@@ -124,7 +120,7 @@ struct ClusterState: Hashable {
     /// True if simulated nodes keep member lists and detect failures.
     var hasMembership: Bool { isSimulated && snapshot.scenario.usesMemberlist }
 
-    /// True if the messages of simulated nodes queue in *uplinks*, because of a bandwidth limit.
+    /// True if the messages of simulated nodes queue in uplinks, because of a bandwidth limit.
     var hasUplinks: Bool { isSimulated && snapshot.scenario.network.hasBandwidthLimit }
 
     /// True if the screen splits each hop of a value's path into parts, such as queue and flight.
@@ -139,8 +135,7 @@ struct ClusterState: Hashable {
     }
 
     /// True if the statistics count per value and per delivery to a node, as studies of large
-    /// values and of GossipSub do. Otherwise they count per client operation, as the test harness
-    /// Maelstrom does.
+    /// values and of GossipSub do. Otherwise they count per client operation, as Maelstrom does.
     var measuresDeliveries: Bool {
         // A Maelstrom challenge limits the messages per client operation, so it needs that count.
         guard isSimulated, !hasChallengeSetup else { return false }

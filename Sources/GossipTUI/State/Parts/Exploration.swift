@@ -6,13 +6,12 @@ import Formats
 ///
 /// The dashboard changes two settings by itself, until the user makes a choice about them:
 ///
-/// * *Anti-entropy*, a periodic exchange with random peers that repairs losses, may be *deferred*:
-///   it is off at first, and the first fault that loses values switches it on. If it were on from
-///   the start, its short cuts between random nodes would hide how the topologies differ.
-/// * The *pace* is the timing with which clients send values. Batches save messages only if values
-///   keep coming, so a new batch interval may switch the clients to a steady pace (`SteadyLoad`).
+/// - Anti-entropy may be *deferred*: it is off at first, and the first fault that loses values
+///   switches it on. If it were on from the start, its short cuts between random nodes would hide
+///   how the topologies differ.
+/// - The *pace* is the timing with which clients send values. A new batch interval may switch the
+///   clients to a `SteadyLoad`.
 struct Exploration: Hashable {
-    /// The topologies that the user has tried.
     @Indirect var topologies = TopologyTable()
     /// True if anti-entropy is deferred; false once the user has made a choice about it.
     var enablesAntiEntropyAtFault = false
@@ -95,7 +94,7 @@ struct AntiEntropyActivation {
 extension Scenario {
     /// True if the dashboard may switch anti-entropy on by itself. A user's protocol file and some
     /// built-in protocols may repair losses in their own way, which anti-entropy would hide.
-    var acceptsDeferredAntiEntropy: Bool {
+    fileprivate var acceptsDeferredAntiEntropy: Bool {
         let usesProtocolFile = protocolFile != nil
         let mayHaveOwnRepair = broadcastProtocol.traits.recovery.partialRepair != nil
         return !usesProtocolFile && !mayHaveOwnRepair
@@ -110,7 +109,7 @@ extension Setting {
         ["preset"] + all.filter { $0.group == .repair && $0.name != "gossip-peers" }.map(\.name)
 
     /// Returns true if the `words` of a typed command make a choice about anti-entropy.
-    static func isChoiceOfAntiEntropy(_ words: [String]) -> Bool {
+    fileprivate static func isChoiceOfAntiEntropy(_ words: [String]) -> Bool {
         // A flag is switched off by its name with the prefix `no-`.
         words.contains { antiEntropyNames.contains(String($0.trimmingPrefix("no-"))) }
     }

@@ -4,8 +4,7 @@ import Engine
 ///
 /// This part of `RunState` applies the keys for time. It does not hold the time itself: the model
 /// advances the clusters as `playback` and `speed` say, and performs the seeks and steps that the
-/// methods return as effects. *Real nodes* are the user's own programs, which may run in place of a
-/// simulated cluster.
+/// methods return as effects.
 ///
 /// Effects that simulate further go through `context.performUnlessOver`, which refuses them with a
 /// notice once the run is over.
@@ -152,7 +151,7 @@ struct PlaybackClock: Hashable {
     private mutating func keepUp(with realNodes: RealNodes?) {
         guard let realNodes else { return }
 
-        // A recording can be replayed at any speed, and the clock of *paced* nodes follows `speed`.
+        // A recording can be replayed at any speed, and the clock of paced nodes follows `speed`.
         let canSlowDown = realNodes.isRecording || realNodes.isPaced
         let isSlowerThanRealTime = !speed.isAtLeastRealTime
         if !canSlowDown && isSlowerThanRealTime { speed = .realTime }

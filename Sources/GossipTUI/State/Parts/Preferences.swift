@@ -25,14 +25,12 @@ struct Preferences: Hashable {
     /// The distance by which the step keys move through time, as the user has chosen it.
     /// `effectiveStepUnit(in:)` returns the unit that is really used.
     var stepUnit = StepUnit.wave
-    /// The steps of the tour, a series of suggested experiments, that the user has seen already.
-    /// They are not suggested again.
+    /// The steps of the tour that the user has seen already. They are not suggested again.
     var seenSteps: Set<TourStep> = []
-    /// The available lessons, and the user's progress in them.
     @Indirect var catalog = LessonCatalog()
     /// The playback speed for all chapters of lessons; nil to use each chapter's own speed.
     var lessonSpeed: Speed?
-    /// True if all chapters open with the spread, the view of a value's broadcast tree.
+    /// True if all chapters open with the spread.
     var opensChaptersInSpreadView = false
 
     /// Applies `action`, unless the terminal, `display`, cannot show the result. An action that
@@ -101,8 +99,7 @@ struct Preferences: Hashable {
 
     /// Returns the unit by which the step keys move in `cluster`.
     ///
-    /// A step of one *wave* ends with the next messages that bring a node a new value. Some
-    /// protocols spread no values and thus have no waves, so they step to the next delivery.
+    /// Some protocols spread no values and thus have no waves, so they step to the next delivery.
     func effectiveStepUnit(in cluster: ClusterState) -> StepUnit {
         stepUnit == .wave && !cluster.snapshot.protocolState.hasValues ? .delivery : stepUnit
     }

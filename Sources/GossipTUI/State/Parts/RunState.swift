@@ -10,7 +10,6 @@ struct RunState: Hashable {
     var clock: PlaybackClock
     var selection: Selection
     var views = ViewState()
-    /// The user's choices about this cluster, such as the topologies tried so far.
     var exploration = Exploration()
 
     /// Returns the state for a new run of `scenario`, in the playground mode.
@@ -34,7 +33,6 @@ struct RunState: Hashable {
 
     // MARK: Facts that need several parts
 
-    /// The progress of the value on the map.
     var shownValue: ShownValue { ShownValue(cluster: cluster, selection: selection) }
     /// The failure detector's picture: which nodes are suspected or declared dead. Nil for none.
     var suspicionView: SuspicionView? { SuspicionView(cluster, selection, in: mode) }
@@ -58,8 +56,8 @@ struct RunState: Hashable {
         return !isValueMoving
     }
 
-    /// The speed at which *real nodes*, which are programs and not simulated, are asked to run, in
-    /// thousandths of real time. Nodes that can only run in real time ignore it.
+    /// The speed at which real nodes are asked to run, in thousandths of real time. Nodes that can
+    /// only run in real time ignore it.
     ///
     /// It is 0 while the screen shows the past or time stands still. It is nil while playback heads
     /// for the end of a step or a jump; the caller then sets no speed.
@@ -69,8 +67,7 @@ struct RunState: Hashable {
         return isClockRunning ? clock.speed.thousandths : 0
     }
 
-    /// True if the pane of the selected node's *uplink*, its queue of outgoing messages, stands
-    /// beside the map.
+    /// True if the pane of the selected node's uplink stands beside the map.
     var hasUplinkBesideMap: Bool {
         let isAskedFor = views.mainPane == .uplink
         if isAskedFor { return true }

@@ -3,11 +3,9 @@ import Engine
 
 /// The open view, and the user's place in each view: filters, scroll positions and zoom.
 ///
-/// This is a part of `RunState`. A *view* is a tab of the dashboard, and consists of *panes*. Only
-/// the `mainPane` is stored, and the open view follows from it.
+/// This is a part of `RunState`. Only the `mainPane` is stored, and the open view follows from it.
 ///
-/// The *spread* is a picture of the tree along which a value travelled. The user sees it as a view
-/// of its own, but it is stored as a variant of the map view:
+/// The user sees the spread as a view of its own, but it is stored as a variant of the map view:
 ///
 ///     on the screen    current    spread.isShown    namedView
 ///     the map          .map       false             .map
@@ -76,7 +74,6 @@ struct ViewState: Hashable {
         case .toggleSpread: if current == .map { spread.isShown.toggle() } else { open(.spread) }
         case .toggleUplink: if mainPane == .uplink { current = .map } else { mainPane = .uplink }
         case .zoom(let wanted):
-            // Without an argument, the action toggles the zoom.
             isZoomed = wanted ?? !isZoomed
             let key = context.keys.label(for: .view(.zoom(nil)))
             if isZoomed { return .notice("\(key) brings the other panes back") }

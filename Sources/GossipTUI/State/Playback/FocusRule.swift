@@ -17,8 +17,7 @@ struct FocusRule {
     /// The least time for which a complete value stays on the screen, so that the user can read the
     /// map. It does not apply if the clients pause between values.
     private let readingTime: TimeSpan
-    /// The time of the command that the value demonstrates; nil for an ordinary value. For example,
-    /// when the user chooses a new topology, the dashboard broadcasts a value to show its effect.
+    /// The time of the command whose `Demonstration` the value is; nil for an ordinary value.
     private let demonstrationStart: Instant?
 
     init(
@@ -41,7 +40,6 @@ struct FocusRule {
         let lastActivity = max(lastArrival ?? spread.acceptedAt, demonstrationStart ?? .zero)
         let idleTime = snapshot.now - lastActivity
 
-        // Stay with the value until it is complete or stuck.
         let isComplete = spread.holderCount >= snapshot.liveCount
         let isStuck = hasNothingToWaitFor(value) && idleTime >= Self.stuckTimeout
         guard isComplete || isStuck else { return value }
@@ -66,7 +64,6 @@ struct FocusRule {
 
     /// Returns true if the map has no reason to wait for `value` to reach another node.
     private func hasNothingToWaitFor(_ value: ValueID) -> Bool {
-        // A value is under way while it is in flight, or waits for something such as its batch.
         let state = snapshot.valueStates.state(of: value)
         guard state.isUnderWay else { return true }
 

@@ -3,9 +3,8 @@ import Engine
 
 /// The two exceptions to the playback speed. They change only the wall time, and never the run.
 ///
-/// - Playback may *pause for reading* when a `Demonstration` has finished spreading. That is the
-///   value that shows the effect of the user's latest command. Without the pause, the next value
-///   could replace its picture before the user has read it.
+/// - Playback may *pause for reading* when a `Demonstration` has finished spreading. Without the
+///   pause, the next value could replace its picture before the user has read it.
 /// - Playback may *fast-forward* after a cut in the network has healed, while the values that some
 ///   nodes have missed only wait for the next repair, so that there is nothing to see.
 ///
@@ -61,7 +60,7 @@ struct Pacing {
     // MARK: Fast-forwarding to a repair
 
     /// Returns true if playback should fast-forward: a repair is under way, and all values that it
-    /// has yet to deliver are *stranded*, which means that they spread no further by themselves.
+    /// has yet to deliver are stranded, so that they spread no further by themselves.
     func awaitsRepair(in snapshot: ClusterSnapshot) -> Bool {
         guard mayFastForward, let newestUnrepairedValue else { return false }
 
@@ -89,7 +88,6 @@ struct Pacing {
             let readingTime = demonstration.readingTime
         else { return nil }
 
-        // The pause comes a little after the picture is finished.
         guard let delay = run.cluster.snapshot.delayBeforeReadingPause,
             let finishTime = finishTime(of: demonstration, in: run.cluster)
         else { return nil }

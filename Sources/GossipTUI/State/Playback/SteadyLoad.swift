@@ -52,8 +52,8 @@ enum SteadyLoad {
         // Some protocols work towards a goal instead of spreading values, or detect failures too.
         let onlySpreadsValues = broadcastProtocol.traits.goal == nil && !scenario.usesMemberlist
 
-        // A protocol file is written in Python, which is much slower than the built-in protocols.
-        // Behind a bandwidth limit, the queues could grow for ever under this load.
+        // A protocol file is much slower than the built-in protocols. Behind a bandwidth limit, the
+        // queues could grow for ever under this load.
         let runsPython = scenario.protocolFile != nil
         let mayBeOverloaded = runsPython || scenario.network.hasBandwidthLimit
         guard hasOptionalBatches, onlySpreadsValues, !mayBeOverloaded,

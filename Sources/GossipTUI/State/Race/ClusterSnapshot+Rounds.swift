@@ -1,8 +1,8 @@
 import Drawing
 import Engine
 
-/// Some protocols spread values in *rounds* of gossip, and not by forwarding each value at once. A
-/// race, which runs several clusters side by side, can then give its results in rounds.
+/// Some protocols spread values in rounds of gossip, and not by forwarding each value at once. A
+/// race can then give its results in rounds.
 extension [ClusterSnapshot] {
     /// The length of a round; nil unless all clusters spread values in the same rounds. The array
     /// must not be empty.

@@ -3,18 +3,14 @@ import Engine
 import Formats
 import Text
 
-/// A race: two to four clusters with different settings, which run side by side for comparison.
-/// It is the state of `RaceMode`.
+/// The state of `RaceMode`: two to four clusters with different settings.
 ///
 /// The clusters are compared in two ways. On the maps, single values start in all clusters at once,
-/// from one origin after the other; a *lap* ends when each running node has been the origin. The
-/// statistics view shows a *load test* instead: separate runs, in which clients send values.
+/// as the `course` says. The statistics view shows a *load test* instead: separate runs, in which
+/// clients send values.
 struct Race: Hashable {
-    /// The names of all clusters.
     var names: [String]
-    /// The values that start in all clusters at the same moment.
     var course = RaceCourse()
-    /// The scenarios of the load test.
     var loadTestScenarios: [Scenario] = []
     /// The snapshots of the load test; empty until its statistics are shown.
     var loadTests: [ClusterSnapshot] = []

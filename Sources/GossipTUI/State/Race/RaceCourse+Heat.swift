@@ -1,10 +1,7 @@
 import Engine
 
 extension RaceCourse {
-    /// One value of a race, and its spread through all clusters. A *side* is a cluster's index.
-    ///
-    /// The value has one `Run` in each cluster. A run has *finished* if all live nodes have the
-    /// value. It has *stopped* if some lack the value, and it is no longer on its way to them.
+    /// One value of a race, and its `Run` through each cluster.
     ///
     /// Once every run has finished or stopped, the heat is *scored*: it counts in the results. But
     /// a fault that changes the conditions during the heat *interrupts* it. The heat then does not
@@ -53,7 +50,7 @@ extension RaceCourse.Heat {
     /// The times at which the race went on after a heat. Each is `distantFuture` until then.
     struct LaterEvents {
         let nextHeatStart: Instant
-        /// The end of the heat's *lap*, the series of heats in which each node is the origin once.
+        /// The end of the heat's lap.
         let lapEnd: Instant
     }
 
@@ -143,7 +140,6 @@ extension RaceCourse.Heat {
     /// Returns the clusters that were first, within the margin of a tie; empty if that is not
     /// decided yet, or if the heat was interrupted.
     func leaders(at now: Instant) -> [Int] {
-        // A run has a `time` only once it has finished.
         guard !isInterrupted, let best = runs.compactMap(\.time).min() else { return [] }
 
         // A cluster that has not finished will need at least the time that has passed so far.

@@ -54,7 +54,6 @@ extension RaceCourse.Run {
     ) -> Self {
         var run = Self(isInSeconds: previous.isInSeconds)
 
-        // Count the live nodes and the holders, and find the last arrival at a live node.
         var lastArrival = (at: path.acceptedAt, hop: 0)
         // Entry i is the latest arrival at node i with its number of hops; nil if there is none.
         let arrivalsByNode = path.latest(nodeCount: cluster.nodeStates.count)
@@ -67,7 +66,6 @@ extension RaceCourse.Run {
         }
         run.timeToLatestArrival = lastArrival.at - path.acceptedAt
 
-        // Decide whether the value has finished or stopped.
         if run.holderCount == run.nodeCount {
             // If the value had stopped, and the nodes that lacked it have crashed since, all live
             // nodes now hold it. Without a new arrival, that does not count as finishing.
