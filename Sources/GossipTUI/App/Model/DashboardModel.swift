@@ -22,15 +22,16 @@ import Lessons
 ///
 /// - After a change to `clusters`, `state` is outdated until `updateState`. That follows each
 ///   effect, so the next key sees the change, and it precedes each report.
-/// - Simulating for the screen gets a budget of wall time, and continues in the next turn. Work
-///   that cannot be divided goes through `slowWork`, so that the user can leave meanwhile.
-/// - Wall time comes from `wallClock` and from the turn's input. Nothing happens between turns, so
-///   whatever moves or polls must ask for its next turn in `nextTurnTime`.
+/// - Playback, steps and hidden runs get a budget of wall time, and continue in the next turn. The
+///   runs of a lesson and a replay cannot be divided, so `slowWork` lets the user leave meanwhile.
+/// - Wall time comes from `wallClock` and from the turn's input. The model does nothing between
+///   turns, so whatever moves or polls must ask for its next turn in `nextTurnTime`.
 /// - A run that the user may want back is pushed on `runStack` before it is replaced.
 ///
-/// Each subject with state of its own is a part, declared below. The extensions connect the parts:
+/// Each subject with state of its own is a part, which is declared below and guards that state.
+/// This file has the turn. The extensions have the work that needs the clusters and the state:
 ///
-///     +Effects         performs an action and its effect, or undoes it; the way to the others
+///     +Effects         performs an action and its effect, or undoes it; read this one first
 ///     +NewRun          decides if commands need a new run, and starts it
 ///     +Commands        applies commands to the running clusters
 ///     +Demonstration   broadcasts a value that shows their effect
@@ -97,20 +98,24 @@ struct DashboardModel: Sendable {
 
     // MARK: Parts
 
+    // Undo, and the way out into files and the clipboard.
     var runStack = RunStack()
     var exporter = Exporter()
 
+    // Playback: its automatic pauses, its actual speed, and what follows the wall clock.
     var pacing = Pacing()
     var speedMeter = SpeedMeter()
     private var layoutAnimation = LayoutAnimation()
     private var speedAdviceTimer = SpeedAdviceTimer()
 
+    // Lessons and protocol files, which are read again when the user saves them.
     var lessonLoader = LessonLoader()
     var progressStore = ProgressStore()
     /// Nil if the user advances the lesson.
     var autoplay: Autoplay?
     var protocolLoader = ProtocolFileLoader()
 
+    // Work on other threads. The model polls the searches, but waits for slow work.
     var searches = BackgroundSearches()
     private(set) var slowWork = SlowWork()
 

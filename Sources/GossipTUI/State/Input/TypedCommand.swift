@@ -84,7 +84,7 @@ struct TypedCommand: Sendable {
     /// The verbs that act on the cluster, except for those that are also the name of a setting.
     /// Their entries parse only the *short forms*, which the dashboard adds to some verbs: `drop`
     /// without arguments, for example, drops the selected message.
-    static let verbs: [TypedCommand] = CommandSyntax.all
+    private static let verbs: [TypedCommand] = CommandSyntax.all
         .filter { Setting.named($0.name) == nil }
         .map(entry(for:))
 
@@ -119,7 +119,7 @@ struct TypedCommand: Sendable {
 
     /// The settings, and `fanout`. That word is not in `Setting.all`, because it only passes its
     /// value on to the fan-out setting of the protocol in use.
-    static let settings: [TypedCommand] = (Setting.all + [.fanout])
+    private static let settings: [TypedCommand] = (Setting.all + [.fanout])
         .filter { !unlisted.contains($0.name) }
         .flatMap(entries(for:))
 
