@@ -1,7 +1,6 @@
 /// The limit on the bytes that a node sends in answer to the requests of one peer.
 ///
-/// A *request* carries the peer's version vector, a summary of the entries (numbered values) that
-/// it has. The *answer* carries all entries that it lacks, however many.
+/// An answer carries all entries that the peer's version vector lacks, however many.
 ///
 /// A request shows that the peer can send, but not that it can receive: behind a one-way cut, it
 /// keeps requesting entries that never reach it. So after 16 kB of values, the budget is

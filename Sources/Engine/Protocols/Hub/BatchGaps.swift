@@ -1,8 +1,6 @@
 /// The batches of the hub that a `HubNode` has missed.
 ///
-/// The hub numbers its batches from 0, so a node that receives 0, 1 and 4 has missed 2 and 3. While
-/// a gap is open, the node asks for the missing values by sending the hub its version vector, a
-/// summary of the values that it has.
+/// The hub numbers its batches from 0, so a node that receives 0, 1 and 4 has missed 2 and 3.
 struct BatchGaps: Hashable, Sendable {
     /// The largest gap that is listed batch by batch. A larger gap only sets `mayHaveUnknownGaps`.
     static let largestGap = 4_096

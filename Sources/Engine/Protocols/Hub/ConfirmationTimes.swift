@@ -1,7 +1,7 @@
 /// The times that a spoke has waited for confirmations, from which it knows when one is overdue.
 ///
-/// `HubNode.roundTrip` cannot tell that. It aims at a typical time, and under load it stays at its
-/// first guess, because no receipt is for the latest report.
+/// The round trip of `ReportTiming` cannot tell that. It aims at a typical time, and under load it
+/// stays at its first guess, because no receipt is for the latest report.
 struct ConfirmationTimes: Sendable {
     /// The cap on `longest`, so that one long fault does not delay all later repairs.
     private static let maxLongest = TimeSpan.milliseconds(1_500)

@@ -1,11 +1,7 @@
-/// A message of the hub protocol (see `HubNode`), in which nodes report new values to one leader,
-/// the hub, which relays them to all nodes in batches.
-///
-/// A version vector summarizes the broadcasts that a node has seen. Its fingerprint is a hash.
+/// A message of the hub protocol; see `HubNode`.
 struct HubMessage: Hashable, Sendable {
-    /// The hub that the sender follows, and its term: a number that grows with each takeover.
+    /// The hub that the sender follows.
     let leadership: Leadership
-    /// The values that the message carries, each with its origin and sequence number.
     let entries: [SequencedValue]
     /// Nil for a message that this version does not know. Its leadership and entries still count.
     let body: Body?
@@ -30,6 +26,13 @@ struct HubMessage: Hashable, Sendable {
         let number: Int
         /// The sender's vector, if it asks for the values that are missing from it.
         let request: VersionVector?
+
+        /// Returns the number of a report: the time of its sending. Unlike a counter, the time does
+        /// not start again when the node restarts.
+        static func number(sentAt time: Instant) -> Int { Int(time.microseconds) }
+
+        /// The time at which the report with this `number` was sent.
+        var reportTime: Instant { Instant(microseconds: Int64(number)) }
     }
 
     struct Batch: Hashable, Sendable {

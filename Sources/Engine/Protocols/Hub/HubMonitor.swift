@@ -1,5 +1,5 @@
-/// The observer that links each node to the hub that it follows. The hub is the leader that relays
-/// all values. While the network is partitioned, each part may have a hub of its own.
+/// The observer that links each node to the hub that it follows. While the network is partitioned,
+/// each part may have a hub of its own.
 ///
 /// The map draws these links as a star, whatever the topology, and marks each hub with `*`. The hub
 /// with the most followers is in the middle.

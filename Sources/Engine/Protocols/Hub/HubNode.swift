@@ -15,9 +15,9 @@
 ///
 /// There are three kinds of recovery:
 ///
-/// - A spoke that has missed values "compares": its next report includes its version vector, a
-///   summary of the entries that it has, and the hub answers with the rest. It also
-///   compares if one of its `PendingConfirmations` is overdue.
+/// - A spoke that has missed values "compares": its next report includes its version vector, and
+///   the hub answers with the entries that it lacks. It also compares if one of its
+///   `PendingConfirmations` is overdue.
 /// - If the hub falls silent, a spoke takes over. Each takeover raises a number, the term, and all
 ///   nodes follow the hub with the highest term.
 /// - A restarted node announces itself to all nodes, because it may have been the hub.
@@ -26,73 +26,9 @@
 /// has lost the hub. Lasting faults therefore need anti-entropy, such as a `VectorExchange`. A
 /// value is lost if its origin crashes before passing it on, unless nodes store values durably.
 ///
-/// This file has the state. The behaviour is in the extensions, beginning with `HubNode+Sending`.
+/// The node has the entries, and dispatches messages and timers. Each role has its own state:
+/// `BatchSeries` for the hub, and `Spoke`, which also runs the comparisons and the failover.
 struct HubNode: DisseminationStrategy {
-    let id: NodeID
-    let nodeCount: Int
-    /// The time between two batches of the hub.
-    private(set) var batchInterval = TimeSpan.zero
-    /// All entries that the node knows.
-    var log = OriginLog()
-    /// The hub that the node follows, which may be the node itself.
-    var leadership = Leadership(term: 0, hub: NodeID(0))
-    /// The time at which the node began to follow this hub.
-    var followingSince = Instant.zero
-    /// The entries for the next batch or report.
-    var queuedEntries: [SequencedValue] = []
-    /// The planned time of the next batch or report; nil if there is no plan.
-    var nextSendTime: Instant?
-    /// The nodes that have yet to acknowledge this node's restart.
-    var restartAnnouncement = RestartAnnouncement()
-    /// The anti-entropy with random peers; nil unless it compares version vectors.
-    var vectorExchange: VectorExchange?
-    /// True if the latest batch, sent or received, was an empty heartbeat.
-    var isHubIdle = false
-
-    // MARK: State of the hub
-
-    /// The number of batches that the node has sent as the hub of this term.
-    var batchCount = 0
-    /// The time of the latest of those batches; nil before the first.
-    var latestBatchSendTime: Instant?
-    /// The reports since the latest batch. The next batch has a receipt for each.
-    var reportsAwaitingReceipt: [(source: NodeID, number: Int, arrival: Instant)] = []
-
-    // MARK: State of a spoke
-
-    /// The reported entries that no batch or answer has acknowledged.
-    var unacknowledged: [SequencedValue] = []
-    /// The time at which the node sent its latest report.
-    var latestReportTime: Instant?
-    /// The number of consecutive reports that timed out.
-    var failedReportCount = 0
-    /// The round-trip time to the hub; a guess until the hub has said how long a report waited.
-    var roundTrip = initialRoundTrip
-    /// The arrival of the hub's latest batch, with or without values; nil before the first.
-    var latestBatchArrival: Instant?
-    /// The batches of the hub that the node has missed.
-    var gaps = BatchGaps()
-    /// The messages whose loss the time-out may overlook.
-    var confirmations = PendingConfirmations()
-    /// True if the node has asked the hub to compare vectors, and awaits the reply.
-    var isAwaitingVectorAnswer = false
-    /// True while `Timer.timeout` is set.
-    var isTimeoutRunning = false
-    /// True if the hub is silent, and this node will take over unless another node does first.
-    var isWaitingToTakeOver = false
-
-    // MARK: Constants
-
-    /// The time for which a hub waits for other reports after the first one. Spokes also use it as
-    /// a safety margin in their timing.
-    static let timingMargin = TimeSpan.milliseconds(20)
-    /// The guess for `roundTrip` at the start, and after a change of hub.
-    static let initialRoundTrip = TimeSpan.milliseconds(250)
-    /// The number of queued entries that triggers an early send.
-    static let earlySendEntryCount = 4_096
-    /// The time between two heartbeats: batches without values.
-    var heartbeatInterval: TimeSpan { max(.seconds(3), batchInterval * 2) }
-
     enum Timer {
         /// The next batch or report is due.
         static let sending = firstStrategyTimer
@@ -102,6 +38,30 @@ struct HubNode: DisseminationStrategy {
         static let announcement = firstStrategyTimer + 2
     }
 
+    /// An upper bound on the numbers in messages, so that sums cannot overflow.
+    private static let numberLimit = 1 << 53
+
+    private let id: NodeID
+    private let nodeCount: Int
+    /// All entries that the node knows.
+    private(set) var log = OriginLog()
+    /// The entries for the next batch or report.
+    private var queuedEntries: [SequencedValue] = []
+    /// The planned time of the next batch or report; nil if there is no plan.
+    private var nextSendTime: Instant?
+    private var batches = BatchSeries()
+    private var spoke: Spoke
+    private var restartAnnouncement = RestartAnnouncement()
+    /// Nil unless the anti-entropy compares version vectors.
+    private var vectorExchange: VectorExchange?
+
+    /// The hub that the node follows, which may be the node itself.
+    var leadership: Leadership { spoke.leadership }
+
+    var isHub: Bool { leadership.hub == id }
+
+    private var settings: HubSettings { spoke.settings }
+
     // MARK: Life cycle
 
     init(
@@ -110,36 +70,22 @@ struct HubNode: DisseminationStrategy {
     ) {
         self.id = id
         self.nodeCount = nodeCount
-        adoptSettings(of: broadcastProtocol)
+        spoke = Spoke(id: id, nodeCount: nodeCount, settings: HubSettings(broadcastProtocol))
+        updateVectorExchange()
     }
 
-    private mutating func adoptSettings(of broadcastProtocol: BroadcastProtocol) {
-        batchInterval = broadcastProtocol.batching.interval ?? .zero
-
-        // An existing `vectorExchange` is kept, together with what it knows about the peers.
-        let usesVectors = broadcastProtocol.antiEntropy?.usesVectors ?? false
-        if !usesVectors {
+    /// Turns the anti-entropy on or off. An existing `vectorExchange` is kept, together with what
+    /// it knows about the peers.
+    private mutating func updateVectorExchange() {
+        if !settings.hasVectorAntiEntropy {
             vectorExchange = nil
         } else if vectorExchange == nil {
             vectorExchange = VectorExchange(id: id, nodeCount: nodeCount, log: log)
         }
     }
 
-    var isHub: Bool { leadership.hub == id }
-
-    var hasVectorAntiEntropy: Bool { vectorExchange != nil }
-
-    /// Describes the node to the user. This is unrelated to the reports that spokes send.
-    func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
-        NodeReport(
-            fields: [
-                ProtocolField("hub", .nodes([leadership.hub])),
-                ProtocolField("term", .number(Double(leadership.term))),
-            ], links: leadership.links(of: id, nodeCount: nodeCount))
-    }
-
     mutating func start(on host: inout some NodeHost) {
-        followingSince = host.now
+        spoke.start(at: host.now)
         scheduleNextSend(on: &host)
     }
 
@@ -147,42 +93,13 @@ struct HubNode: DisseminationStrategy {
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {
         guard broadcastProtocol.rule == .hub else { return false }
-        adoptSettings(of: broadcastProtocol)
+        spoke.settings = HubSettings(broadcastProtocol)
+        updateVectorExchange()
 
         // The interval may have changed, so plan the next message afresh.
         forgetNextSendTime()
         scheduleNextSend(on: &host)
         return true
-    }
-
-    /// The values that the node has yet to send, or whose report is unacknowledged.
-    var unsent: [ValueID] { (unacknowledged + queuedEntries).map(\.value) }
-
-    var queuedCount: Int { queuedEntries.count }
-
-    var estimatedBytes: Int {
-        log.estimatedBytes + queuedEntries.bufferBytes + unacknowledged.bufferBytes
-            + confirmations.estimatedBytes + (vectorExchange?.estimatedBytes ?? 0)
-    }
-
-    /// Makes this node the origin of `value`, and queues it for the next batch or report.
-    ///
-    /// Only values without a known origin come here, such as those of clients, so `source` does not
-    /// matter. The entries in reports and batches keep their origins, and bypass this method.
-    mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
-        // If the node kept the value on disk through a restart, the host supplies its sequence
-        // number, so that each further restart does not make a new entry of it.
-        let storedNumber = host.sequenceNumber(ofStored: value)
-        let entry = log.addOwnValue(value, at: id, now: host.now, storedNumber: storedNumber)
-        vectorExchange?.record(entry)
-        enqueue(entry, at: host.now)
-        scheduleNextSend(on: &host)
-    }
-
-    /// Queues a new entry for the next batch or report.
-    mutating func enqueue(_ entry: SequencedValue, at now: Instant) {
-        queuedEntries.append(entry)
-        if !isHub { confirmations.expectHubToGet(entry, at: now) }
     }
 
     /// Handles a `Timer`, or a timer that the previous protocol has left behind at a switch.
@@ -200,11 +117,238 @@ struct HubNode: DisseminationStrategy {
         }
     }
 
-    /// Begins a round of anti-entropy. Returns false if the node does not compare version vectors,
-    /// so that the generic exchange runs instead.
     mutating func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool {
         vectorExchange?.beginRound(with: peers, log: log, on: &host)
-        return hasVectorAntiEntropy
+        return settings.hasVectorAntiEntropy
+    }
+
+    // MARK: Inspection
+
+    /// Describes the node to the user. This is unrelated to the reports that spokes send.
+    func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
+        NodeReport(
+            fields: [
+                ProtocolField("hub", .nodes([leadership.hub])),
+                ProtocolField("term", .number(Double(leadership.term))),
+            ], links: leadership.links(of: id, nodeCount: nodeCount))
+    }
+
+    var unsent: [ValueID] { (spoke.unacknowledged + queuedEntries).map(\.value) }
+
+    var queuedCount: Int { queuedEntries.count }
+
+    var estimatedBytes: Int {
+        log.estimatedBytes + queuedEntries.bufferBytes + spoke.estimatedBytes
+            + (vectorExchange?.estimatedBytes ?? 0)
+    }
+
+    // MARK: Sending
+
+    /// Makes this node the origin of `value`, and queues it for the next batch or report.
+    ///
+    /// Only values without a known origin come here, such as those of clients, so `source` does not
+    /// matter. The entries in reports and batches keep their origins, and bypass this method.
+    mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
+        // If the node kept the value on disk through a restart, the host supplies its sequence
+        // number, so that each further restart does not make a new entry of it.
+        let storedNumber = host.sequenceNumber(ofStored: value)
+        let entry = log.addOwnValue(value, at: id, now: host.now, storedNumber: storedNumber)
+        vectorExchange?.record(entry)
+        enqueue(entry, at: host.now)
+        scheduleNextSend(on: &host)
+    }
+
+    private mutating func enqueue(_ entry: SequencedValue, at now: Instant) {
+        queuedEntries.append(entry)
+        if !isHub { spoke.expectHubToGet(entry, at: now) }
+    }
+
+    /// Schedules the next message, unless an earlier send is already scheduled.
+    private mutating func scheduleNextSend(on host: inout some NodeHost) {
+        let now = host.now
+        let next =
+            isHub
+            ? batches.nextSendTime(after: now, queuedCount: queuedCount, settings: settings)
+            : spoke.nextReportTime(after: now, queuedCount: queuedCount, headStart: host.headStart)
+        guard let time = next else { return }
+        if let nextSendTime, nextSendTime <= time { return }
+        nextSendTime = time
+        host.set(Timer.sending, at: time)
+    }
+
+    /// Lets `scheduleNextSend` choose any time, even a later one than is scheduled now.
+    private mutating func forgetNextSendTime() { nextSendTime = nil }
+
+    /// Sends the message that is due, and schedules the next.
+    private mutating func sendBatchOrReport(on host: inout some NodeHost) {
+        forgetNextSendTime()
+        if isHub {
+            sendBatch(on: &host)
+        } else {
+            spoke.sendReport(of: &queuedEntries, log: log, on: &host)
+        }
+        scheduleNextSend(on: &host)
+    }
+
+    private mutating func sendBatch(on host: inout some NodeHost) {
+        let batch = batches.nextBatch(isHeartbeat: queuedEntries.isEmpty, log: log, at: host.now)
+        let content = message(.batch(batch), carrying: queuedEntries)
+        for node in (0..<nodeCount).lazy.map(NodeID.init) where node != id {
+            host.send(content, to: node)
+        }
+        queuedEntries = []
+    }
+
+    private func message(_ body: HubMessage.Body, carrying entries: [SequencedValue] = [])
+        -> Message.Content
+    {
+        HubMessage.content(body, carrying: entries, under: leadership)
+    }
+
+    // MARK: Receiving
+
+    mutating func receive(
+        _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
+        on host: inout some NodeHost
+    ) {
+        let hasValidNumbers = controlMessage.numbers.allSatisfy((0..<Self.numberLimit).contains)
+        let isAntiEntropy =
+            settings.hasVectorAntiEntropy
+            && VectorMessage.Verb(rawValue: controlMessage.verb) != nil
+
+        if hasValidNumbers, isAntiEntropy,
+            let message = VectorMessage(controlMessage, carrying: values, nodeCount: nodeCount)
+        {
+            receive(message, from: source, on: &host)
+        } else if hasValidNumbers,
+            let message = HubMessage(controlMessage, carrying: values, nodeCount: nodeCount)
+        {
+            receive(message, from: source, on: &host)
+        } else {
+            // The message is malformed, or of a protocol that this node does not run. The origins
+            // of its values are unknown, so this node becomes the origin of those that are new.
+            learnAndTake(values, from: source, on: &host)
+        }
+    }
+
+    /// Handles a message of anti-entropy. The hub relays the entries that it learns in this way.
+    private mutating func receive(
+        _ message: VectorMessage, from source: NodeID, on host: inout some NodeHost
+    ) {
+        if case .tell(let entries, _) = message {
+            learn(entries, from: source, relays: isHub, on: &host)
+        }
+        vectorExchange?.answer(message, from: source, log: log, on: &host)
+        if isHub { scheduleNextSend(on: &host) }
+    }
+
+    private mutating func receive(
+        _ message: HubMessage, from source: NodeID, on host: inout some NodeHost
+    ) {
+        followIfHigher(message.leadership, on: &host)
+
+        // The hub relays all new entries. A spoke relays the entries of a report, because a node
+        // that cannot reach the hub sends its report on a detour through another spoke.
+        learn(message.entries, from: source, relays: isHub || message.isReport, on: &host)
+
+        switch message.body {
+        case .report(let report):
+            receiveReport(report, from: source, on: &host)
+        case .batch(let batch):
+            guard source == leadership.hub else { break }
+            spoke.receiveBatch(
+                batch, of: message.entries, queue: &queuedEntries, log: log, on: &host)
+            // Reports are timed by the arrival of the latest batch, so plan the next one again.
+            forgetNextSendTime()
+        case .answer(let answer):
+            spoke.receiveAnswer(answer, from: source, queue: &queuedEntries, log: log, on: &host)
+        case .hello:
+            receiveHello(from: source, on: &host)
+        case .welcome:
+            restartAnnouncement.acknowledge(by: source)
+        case nil:
+            break
+        }
+        scheduleNextSend(on: &host)
+    }
+
+    /// Stores the entries that are new. With `relays`, they also go into the next batch or report.
+    private mutating func learn(
+        _ entries: [SequencedValue], from source: NodeID, relays: Bool,
+        on host: inout some NodeHost
+    ) {
+        for entry in entries where log.insert(entry) {
+            _ = host.learn(entry.value, from: source)
+            vectorExchange?.record(entry)
+            if relays { enqueue(entry, at: host.now) }
+        }
+    }
+
+    /// Handles a report, whose entries the node has already stored. Answers it if it has a request.
+    private mutating func receiveReport(
+        _ report: HubMessage.Report, from source: NodeID, on host: inout some NodeHost
+    ) {
+        if isHub { batches.recordReport(report.number, from: source, at: host.now) }
+        guard let sendersVector = report.request else { return }
+
+        // With anti-entropy, each peer has a budget of bytes, and the list is empty once that is
+        // spent.
+        let missing =
+            vectorExchange?.serveRequest(sendersVector, of: source, log: log, on: &host)
+            ?? log.entries(missingFrom: sendersVector)
+
+        let ownRequest = log.vectorIfLackingEntries(for: sendersVector)
+        let answer = HubMessage.Report(number: report.number, request: ownRequest)
+        host.send(message(.answer(answer), carrying: missing), to: source)
+    }
+
+    // MARK: Changes of hub
+
+    private mutating func followIfHigher(_ other: Leadership, on host: inout some NodeHost) {
+        guard other > leadership else { return }
+        spoke.follow(other, queue: &queuedEntries, on: &host)
+        batches = BatchSeries()
+        forgetNextSendTime()
+    }
+
+    private mutating func handleTimeout(on host: inout some NodeHost) {
+        switch spoke.handleTimeout(queue: &queuedEntries, on: &host) {
+        case .wait: break
+        case .reportAgain: scheduleNextSend(on: &host)
+        case .takeOver: takeOver(on: &host)
+        }
+    }
+
+    /// Makes this node the hub of the next term. Its first batch tells the other nodes.
+    private mutating func takeOver(on host: inout some NodeHost) {
+        followIfHigher(Leadership(term: leadership.term + 1, hub: id), on: &host)
+        sendBatch(on: &host)
+        scheduleNextSend(on: &host)
+    }
+
+    // MARK: Restarts
+
+    mutating func announceRestart(on host: inout some NodeHost) {
+        restartAnnouncement.begin(at: id, nodeCount: nodeCount)
+        sendRestartAnnouncements(on: &host)
+
+        spoke.recordOwnRestart()
+        scheduleNextSend(on: &host)
+    }
+
+    /// Sends `hello` to some of the nodes that have not replied `welcome` yet, and sets the timer
+    /// to repeat that.
+    private mutating func sendRestartAnnouncements(on host: inout some NodeHost) {
+        let receivers = restartAnnouncement.nextReceivers()
+        for node in receivers { host.send(message(.hello), to: node) }
+        if !receivers.isEmpty {
+            host.set(Timer.announcement, at: host.now + spoke.reportTimeout * 2)
+        }
+    }
+
+    private mutating func receiveHello(from source: NodeID, on host: inout some NodeHost) {
+        host.send(message(.welcome), to: source)
+        if source == leadership.hub { spoke.recordRestartOfHub(at: host.now) }
     }
 }
 

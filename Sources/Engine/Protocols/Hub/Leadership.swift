@@ -8,7 +8,6 @@ struct Leadership: Hashable, Comparable, Sendable {
 
     static func < (left: Leadership, right: Leadership) -> Bool {
         if left.term != right.term { return left.term < right.term }
-        // Of two hubs with the same term, the hub with the higher ID loses.
         return left.hub > right.hub
     }
 

@@ -1,12 +1,9 @@
 /// Chooses what a node pushes to one silent peer, and keeps those pushes small.
 ///
-/// A node sends its peers *comparisons*: summaries of its entries, which are numbered values. A
-/// peer that does not reply in time has *missed* the comparison, and gets a *push*: some entries
-/// that it has not asked for.
-///
-/// The node has to guess which entries the peer lacks. It favours those that it has not yet
-/// *offered*, in a push or by comparing. `arrivals` are all of its entries, in the order in which
-/// it learned them:
+/// A peer that has missed a comparison of the `VectorExchange` gets a push. The node has to guess
+/// which entries the peer lacks, and favours those that it has not yet *offered*, in a push or by
+/// comparing. A wrong guess only changes how soon an entry is pushed. `arrivals` are all of its
+/// entries, in the order in which it learned them:
 ///
 ///     arrivals:  [ offered                        | not offered              ]
 ///                  a push repeats about 1 kB      ▲ a push takes about 16 kB
@@ -34,7 +31,6 @@ struct PushBudget: Sendable {
     /// True if the peer has missed exactly one comparison since it was last heard.
     var isFirstMiss: Bool { missedCount == 1 }
 
-    /// Records that the peer has missed a comparison.
     mutating func recordMiss() { missedCount += 1 }
 
     /// Records that the peer has been heard: it has replied, or requested entries.

@@ -1,8 +1,7 @@
 /// The limits on the bytes of values that a node sends to one peer to repair losses.
 /// `VectorExchange` keeps a budget for each peer.
 ///
-/// An *entry* is a value with its origin and sequence number, and a version vector summarizes the
-/// entries that a node has. The budget follows three kinds of traffic:
+/// The budget follows three kinds of traffic:
 ///
 ///     this node                                        peer
 ///         ◀── request: the peer's vector ────────────────
@@ -17,8 +16,7 @@
 /// requesting values that never reach it, and a silent peer may be dead. QUIC's anti-amplification
 /// limit follows the same reasoning.
 struct RepairBudget: Sendable {
-    /// The time that the peer has for a reply. A late reply doubles it, and a long series of prompt
-    /// replies shortens it again.
+    /// The time that the peer has for a reply.
     var timeout = ReplyTimeout()
     private var answers = AnswerBudget()
     var pushes = PushBudget()

@@ -1,5 +1,5 @@
-/// The number of gossip rounds that one peer has to reply to a comparison: a message with which a
-/// `VectorExchange` sends its version vector. A peer that is late gets values pushed unasked.
+/// The number of gossip rounds that one peer has to reply to a comparison of a `VectorExchange`. A
+/// peer that is late gets values pushed unasked.
 ///
 /// The time-out is one round at first, and adapts in both directions:
 /// - A reply while the latest comparison is overdue doubles it, so a slow peer gets fewer pushes.
@@ -49,7 +49,6 @@ struct ReplyTimeout: Sendable {
     /// Records a comparison, to which the peer will reply if it can.
     mutating func expectReply(in round: Int) { replyState = .awaited(sinceRound: round) }
 
-    /// Records that the latest comparison has timed out.
     mutating func markReplyOverdue() { replyState = .overdue }
 
     /// Records a reply, and adapts the time-out to its delay.
@@ -90,7 +89,6 @@ struct ReplyTimeout: Sendable {
         series = nil
     }
 
-    /// Returns true if `series` is long enough to shorten the time-out.
     private func isLongEnough(_ series: PromptSeries, in round: Int) -> Bool {
         // A slow peer's reply may take a whole time-out. Allow twice that for it to be exposed.
         let roundsToExposeSlowPeer = 2 * rounds

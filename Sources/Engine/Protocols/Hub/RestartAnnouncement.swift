@@ -1,13 +1,12 @@
 /// The nodes that a restarted `HubNode` has yet to tell of its restart.
 ///
-/// The node may have been the hub, the leader of the other nodes, and cannot know that after a
-/// crash. Followers with nothing to report might not notice the restart. The node therefore tells
-/// every other node, until each has acknowledged.
+/// The node may have been the hub, and cannot know that after a crash. Spokes with nothing to
+/// report might not notice the restart. The node therefore tells every other node, until each has
+/// acknowledged.
 struct RestartAnnouncement: Sendable {
     /// The number of nodes that are told at a time, which limits the burst in a large cluster.
     private static let roundSize = 32
 
-    /// True once `begin` has been called.
     private(set) var hasBegun = false
     /// The nodes that have not acknowledged the restart, in the order in which they are told next.
     private var unaware: [NodeID] = []

@@ -1,6 +1,5 @@
 /// Anti-entropy for the hub protocol: in each round, a `HubNode` compares version vectors with
-/// random peers. A vector summarizes a node's entries, which are values with their origin and
-/// sequence number.
+/// random peers.
 ///
 /// An exchange has up to three messages:
 ///
@@ -12,15 +11,7 @@
 ///
 /// A peer that does not reply in time has *missed* the comparison. It may still be listening,
 /// behind a one-way cut, so it gets a *push*: a `tell` with entries that it has not requested. But
-/// it may also be dead, so each peer has a `RepairBudget`, with three parts:
-/// - `timeout` is the number of rounds that the peer has for a reply.
-/// - `answers` limits the entries sent on request. Once it is *exhausted*, the peer gets no more
-///   until it shows that it can receive, for example by a reply.
-/// - `pushes` keeps pushes small. It guesses that the peer has the entries that were *offered* to
-///   it, in a push or an exchange. A wrong guess only changes how soon an entry is pushed.
-///
-///       arrivals:  [ offered: a push repeats a few | not offered: a push takes these next ]
-///                                                  ▲ pushes.setOffered(upTo:)
+/// it may also be dead, so each peer has a `RepairBudget`, which limits pushes and answers.
 struct VectorExchange: Sendable {
     /// A vector that was sent to a peer, and awaits its reply.
     private struct Comparison {
