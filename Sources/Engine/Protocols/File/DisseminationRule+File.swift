@@ -1,4 +1,3 @@
-/// The rule for a protocol that the user has written in a Python file, which `FileNode` runs.
 extension DisseminationRule {
     /// Creates the rule that `file` defines. A switch to this rule turns anti-entropy off.
     package init(_ file: ProtocolFile) {

@@ -1,10 +1,6 @@
 import Text
 
-/// The charts of a protocol file, a user's Python code. There, a node can record named numbers, and
-/// choose a mark: its character (symbol) on the map.
-///
-/// A census (`NodeCensus`) has a `Summary` of each recorded number, and the count of each mark, at
-/// one instant. A chart has a bar for each census in `history`, and notes about the present census.
+/// The charts. Each has a bar for each census in `history`, and notes about the present census.
 extension FileMonitor {
     /// The maximum number of recorded numbers that get a chart of their mean and range.
     private static let maxRangeCharts = 3
@@ -36,7 +32,7 @@ extension FileMonitor {
 
     /// Returns a chart of the mean and the range of a recorded number over time.
     func rangeChart(of summary: NodeCensus.Summary, in census: NodeCensus) -> ProtocolChart {
-        // The file may record the number in `on_stop`, its handler for the end of the run.
+        // The file may record the number in `on_stop`.
         let reasonIfEmpty =
             census.stopHandlerLacksTimeLimit
             ? "on_stop needs --time-limit" : "no node has recorded it"
@@ -73,7 +69,6 @@ extension FileMonitor {
             notes: summary.count == 0 ? [] : notes)
     }
 
-    /// Returns a chart of the number of nodes with each mark over time.
     private func marksChart(of census: NodeCensus, _ symbols: [Unicode.Scalar], nodeCount: Int)
         -> ProtocolChart
     {
@@ -90,7 +85,6 @@ extension FileMonitor {
             samples: samples, notes: notes)
     }
 
-    /// Returns a chart of the number of messages in flight over time.
     private func trafficChart(of census: NodeCensus) -> ProtocolChart {
         ProtocolChart(
             name: "in flight", subtitle: "messages over time", axis: .linear, target: 0,

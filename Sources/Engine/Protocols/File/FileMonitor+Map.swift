@@ -1,13 +1,7 @@
 import Text
 
-/// The dashboard's map of the nodes, for a protocol that the user has written in a Python file.
-///
-/// The Python code can give a node links to other nodes, named numbers, and a *mark*: a character
-/// beside the node's name. The map can *feature* one of the named numbers: it then shows each
-/// node's number below the node's name.
-///
-/// A census (`NodeCensus`) counts the marks at one instant, and has a `Summary` of each named
-/// number: its name, its range and other statistics. `history` holds the earlier censuses.
+/// The map. It can *feature* one of the recorded numbers, and then shows each node's number below
+/// the node's name.
 extension FileMonitor {
     /// The live nodes' part of the map.
     struct NodeMap {
@@ -30,7 +24,6 @@ extension FileMonitor {
     ) -> NodeMap {
         let nodeCount = cluster.nodes.count
 
-        // Begin with an empty group for each mark that a node has now.
         let emptyGroups = shaded(census.marks, among: marksSeen).map { markCount in
             let legend = markCount.count.groupedWithNoun("node")
             return Marking.Group(mark: NodeMark(markCount.symbol, shade: markCount.shade, legend))

@@ -1,9 +1,6 @@
 import Text
 
-/// The dashboard's map, headline and charts, for a protocol that the user has written in Python.
-///
-/// The Python code can give a node links to other nodes, named numbers, and a *mark*: its character
-/// on the map. A census (`NodeCensus`) sums up the numbers and marks at one instant. A `Marking`
+/// The dashboard's map, headline and charts.
 /// says how to draw the nodes: with which characters, colours and numbers.
 ///
 /// If clients broadcast values, the dashboard is about those values, and gains only the marks, the

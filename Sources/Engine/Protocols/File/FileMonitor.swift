@@ -1,9 +1,9 @@
 import Text
 
-/// The observer of a protocol file, which collects the numbers, marks and links of its nodes.
+/// The observer of a protocol file, which collects the recorded numbers, the marks and the links of
+/// its nodes. Each of its samples is a `NodeCensus`.
 ///
-/// A protocol file is the user's Python code, in which a node can record named numbers, and choose
-/// a mark (its character on the map) and its links. Each sample of the monitor is a `NodeCensus`.
+/// The extensions build the dashboard's state: `+State` with the headline, `+Map` and `+Charts`.
 struct FileMonitor: ProtocolMonitor {
     /// The most samples in `history`. When it is full, every second sample is dropped.
     private static let historyLength = 240
@@ -32,6 +32,16 @@ struct FileMonitor: ProtocolMonitor {
         if history.isEmpty { return [] }
         let censuses = history.filter { $0.instant < cluster.now } + [NodeCensus(cluster)]
         return censuses.map { MetricSample(instant: $0.instant, metrics: $0.metrics) }
+    }
+
+    /// Returns each node's chosen links; nil if no node has set any.
+    ///
+    /// A node that is down keeps its links, so that its crash does not change the topology that
+    /// they form.
+    func links(in cluster: MonitoredCluster) -> [[NodeID]]? {
+        let chosen = cluster.nodes.map { $0.strategy(as: FileNode.self)?.links }
+        guard chosen.contains(where: { $0 != nil }) else { return nil }
+        return chosen.map { $0 ?? [] }
     }
 
     func report(on cluster: MonitoredCluster) -> ProtocolReport {

@@ -1,14 +1,12 @@
-/// The sending of the messages that a handler in the user's Python file has asked for.
-///
-/// Each message has a verb, its name. The file can give a verb a handler, and can declare it as
-/// reliable (sent over a stream) or as a repair (counted apart from the dissemination of values).
-/// A flood is the built-in protocol that passes each new value to all other neighbours.
+/// The sending of the messages that a handler has asked for.
 extension FileNode {
     /// Sends the messages with which the handler has responded to `event`.
     @inline(__always)
-    func send(_ sends: [NodeEffects.Send], of event: NodeEvent, on host: inout some NodeHost) {
+    func send(
+        _ sends: [NodeEffects.Send], of event: NodeEvent, on host: inout some NodeHost
+    ) {
         // If the handler merely floods a value, let the host relay it. That is faster than single
-        // sends, and gives the run the same digest (the hash of its events) as the built-in flood.
+        // sends, and gives the run the same digest as the built-in flood.
         if case .values(let new, let source) = event,
             isFlood(sends, of: new, from: source, on: &host)
         {
@@ -49,7 +47,6 @@ extension FileNode {
         declarations.reliableVerbs.contains(send.controlMessage.verb)
     }
 
-    /// Returns the message for `send`. Its kind is the heading under which the statistics count it.
     private func content(of send: NodeEffects.Send) -> Message.Content {
         var control = send.controlMessage
         let isRepair = declarations.repairVerbs.contains(control.verb)

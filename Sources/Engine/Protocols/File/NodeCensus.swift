@@ -1,9 +1,8 @@
 /// The numbers that the live nodes of a protocol file have recorded, and their marks, at one
 /// instant.
 ///
-/// In the user's Python code, a node records a named number with `self.record(name, x)`, and sets
-/// its mark, a character on the map, with `self.mark`. `FileMonitor` makes charts and reports from
-/// these censuses.
+/// In Python, a node records a named number with `self.record(name, x)`, and sets its mark, a
+/// character on the map, with `self.mark`.
 struct NodeCensus: Sendable {
     /// The statistics of one recorded number over the nodes that have it.
     struct Summary: Sendable {
@@ -19,7 +18,6 @@ struct NodeCensus: Sendable {
         /// The population variance, which divides by the count; 0 if no node has the number.
         var variance: Double { max(0, squares) / Double(max(1, count)) }
 
-        /// Adds a node's number.
         mutating func add(_ number: Double) {
             if count == 0 {
                 range = number...number
@@ -49,7 +47,6 @@ struct NodeCensus: Sendable {
     private(set) var summaries: [Summary]
     /// The number of nodes with each mark, sorted by the mark's character.
     private(set) var marks: [ProtocolChart.Part] = []
-    /// The number of messages in flight, which the dashboard also shows.
     let inFlightCount: Int
     /// True if the file has `on_stop`, a handler for the end of the run, but there is no time
     /// limit. The monitor points that out to the user.

@@ -3,9 +3,8 @@ import Text
 /// The limits at which a node of a protocol file counts as running away: the user's code sets
 /// timers, sends messages or grows its state without end.
 ///
-/// `FileNode` checks them after each event, and stops the run if one is exceeded. The limits on
-/// fired timers, messages and state grow with the number of values or nodes, because a healthy
-/// protocol also does more work then. docs/reference/python-kit.md lists the limits.
+/// The limits on fired timers, messages and state grow with the number of values or nodes, because
+/// a healthy protocol also does more work then. docs/reference/python-kit.md lists the limits.
 struct RunawayLimits: Sendable {
     private static let maxPendingTimers = 100_000
     /// The most names under which a node may record numbers.

@@ -1,17 +1,4 @@
-/// The links that the nodes of a protocol file use. The user's Python code chooses a node's links
-/// by setting `self.links`.
-extension FileMonitor {
-    /// Returns each node's chosen links; nil if no node has set any.
-    ///
-    /// A node that is down keeps its links, so that its crash does not change the topology that
-    /// they form.
-    func links(in cluster: MonitoredCluster) -> [[NodeID]]? {
-        let chosen = cluster.nodes.map { $0.strategy(as: FileNode.self)?.links }
-        guard chosen.contains(where: { $0 != nil }) else { return nil }
-        return chosen.map { $0 ?? [] }
-    }
-}
-
+/// The facts about a run of a protocol file that the map and the reports need.
 extension SimulatedCluster {
     /// The largest cluster in which chosen links are compared with the built-in topologies.
     private static let maxRecognizedNodes = 1_000
@@ -35,5 +22,23 @@ extension SimulatedCluster {
 
         let linked = chosen.undirected
         return Overlay.builtInTopology(by: linked) ?? Overlay.spanningTree(linked)
+    }
+
+    /// The late timer that is due first; nil if there is none, or if the run has not finished.
+    ///
+    /// A timer of a protocol file is late if it is still pending at the end, and its delay exceeds
+    /// the recovery period. Reports name such a timer when values have not reached all nodes.
+    var timerDueAfterEnd: LateTimer? {
+        let runsFile = simulation.currentScenario.broadcastProtocol.traits.file != nil
+        guard phase == .finished, runsFile else { return nil }
+
+        // The limit is at least 1 s. Otherwise, in a run without a recovery period, even the
+        // shortest delay would count as late.
+        let limit = max(simulation.initialScenario.recovery, .seconds(1))
+        let liveNodes = zip(nodes.all, simulation.outages.states).compactMap { node, state in
+            state == .down ? nil : node.strategy(as: FileNode.self)
+        }
+        let lateTimers = liveNodes.flatMap { $0.timers(longerThan: limit) }
+        return lateTimers.min { ($0.dueAt, $0.name) < ($1.dueAt, $1.name) }
     }
 }
