@@ -1,8 +1,4 @@
-/// The rule `--protocol memberlist`, which simulates HashiCorp's library of that name: its traits,
-/// its settings, and the words for them.
-///
-/// The library gossips values in batches, and repairs losses by push/pull: a periodic exchange of
-/// all state with a random node. With the setting `probes`, nodes also detect failures, as in SWIM.
+/// The rule `--protocol memberlist`: its traits, its settings, and the words for them.
 extension DisseminationRule {
     private static let retransmitMultKey = SettingKey("retransmit-mult", default: 4)
     private static let probesKey = SettingKey("probes", default: true)
@@ -57,7 +53,7 @@ extension DisseminationRule {
             }
         })
 
-    /// The words for the protocol. `librarySettingNames` maps our options to the library's names.
+    /// `librarySettingNames` maps our options to the library's names.
     private static let memberlistWording = ProtocolTraits.Wording(
         summary: "to a few random nodes, several times, as Consul does",
         librarySettingNames: [

@@ -103,7 +103,6 @@ struct MemberList: Sendable {
         suspicions.indices.partitioningIndex { suspicions[$0].node.index >= node.index }
     }
 
-    /// The approximate size in memory.
     var estimatedBytes: Int {
         let bytesPerArrayOfSources = 64
         return updatedEntries.bufferBytes + suspicions.bufferBytes
@@ -117,7 +116,6 @@ struct MemberList: Sendable {
         return suspicions.filter { $0.deadline <= now }.sorted { $0.number < $1.number }.map(\.node)
     }
 
-    /// Postpones all suspicion deadlines by `gap`.
     mutating func postpone(by gap: TimeSpan) {
         for index in suspicions.indices {
             suspicions[index].deadline = suspicions[index].deadline + gap

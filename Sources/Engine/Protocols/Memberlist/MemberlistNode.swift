@@ -53,7 +53,6 @@ struct MemberlistNode: DisseminationStrategy {
         }
     }
 
-    /// Queues a value that the node has just learned.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         queue.append(value)
     }
@@ -71,7 +70,6 @@ struct MemberlistNode: DisseminationStrategy {
 
     var estimatedBytes: Int { queue.estimatedBytes }
 
-    /// Adopts new settings. Returns false if they need another kind of node.
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {

@@ -9,8 +9,8 @@ struct MembershipUpdate: Hashable, Sendable {
     /// The node that makes the claim.
     let source: NodeID
 
-    /// The bytes that the update takes in a packet of HashiCorp's memberlist library, assuming node
-    /// names of nine characters.
+    /// The bytes that the update takes in a packet of memberlist, assuming node names of nine
+    /// characters.
     var size: Int { status == .alive ? Self.aliveBytes : Self.suspectOrDeadBytes }
 
     private static let aliveBytes = 67
@@ -18,8 +18,8 @@ struct MembershipUpdate: Hashable, Sendable {
     fileprivate static let fieldCount = 4
 }
 
-/// The encoding of updates in a `ControlMessage`, which carries a flat list of numbers. Each update
-/// is four fields in that list: its status, node, incarnation and source.
+/// The encoding of updates in a `ControlMessage`. Each update is four numbers: its status, node,
+/// incarnation and source.
 extension [MembershipUpdate] {
     /// Decodes updates from the numbers of a control message; nil if they are malformed.
     init?(_ numbers: ArraySlice<Int>, nodeCount: Int) {
@@ -47,7 +47,6 @@ extension [MembershipUpdate] {
         }
     }
 
-    /// The updates, encoded as the numbers of a control message.
     var numbers: [Int] {
         var numbers: [Int] = []
         numbers.reserveCapacity(MembershipUpdate.fieldCount * count)

@@ -39,8 +39,8 @@ enum SWIMMessage: Hashable, Sendable {
         }
     }
 
-    /// The bytes that the message takes in a packet of HashiCorp's memberlist library; 0 for a
-    /// push/pull, which is not sent as a packet.
+    /// The bytes that the message takes in a packet of memberlist; 0 for a push/pull, which is not
+    /// sent as a packet.
     var size: Int {
         switch self {
         case .ping: 76
@@ -52,8 +52,8 @@ enum SWIMMessage: Hashable, Sendable {
     }
 }
 
-/// The encoding as a `ControlMessage`, which is a verb and a list of numbers. The numbers are the
-/// fields of the case, such as its sequence number, followed by the membership updates.
+/// The encoding as a `ControlMessage`. Its numbers are the fields of the case, such as its sequence
+/// number, followed by the membership updates.
 extension SWIMMessage {
     private var header: (verb: Verb, fields: [Int]) {
         switch self {

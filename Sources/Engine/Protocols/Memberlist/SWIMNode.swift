@@ -1,7 +1,6 @@
 /// A node that gossips values as `MemberlistNode` does, and detects failures as HashiCorp's
 /// memberlist library does: by the protocol SWIM, with its extensions called Lifeguard. Every
-/// packet piggybacks membership updates, and values if there is room. The node reaches the clock
-/// and the network through its `host`.
+/// packet piggybacks membership updates, and values if there is room.
 ///
 /// In each interval, the node pings the next member of its list. Without an acknowledgement, it
 /// tries indirect probes and a TCP ping. If all fail, it gossips a suspicion, and the suspect is
@@ -12,160 +11,30 @@
 /// gossip has missed. A periodic push/pull with a live node is called an *exchange* here, and a
 /// push/pull with a node that was declared dead is a *rejoin*.
 ///
-/// This file has the state, the start, and the handling of membership updates. The rest is in
-/// `SWIMNode+Timers`, `+Pauses`, `+Probes`, `+Packets`, `+Streams` and `+AntiEntropy`.
+/// There are two kinds of pause. In a normal pause, the node's timer stops too, and the node shifts
+/// its deadlines when it resumes. In a *stall* (`--stall`), the timer keeps firing, as on an
+/// overloaded machine. The node neither sends nor receives, and may suspect healthy nodes when it
+/// resumes.
+///
+/// The state is in three parts: the `Gossiper`, the `Prober` and the `PushPuller`. This type hands
+/// them the packets, and wakes them for their deadlines, which all share one timer of the host. A
+/// deadline of `.distantFuture` means that nothing is planned.
 ///
 /// Where the library differs from the papers, the node follows the library's source at commit
-/// 1b4c746.
+/// 1b4c746. For the legacy model, see `DisseminationRule.usesLegacyMemberlist`.
 ///
 /// Das, Gupta and Motivala, "SWIM: scalable weakly-consistent infection-style process group
 /// membership protocol", 2002. Dadgar, Phillips and Currey, "Lifeguard: local health awareness for
 /// more accurate failure detection", 2018.
 struct SWIMNode: DisseminationStrategy {
-    let id: NodeID
-    let nodeCount: Int
-    /// The settings of the failure detector, which `start` takes from the host.
-    var settings = MembershipSettings()
-    /// The settings of the gossip and of the push/pull.
-    var gossipSettings: GossipSettings
-    /// This node's view of the other nodes.
-    var memberList: MemberList
-    /// The membership updates that wait to be gossiped.
-    var updateQueue = UpdateQueue()
-    /// The values that wait to be gossiped.
-    var valueQueue: ValueQueue
-    var random: RandomStream
-    /// The version of claims about this node. The node raises it to refute a suspicion.
-    var incarnation = 1
-    /// Lifeguard's local health score: 0 is healthy, and higher scores slow down probing.
-    var healthScore = 0
+    /// Unlike other timers, this one keeps firing during a stall.
+    private static let timer = timerThatRunsWhilePaused
 
-    /// The number of packets sent, and their bytes.
-    var traffic = (packets: 0, bytes: 0)
-
-    // MARK: Work in progress
-
-    /// The probe in progress. A node has at most one at a time.
-    var probe: Probe?
-    /// The latest sequence number of a ping, whether for this node's probe or for another node's.
-    var lastSequenceNumber = 0
-    /// The order in which the members are probed in this round, which is one pass over all members.
-    var probeOrder: ProbeOrder
-    /// The position in `probeOrder` of the next member to probe.
-    var nextProbeIndex = 0
-    /// The indirect probes that this node is making for other nodes.
-    var pingRequests: [PingRequest] = []
-    /// The push/pull with a live node, until its connection has opened.
-    var pendingExchange: PendingPushPull?
-    /// The push/pull with a dead node, until its connection has opened.
-    var pendingRejoin: PendingPushPull?
-
-    // MARK: Deadlines
-
-    /// The time at which the next probe is due.
-    var nextProbeTime = Instant.zero
-    /// True if the next probe fell due during the current probe, and so starts when that ends.
-    var isNextProbeOverdue = false
-    /// The times at which the next gossip, exchange and rejoin are due.
-    var nextGossipTime = Instant.zero
-    var nextExchangeTime = Instant.zero
-    var nextRejoinTime = Instant.distantFuture
+    private(set) var gossiper: Gossiper
+    private(set) var prober: Prober
+    private var pushPuller = PushPuller()
     /// The time to which the host's timer is set: the earliest of all deadlines.
-    var nextWakeUp = Instant.distantFuture
-
-    // MARK: Stalls
-
-    /// True during a *stall*: a pause in which the node neither sends nor receives, although its
-    /// timers keep running.
-    var isStalled = false
-    /// The gossip that fell due during the stall: its receivers, and the first receiver's packet.
-    var stalledGossip: (peers: [NodeID], firstPacket: Piggyback)?
-    /// The `pingRequests` that timed out during the stall. Their requesters still need a `nack`,
-    /// the reply that the target has not answered.
-    var stalledNacks: [PingRequest] = []
-
-    // MARK: Types
-
-    /// The membership updates and values that ride on a packet.
-    struct Piggyback: Sendable {
-        var updates: [MembershipUpdate] = []
-        var values: [ValueID] = []
-
-        var isEmpty: Bool { updates.isEmpty && values.isEmpty }
-    }
-
-    /// A test of whether one member is alive. `SWIMNode+Probes` shows its time line.
-    struct Probe: Sendable {
-        /// The steps in their order. A probe stays at a step that is "due" only during a stall.
-        enum Step: Sendable {
-            case pingDue
-            case awaitingAck
-            case indirectProbesDue
-            case awaitingIndirectAck
-        }
-
-        /// The sequence number of the ping, which its `ack` or `nack` repeats.
-        let sequenceNumber: Int
-        let target: NodeID
-        /// The time at which the target becomes a suspect, unless it has acknowledged.
-        var deadline: Instant
-        /// The target's entry in the member list when the probe began.
-        let entry: MemberList.Entry
-        var step = Step.pingDue
-        /// The time at which indirect probes begin; the distant future unless `awaitingAck`.
-        var indirectProbeTime = Instant.distantFuture
-        /// The nodes that have been asked to probe indirectly.
-        var helpers: [NodeID] = []
-        /// The number of replies in which a helper said that the target has not answered.
-        var nackCount = 0
-        /// True if the target has answered in a way that does not end the probe at once, such as by
-        /// accepting the TCP connection. The probe then ends later, as a success.
-        var isAcknowledged = false
-        /// The attempts of the TCP ping.
-        var connectionAttempts = ConnectionAttempts()
-    }
-
-    /// The attempts to open a connection. As in TCP, they come at once, and 1, 3 and 7 s later.
-    struct ConnectionAttempts: Sendable {
-        private static let maxRetries = 3
-
-        /// The time of the next attempt; the distant future if none is planned.
-        var nextAttemptTime = Instant.distantFuture
-        var failureCount = 0
-
-        mutating func start(at now: Instant) { nextAttemptTime = now }
-
-        /// Plans a retry after 1, 2 or 4 s, or gives up.
-        mutating func recordFailure() {
-            if failureCount < Self.maxRetries {
-                nextAttemptTime = nextAttemptTime + .seconds(1 << Int64(failureCount))
-            } else {
-                nextAttemptTime = .distantFuture
-            }
-            failureCount += 1
-        }
-    }
-
-    /// An indirect probe that another node has requested.
-    struct PingRequest: Sendable {
-        /// The sequence number of this node's ping to the target.
-        let sequenceNumber: Int
-        let requester: NodeID
-        /// The sequence number that the requester expects in the reply.
-        let requesterSequenceNumber: Int
-        /// The time at which the requester gets a `nack`, unless the target has acknowledged.
-        var deadline: Instant
-    }
-
-    /// A push/pull whose connection has not opened yet.
-    struct PendingPushPull: Sendable {
-        let peer: NodeID
-        var connectionAttempts = ConnectionAttempts()
-    }
-
-    /// The single host timer that wakes the node for all its deadlines. Unlike other timers, it
-    /// keeps firing during a stall.
-    static let timer = timerThatRunsWhilePaused
+    private var nextWakeUp = Instant.distantFuture
 
     // MARK: Life cycle
 
@@ -173,16 +42,10 @@ struct SWIMNode: DisseminationStrategy {
         id: NodeID, nodeCount: Int, in broadcastProtocol: BroadcastProtocol,
         random: inout RandomStream
     ) {
-        self.id = id
-        self.nodeCount = nodeCount
-        self.random = RandomStream(state: random.next())
-        gossipSettings = GossipSettings(broadcastProtocol)
-        valueQueue = ValueQueue(
-            retransmitLimit: gossipSettings.retransmitLimit(nodeCount: nodeCount))
-
-        // These are placeholders until `start`, which gets the time and the settings from the host.
-        memberList = MemberList(nodeCount: nodeCount, settings: settings, at: .zero)
-        probeOrder = ProbeOrder(nodeCount: nodeCount, key: 0)
+        gossiper = Gossiper(
+            id: id, nodeCount: nodeCount, gossipSettings: GossipSettings(broadcastProtocol),
+            random: RandomStream(state: random.next()))
+        prober = Prober(nodeCount: nodeCount)
     }
 
     /// Starts the timers at random phases. A node that starts later than the run, as after a
@@ -190,63 +53,54 @@ struct SWIMNode: DisseminationStrategy {
     mutating func start(on host: inout some NodeHost) {
         let now = host.now
         let joinsRunningCluster = now > .zero
-        settings = host.membership
-        memberList = MemberList(nodeCount: nodeCount, settings: settings, at: now)
-        beginProbeRound(at: now)
-        nextProbeIndex = random.integer(below: nodeCount)
-
-        nextProbeTime = now + random.span(below: settings.probeInterval)
-        nextGossipTime = now + random.span(below: gossipSettings.interval)
-        nextExchangeTime = joinsRunningCluster ? now : now + random.span(below: exchangeInterval)
-        if let interval = settings.rejoinInterval {
-            // Draw from a copy of the generator. Otherwise merely enabling rejoins would shift all
-            // later random numbers, and so change even a run in which no node dies.
-            var copy = random
-            nextRejoinTime = now + copy.span(below: interval)
-        }
+        gossiper.start(with: host.membership, at: now)
+        prober.start(at: now, with: &gossiper)
+        gossiper.scheduleGossip(from: now)
+        pushPuller.start(at: now, isJoining: joinsRunningCluster, with: &gossiper)
 
         // If the push/pull carries only members, the values need a request of their own.
         if joinsRunningCluster && !gossipSettings.pushPullCarriesValues {
-            for peer in random.peers(count: 1, of: id, nodeCount: nodeCount) {
+            let peers = gossiper.random.peers(
+                count: 1, of: gossiper.id, nodeCount: gossiper.nodeCount)
+            for peer in peers {
                 host.send(Message.Content(kind: .request, payload: .all(host.values)), to: peer)
             }
         }
         setTimer(on: &host)
     }
 
-    /// Adopts new gossip settings. Returns false if the new protocol needs another kind of node.
     mutating func change(to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost)
         -> Bool
     {
         guard broadcastProtocol.rule.runsFailureDetector == true else { return false }
 
         let previous = gossipSettings
-        gossipSettings = GossipSettings(broadcastProtocol)
-        valueQueue.retransmitLimit = gossipSettings.retransmitLimit(nodeCount: nodeCount)
+        gossiper.adopt(GossipSettings(broadcastProtocol))
         if previous.interval != gossipSettings.interval {
-            nextGossipTime = host.now + random.span(below: gossipSettings.interval)
+            gossiper.scheduleGossip(from: host.now)
             setTimer(on: &host)
         }
         return true
     }
 
-    // MARK: Values
+    // MARK: Inspection
 
-    /// Queues a value that the node has just learned.
-    mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
-        valueQueue.append(value)
-    }
+    var gossipSettings: GossipSettings { gossiper.gossipSettings }
 
-    /// The values that the node has yet to gossip, or to gossip again.
-    var unsent: [ValueID] { valueQueue.values }
+    var memberList: MemberList { gossiper.memberList }
 
-    /// The length of the lists that the node searches for each message, by which a run estimates
-    /// its work.
+    func gossipsToDead(at now: Instant) -> Bool { gossiper.gossipsToDead(at: now) }
+
+    var unsent: [ValueID] { gossiper.unsent }
+
     var backlog: Int { unsent.count + memberList.updatedEntries.count }
 
-    var estimatedBytes: Int {
-        MemoryLayout<Self>.size + memberList.estimatedBytes + updateQueue.estimatedBytes
-            + valueQueue.estimatedBytes
+    var estimatedBytes: Int { MemoryLayout<Self>.size + gossiper.estimatedBytes }
+
+    // MARK: Values and packets
+
+    mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
+        gossiper.enqueue(value)
     }
 
     /// Handles a packet: first its values, then its SWIM message and membership updates.
@@ -255,39 +109,144 @@ struct SWIMNode: DisseminationStrategy {
         on host: inout some NodeHost
     ) {
         learnAndTake(values, from: source, on: &host)
-        receivePacket(controlMessage, from: source, on: &host)
-    }
 
-    // MARK: Updates
+        let nodeCount = gossiper.nodeCount
+        guard let (message, updates) = SWIMMessage.decode(controlMessage, nodeCount: nodeCount)
+        else { return }
 
-    /// Returns this node's claim that `node` has `status`.
-    func makeUpdate(_ status: MemberStatus, of node: NodeID, _ incarnation: Int) -> MembershipUpdate
-    {
-        MembershipUpdate(status: status, node: node, incarnation: incarnation, source: id)
-    }
-
-    /// Applies an update to the member list, and gossips it further unless it is stale.
-    mutating func apply(_ update: MembershipUpdate, on host: inout some NodeHost) {
-        if update.node == id { return refuteIfNeeded(update) }
-
-        guard case .accepted(let hasStatusChanged) = memberList.apply(update, at: host.now) else {
-            return
+        switch message {
+        case .ping(let number):
+            gossiper.send(.ack(sequenceNumber: number), to: source, on: &host)
+        case .ack(let number):
+            prober.receiveAck(to: number, with: &gossiper, on: &host)
+        case .pingRequest(let number, let target):
+            prober.ping(
+                target, for: source, requesterSequenceNumber: number, with: &gossiper, on: &host)
+        case .nack(let number):
+            prober.receiveNack(to: number)
+        case .gossip:
+            break
+        case .pushPull, .pushPullReply:
+            // Here the updates are the peer's whole member list.
+            if message == .pushPull { gossiper.sendState(.pushPullReply, to: source, on: &host) }
+            gossiper.merge(updates, on: &host)
+            return setTimer(on: &host)
         }
-        updateQueue.insert(update)
-        if hasStatusChanged { host.note(update.status, of: update.node) }
+
+        // Like memberlist, apply the `alive` updates first, and each group in reverse order.
+        for update in updates.reversed() where update.status == .alive {
+            gossiper.apply(update, on: &host)
+        }
+        for update in updates.reversed() where update.status != .alive {
+            gossiper.apply(update, on: &host)
+        }
+        setTimer(on: &host)
     }
 
-    /// Answers a claim about this node with an `alive` update that has a higher incarnation. Stale
-    /// claims need no answer, and neither does the echo of this node's own `alive`. An `alive` with
-    /// a higher incarnation is from before a restart, and the node must overtake that number.
-    private mutating func refuteIfNeeded(_ update: MembershipUpdate) {
-        let isStale = update.incarnation < incarnation
-        let isOwnEcho = update.status == .alive && update.incarnation == incarnation
-        if isStale || isOwnEcho { return }
+    // MARK: Anti-entropy
 
-        incarnation = update.incarnation + 1
-        // In Lifeguard, having to refute a claim counts as a sign that this node is unhealthy.
-        adjustHealthScore(by: 1)
-        updateQueue.insert(makeUpdate(.alive, of: id, incarnation))
+    /// Returns true if the standard anti-entropy should skip this round, because the node's own
+    /// exchanges, which have their own deadline, carry all values.
+    func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool {
+        gossipSettings.pushPullCarriesValues
+    }
+
+    func mayExchange(with peer: NodeID) -> Bool {
+        // The legacy model swaps values with any node, even a dead one.
+        gossipSettings.isLegacy || memberList[peer].status == .alive
+    }
+
+    // MARK: Deadlines
+
+    /// Sets the host's timer to the earliest deadline. Call this after changing any deadline.
+    private mutating func setTimer(on host: inout some NodeHost) {
+        let earliest = min(
+            min(gossiper.nextGossipTime, gossiper.memberList.nextDeadline),
+            prober.nextDeadline(isStalled: gossiper.isStalled),
+            pushPuller.nextDeadline(isStalled: gossiper.isStalled))
+
+        if earliest == nextWakeUp { return }
+        nextWakeUp = earliest
+        host.set(Self.timer, at: earliest)
+    }
+
+    /// Handles every deadline that has passed.
+    mutating func fire(_ timer: Int, on host: inout some NodeHost) {
+        guard timer == Self.timer else { return }
+        let now = host.now
+        // The host's timer is no longer set.
+        nextWakeUp = .distantFuture
+
+        gossiper.expireSuspicions(at: now, on: &host)
+        prober.expirePingRequests(at: now, with: &gossiper, on: &host)
+        prober.beginProbeIfDue(at: now, with: &gossiper, on: &host)
+        if let probe = prober.probe, probe.indirectProbeTime <= now {
+            beginIndirectProbe(on: &host)
+        }
+        if !gossiper.isStalled {
+            attemptDueConnections(on: &host)
+            prober.expireProbeIfDue(with: &gossiper, on: &host)
+        }
+
+        gossiper.gossipIfDue(at: now, on: &host)
+        if pushPuller.beginExchangeIfDue(at: now, with: &gossiper) {
+            attemptDueConnections(on: &host)
+        }
+        if pushPuller.beginRejoinIfDue(at: now, with: &gossiper) {
+            attemptDueConnections(on: &host)
+        }
+
+        setTimer(on: &host)
+    }
+
+    private mutating func beginIndirectProbe(on host: inout some NodeHost) {
+        let hasBegun = prober.beginIndirectProbe(with: &gossiper, on: &host)
+        if hasBegun { attemptDueConnections(on: &host) }
+    }
+
+    private mutating func attemptDueConnections(on host: inout some NodeHost) {
+        prober.attemptDueConnection(isLegacy: gossiper.gossipSettings.isLegacy, on: &host)
+        pushPuller.attemptDueConnections(for: gossiper, on: &host)
+    }
+
+    // MARK: Pauses
+
+    mutating func stall() { gossiper.stall() }
+
+    mutating func resume(on host: inout some NodeHost) {
+        if gossiper.isStalled {
+            endStall(on: &host)
+        } else {
+            postponeDeadlines(past: host.now, on: &host)
+        }
+    }
+
+    /// Sends everything that the node has held back during a stall.
+    private mutating func endStall(on host: inout some NodeHost) {
+        prober.sendStalledNacks(with: &gossiper, on: &host)
+        gossiper.endStall(on: &host)
+
+        // The probe's deadline has not moved, so its target may be suspected at once.
+        prober.sendStalledPing(with: &gossiper, on: &host)
+        if prober.probe?.step == .indirectProbesDue { beginIndirectProbe(on: &host) }
+        prober.expireProbeIfDue(with: &gossiper, on: &host)
+
+        setTimer(on: &host)
+    }
+
+    /// Shifts the deadlines after a normal pause, if the timer fell due in it. The node can then
+    /// read the packets that have waited, such as an `ack`, before a deadline expires. Connection
+    /// attempts are not shifted.
+    private mutating func postponeDeadlines(past now: Instant, on host: inout some NodeHost) {
+        guard nextWakeUp <= now else { return }
+
+        // The earliest deadline moves to just after `now`, and the others keep their distances.
+        let timeToReadPackets = TimeSpan.milliseconds(5)
+        let gap = now - nextWakeUp + timeToReadPackets
+        gossiper.postponeDeadlines(by: gap)
+        prober.postponeDeadlines(by: gap)
+        pushPuller.postponeDeadlines(by: gap)
+
+        setTimer(on: &host)
     }
 }

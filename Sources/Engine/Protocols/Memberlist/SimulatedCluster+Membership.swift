@@ -1,8 +1,5 @@
-/// The state of the failure detectors (`SWIMNode`) of all nodes, for the dashboard and reports.
-///
-/// An outage is a crash or a pause. A `FailureRumor` records how the suspicion about one node has
-/// spread: the belief of each other node, and since when. A node is *live* unless it is down, so a
-/// paused node is live.
+/// The state of the failure detectors (`SWIMNode`) of all nodes, for the dashboard and reports. An
+/// outage is a crash or a pause.
 extension SimulatedCluster {
     /// Returns the member list of `node`; nil if it is down or has no failure detector.
     func memberView(of node: NodeID) -> MemberView? {
@@ -99,10 +96,12 @@ extension SimulatedCluster {
             }
             rows.append(row)
 
-            if state == .running, let probe = detector.probe, probe.step == .awaitingIndirectAck {
+            if state == .running, let probe = detector.prober.probe,
+                probe.step == .awaitingIndirectAck
+            {
                 probes.append(
                     MembershipMatrix.IndirectProbe(
-                        source: detector.id, target: probe.target, helpers: probe.helpers,
+                        source: detector.gossiper.id, target: probe.target, helpers: probe.helpers,
                         deadline: probe.deadline))
             }
         }
@@ -114,7 +113,7 @@ extension SimulatedCluster {
     /// The packets that the failure detectors of all nodes have sent, and their bytes.
     var probeTraffic: (packets: Int, bytes: Int) {
         var total = (packets: 0, bytes: 0)
-        for traffic in nodes.all.compactMap(\.failureDetector?.traffic) {
+        for traffic in nodes.all.compactMap(\.failureDetector?.gossiper.traffic) {
             total.packets += traffic.packets
             total.bytes += traffic.bytes
         }
@@ -134,7 +133,7 @@ extension MemberView {
             Entry(
                 node: node, status: entry.status, isForgotten: !entry.isKnown, since: entry.since)
         }
-        healthScore = detector.healthScore
-        probed = detector.probe?.target
+        healthScore = detector.gossiper.healthScore
+        probed = detector.prober.probe?.target
     }
 }

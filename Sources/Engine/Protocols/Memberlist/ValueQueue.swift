@@ -17,7 +17,6 @@ struct ValueQueue: Sendable {
 
     /// The values in the order in which the node learned them.
     private var items: [Item] = []
-    /// The number of packets in which each value is sent.
     var retransmitLimit: Int
 
     init(retransmitLimit: Int) {
@@ -79,6 +78,5 @@ struct ValueQueue: Sendable {
         return chosen.map { items[$0].value }
     }
 
-    /// Removes the values that have reached the retransmit limit.
     mutating func removeFullyTransmitted() { items.removeAll { $0.sentCount >= retransmitLimit } }
 }

@@ -1,0 +1,36 @@
+/// The attempts of a `SWIMNode` to open a connection. As in TCP, they come at once, and 1, 3 and
+/// 7 s later. Packet loss can make an attempt fail, but an open connection delivers everything.
+struct ConnectionAttempts: Sendable {
+    private static let maxRetries = 3
+
+    /// The time of the next attempt; the distant future if none is planned.
+    private(set) var nextAttemptTime = Instant.distantFuture
+    private var failureCount = 0
+
+    /// Creates a series of attempts that has not started.
+    init() {}
+
+    init(startingAt now: Instant) { nextAttemptTime = now }
+
+    /// Makes the attempt that is due, if any, and returns true if the connection has opened. The
+    /// legacy model never loses a handshake.
+    mutating func connectIfDue(to peer: NodeID, isLegacy: Bool, on host: inout some NodeHost)
+        -> Bool
+    {
+        guard nextAttemptTime <= host.now else { return false }
+
+        let isOpen = host.canReach(peer) && (isLegacy || !host.losesHandshake(with: peer))
+        if isOpen { nextAttemptTime = .distantFuture } else { recordFailure() }
+        return isOpen
+    }
+
+    /// Plans a retry after 1, 2 or 4 s, or gives up.
+    private mutating func recordFailure() {
+        if failureCount < Self.maxRetries {
+            nextAttemptTime = nextAttemptTime + .seconds(1 << Int64(failureCount))
+        } else {
+            nextAttemptTime = .distantFuture
+        }
+        failureCount += 1
+    }
+}
