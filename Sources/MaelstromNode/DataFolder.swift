@@ -43,7 +43,6 @@ final class DataFolder: ServiceStorage {
         return name.joined() + ".values"
     }
 
-    /// Returns `%` and the two hexadecimal digits of `byte`.
     private static func percentEncoded(_ byte: UInt8) -> String {
         let digits = String(byte, radix: 16)
         return digits.count == 1 ? "%0" + digits : "%" + digits

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Formats
 
-/// The help texts of `maelstrom-broadcast`, a node for the test harness Maelstrom.
+/// The help texts.
 ///
 /// The node starts from a base protocol, and applies the user's options on top of it. The options
 /// also choose that base (`NodeOptions` has the exact rule), so for some options every value
@@ -14,16 +14,7 @@ import Formats
 ///     --batch-interval 200ms   plain flood    200 ms           none
 ///     --gossip-mode push       plain flood    0 ms             push
 ///     --protocol hub           hub alone      0 ms             only the hub's own repair
-///
-/// Anti-entropy is the periodic repair of losses, and `vectors` and `push` are two of its modes.
-/// The default node is a hub with batches and anti-entropy. In a flood, each node forwards new
-/// values to its neighbours. By default, those are all nodes until Maelstrom suggests neighbours in
-/// its `topology` message.
-///
-/// "The article" is Lakshya Singh's "Efficient Gossip in Distributed Systems", which this project
-/// implements. The challenges 3a to 3e are Fly.io's standard broadcast tests.
 extension MaelstromBroadcast {
-    /// The command's name, and the description of how it behaves.
     static let configuration = CommandConfiguration(
         commandName: "maelstrom-broadcast",
         abstract: """

@@ -10,12 +10,11 @@ package func runMaelstromBroadcast() { MaelstromBroadcast.main() }
 /// The command that serves Maelstrom's broadcast workload on stdin and stdout.
 ///
 /// This type parses the arguments; its help is in `MaelstromBroadcast+Help.swift`. `NodeOptions`
-/// decides which protocol they select, and `NodeProcess` runs the node. After parsing, the parser
-/// calls `validate` and `run`.
+/// decides which protocol they select, and `NodeProcess` runs the node.
 ///
-/// A challenge, such as `3c`, is one of the standard broadcast tests. It is chosen on Maelstrom's
-/// command line and not on the node's, so `maelstrom-broadcast 3c` is refused as a mistake. The
-/// explicit option `--challenge 3c`, which the node shares with the simulator, is accepted.
+/// A challenge, such as `3c`, is chosen on Maelstrom's command line and not on the node's, so
+/// `maelstrom-broadcast 3c` is refused as a mistake. The explicit option `--challenge 3c`, which
+/// the node shares with the simulator, is accepted.
 struct MaelstromBroadcast: DocumentedCommand {
     /// The bare words: arguments without an option before them. `validate` moves them to `options`.
     @Argument(
@@ -112,7 +111,7 @@ struct MaelstromBroadcast: DocumentedCommand {
         do {
             try process.run()
         } catch let failure as ProtocolFailure {
-            // A protocol written in Python has failed. This error is printed without the usage.
+            // This error is printed without the usage.
             throw InputFailure("\(failure)")
         }
     }

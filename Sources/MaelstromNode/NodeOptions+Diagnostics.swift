@@ -5,17 +5,12 @@ import Maelstrom
 
 /// The node's errors and warnings about its options.
 ///
-/// `given` holds the options that the user has typed, and a *scenario* is the full set of settings
-/// that results. The node parses all of the simulator's options. An option that it has no use for
-/// is either
+/// The node parses all of the simulator's options. An option that it has no use for is either
 ///
 /// - *refused*, with an error, usually because it does not fit the chosen protocol; or
 /// - *ignored*, with a warning, such as `--latency`.
 ///
-/// Where it can, a message ends in "Try:" and a whole command line, which comes from one of these:
-///
-/// - `faultTolerantAlternative`: similar options with which a partition loses no values.
-/// - `correction(for:)`, for refused options: it tries out command lines until one is accepted.
+/// Where it can, a message ends in "Try:" and a whole command line.
 extension NodeOptions {
     // MARK: Errors
 
@@ -38,8 +33,8 @@ extension NodeOptions {
     /// The error for an option that the chosen protocol has no use for; nil if there is no such
     /// option, or no corrected command to suggest.
     private var refusedOptionError: ValidationError? {
-        // A protocol file is written in Python, and its errors have their own advice. Besides,
-        // each command line that `correction(for:)` tries out would start Python.
+        // The errors of a protocol file have their own advice. Besides, each command line that
+        // `correction(for:)` tries out would start Python.
         if namesProtocolFile { return nil }
         guard let scenario = try? scenario(skipsRefused: true) else { return nil }
 
@@ -57,8 +52,7 @@ extension NodeOptions {
                 + suggestion(corrected))
     }
 
-    /// Returns the error for a command line with the name of a challenge, such as `3c`. A challenge
-    /// is a standard test, which is chosen on Maelstrom's command line and not on the node's.
+    /// Returns the error for a command line with the name of a challenge, such as `3c`.
     func error(forChallenge name: String) -> ValidationError {
         ValidationError(
             "'\(name)' is a challenge, which Maelstrom's options select: leave it out."
@@ -167,5 +161,69 @@ extension NodeOptions {
         let reason =
             " The suggestion replaces your gossip settings with ones that are tested under partitions."
         return (replacesTypedRepair ? reason : "") + " Try: \(options.command)"
+    }
+}
+
+// MARK: Ignored options
+
+extension NodeOptions {
+    /// An option without effect, and the reason to give in the warning.
+    struct IgnoredOption {
+        /// The option with its dashes, such as `--latency`.
+        let option: String
+        let reason: String
+    }
+
+    /// Returns the typed options that the node accepts, but that change nothing in a real node.
+    /// `scenario` holds the settings that these options select.
+    func ignoredOptions(in scenario: Scenario) -> [IgnoredOption] {
+        // A real node runs without the failure detector.
+        var withoutProbes = scenario
+        withoutProbes.broadcastProtocol = scenario.broadcastProtocol.withoutProbes
+
+        var ignored = simulatorOptions
+        if scenario.detectsFailures { ignored += detectorOptions(refusedIn: withoutProbes) }
+        ignored += flagsIgnoredByProtocol(of: withoutProbes)
+        return ignored
+    }
+
+    /// The names of the settings for the parts of a test that Maelstrom provides.
+    private static let simulatorSettings: [String] = Setting.all
+        .filter { [.clients, .network, .faults].contains($0.group) || $0.name == "node-count" }
+        .map(\.name)
+
+    private var simulatorOptions: [IgnoredOption] {
+        Self.simulatorSettings.filter(given.contains).map {
+            IgnoredOption(option: "--\($0)", reason: "Maelstrom plays the clients and the network")
+        }
+    }
+
+    /// Returns the typed options of the failure detector. They are found as the options that have
+    /// no use once the probes are turned off.
+    private func detectorOptions(refusedIn withoutProbes: Scenario) -> [IgnoredOption] {
+        // The simulator's options have a warning already.
+        let remaining = given.removing(Self.simulatorSettings)
+        return remaining.refusedSettings(in: withoutProbes).map {
+            IgnoredOption(option: "--\($0.name)", reason: "a real node does not probe")
+        }
+    }
+
+    /// Returns the typed flags that the scenario's protocol accepts, but does not look at.
+    private func flagsIgnoredByProtocol(of scenario: Scenario) -> [IgnoredOption] {
+        let chosen = scenario.broadcastProtocol
+        var ignored: [IgnoredOption] = []
+
+        let usesNodeBatchTimer = chosen.batchTimerInterval != nil
+        if given.text(of: "send-empty-batches") == "on", !usesNodeBatchTimer {
+            let reason = "\(scenario.protocolName) times its own batches"
+            ignored.append(IgnoredOption(option: "--send-empty-batches", reason: reason))
+        }
+
+        let repairsWithVectors = chosen.antiEntropy?.usesVectors ?? false
+        if given.text(of: "gossip-relay") == "off", repairsWithVectors {
+            let reason = "it does not apply to version vectors"
+            ignored.append(IgnoredOption(option: "--no-gossip-relay", reason: reason))
+        }
+        return ignored
     }
 }

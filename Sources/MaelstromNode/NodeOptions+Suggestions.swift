@@ -4,17 +4,13 @@ import Formats
 /// The command lines that the node suggests in its errors and warnings, after "Try:".
 ///
 /// Advice on a single option could leave a node that loses values in a partition. So each
-/// suggestion is a whole command with a *tested repair*: anti-entropy (a periodic exchange of
-/// values) that is tested to deliver all missed values before Maelstrom's final reads. There are
-/// two:
+/// suggestion is a whole command with a *tested repair*: anti-entropy that is tested to deliver all
+/// missed values before Maelstrom's final reads. There are two:
 ///
 /// - The default node (the preset `default-node`), with a batch interval of at most a second.
 /// - The tested push: every second, each node sends all its values to four random peers. In tests
 ///   with 5 and 25 nodes, these pushes alone reach every node in time. So they can usually be added
 ///   to the user's *design*, which is the preset, protocol or topology that the user has named.
-///
-/// If the user names no design, the node runs the default node, unless an option such as
-/// `--batch-interval` or `--gossip-mode push` switches it to a flood.
 extension NodeOptions {
     /// The names of the settings of anti-entropy.
     static let repairSettings = Setting.all.filter { $0.group == .repair }.map(\.name)
@@ -32,8 +28,7 @@ extension NodeOptions {
     // MARK: Adding a tested repair
 
     /// The options to suggest in place of these: the same design with a tested repair if that is
-    /// possible, and otherwise the default node. Nil for a protocol file (a protocol written in
-    /// Python), which we have not tested.
+    /// possible, and otherwise the default node. Nil for a protocol file, which we have not tested.
     var faultTolerantAlternative: NodeOptions? {
         if namesProtocolFile { return nil }
         return withTestedRepair ?? plainDefaultNode
@@ -44,7 +39,6 @@ extension NodeOptions {
         // These options may be the subject of an error, so skip any that the protocol refuses.
         guard let scenario = try? scenario(skipsRefused: true) else { return nil }
 
-        // Leave out a topology that the protocol ignores.
         let isTopologyUnused = scenario.unusedTopologyRemark != nil
         if namesTopology, isTopologyUnused {
             return removing(["topology"]).withTestedRepair
@@ -97,9 +91,8 @@ extension NodeOptions {
 
     // MARK: Correcting refused options
 
-    /// Returns the options to suggest when the node has `refused` some settings with an error,
-    /// because the chosen protocol has no use for them. Tries these in order, each with a tested
-    /// repair:
+    /// Returns the options to suggest when the node has `refused` some settings. Tries these in
+    /// order, each with a tested repair:
     ///
     /// 1. The user's own design. `--topology heap --gossip-interval 2s` is refused for its lack of
     ///    anti-entropy, and becomes the heap with the tested push, which has its own interval.

@@ -5,9 +5,8 @@ import Maelstrom
 /// The command line of `maelstrom-broadcast`, and the protocol that it selects.
 ///
 /// The node shares its options with the simulator, but not its default. The simulator starts from a
-/// plain flood, in which each node forwards new values to its neighbours. The node starts from the
-/// preset `default-node`, in which one node (the hub) distributes all values, and anti-entropy
-/// repairs losses by periodic exchanges. `--gossip-mode` chooses the kind of anti-entropy.
+/// plain flood. The node starts from the preset `default-node`: a hub with batches and
+/// anti-entropy.
 ///
 /// The first row that matches decides what the options are applied to:
 ///
@@ -22,14 +21,16 @@ import Maelstrom
 ///
 /// A protocol *refuses* an option that it has no use for. The last row exists for compatibility:
 /// released versions run a flood with those options.
+///
+/// `NodeOptions+Diagnostics` has the errors and warnings, and `NodeOptions+Suggestions` the command
+/// lines that they suggest.
 struct NodeOptions {
     /// The options of the scenario, as the user typed them.
-    var given = GivenSettings()
+    private(set) var given = GivenSettings()
     /// The value of `--data-dir`.
-    var dataFolder: String?
+    private(set) var dataFolder: String?
 
-    /// Returns the scenario whose protocol the node runs. A scenario is the simulator's set of
-    /// all settings.
+    /// Returns the scenario whose protocol the node runs.
     ///
     /// Throws a `ValidationError` if an option is wrong or, unless `skipsRefused`, refused.
     func scenario(skipsRefused: Bool = false) throws -> Scenario {
@@ -45,7 +46,7 @@ struct NodeOptions {
         var settings = NodeSettings(
             broadcastProtocol: scenario.broadcastProtocol,
             seed: given.contains("seed") ? scenario.seed : .random(in: .min ... .max))
-        // A preset brings its own topology, and so does `--challenge`, which names a standard test.
+        // A preset brings its own topology, and so does `--challenge`.
         if namesTopology || namesPreset || given.challenge != nil {
             settings.overlay = scenario.overlay
         }
@@ -68,7 +69,6 @@ struct NodeOptions {
     /// and a built-in protocol is stored as the setting `dissemination`.
     var namesProtocol: Bool { given.contains("dissemination") || namesProtocolFile }
 
-    /// True if the options name a protocol file, which is a protocol written in Python.
     var namesProtocolFile: Bool { given.contains(Setting.protocolFile.name) }
 
     private var namesPreset: Bool { given.presetName != nil }
@@ -128,7 +128,6 @@ struct NodeOptions {
         with(given.adding(try GivenSettings(arguments: arguments)))
     }
 
-    /// Returns these options without the settings called `names`.
     func removing(_ names: [String]) -> NodeOptions { with(given.removing(names)) }
 
     /// These options with the preset `default-node`.

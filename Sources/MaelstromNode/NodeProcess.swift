@@ -40,9 +40,9 @@ struct NodeProcess {
 
     /// Serves requests until the end of the input.
     ///
-    /// Throws if a stream, the disk or a protocol written in Python fails. If stdin fails, the
-    /// lines read before that are still served. If nobody reads the output any more, that is a
-    /// normal end, and it throws `ExitCode.success`.
+    /// Throws if a stream, the disk or a protocol file fails. If stdin fails, the lines read before
+    /// that are still served. If nobody reads the output any more, that is a normal end, and it
+    /// throws `ExitCode.success`.
     mutating func run() throws {
         // With SIGPIPE ignored, a write to a closed pipe fails instead of killing the process.
         _ = signal(SIGPIPE, SIG_IGN)

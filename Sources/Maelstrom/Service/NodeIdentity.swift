@@ -72,7 +72,6 @@ final class NodeIdentity: Sendable {
         return nodes
     }
 
-    /// Returns the number of the node called `name`. Throws if the cluster has no such node.
     private func number(of name: String) throws(RequestError) -> NodeID {
         guard let number = names.number(of: name) else {
             let summary = JSONValue.string(name).summary

@@ -6,7 +6,6 @@ public import Engine
 /// The topology is stored once, in `overlay`. `clusterTopology` and `topology` read and write that
 /// same value as two public types.
 public struct NodeSettings: Hashable, Sendable {
-    /// The protocol by which the node spreads values.
     public var broadcastProtocol: BroadcastProtocol
 
     /// The topology of the cluster. If nil, the node uses the neighbours from Maelstrom's
@@ -38,5 +37,35 @@ public struct NodeSettings: Hashable, Sendable {
         self.broadcastProtocol = broadcastProtocol
         overlay = topology?.overlay
         self.seed = seed
+    }
+
+    /// Returns the neighbours of node `id` before any `topology` request.
+    func firstNeighbors(
+        of id: NodeID, among names: NodeNames
+    ) throws(RequestError) -> [NodeID] {
+        // The default is all nodes rather than none, because Maelstrom sends no `topology` request
+        // to a restarted node. If it sent to nobody, its neighbours could miss values.
+        let topology = overlay ?? .total
+
+        // A topology such as a grid or a tree is built for a cluster of any size.
+        guard let fixedCount = topology.requiredNodeCount else {
+            return topology.neighbors(of: id.index, nodeCount: names.count)
+        }
+
+        guard fixedCount == names.count else {
+            throw .malformed(
+                "init: node_ids must have the \(fixedCount) nodes of the topology, "
+                    + "not \(names.count)")
+        }
+
+        // Match the graph's nodes with the cluster's: by name if the cluster has all the graph's
+        // names, and otherwise in order. `clusterIDs[i]` is the cluster's node for graph node i.
+        let matchedByName = topology.names.compactMap(names.number(of:))
+        let doAllNamesMatch = matchedByName.count == fixedCount
+        let clusterIDs = doAllNamesMatch ? matchedByName : (0..<fixedCount).map(NodeID.init)
+
+        let indexInGraph = clusterIDs.firstIndex(of: id) ?? id.index
+        return topology.neighbors(of: indexInGraph, nodeCount: fixedCount)
+            .map { clusterIDs[$0.index] }
     }
 }

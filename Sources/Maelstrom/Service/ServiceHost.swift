@@ -1,7 +1,6 @@
 import Engine
 
-/// The `NodeHost` of a real node: everything that the protocol's code (a `HostedNode`) needs from
-/// the world around it. A `BroadcastService` owns both. The host keeps the node's values,
+/// The `NodeHost` of a real node. A `BroadcastService` owns both. The host keeps the node's values,
 /// neighbours and timers, and turns the node's messages and replies into lines of JSON.
 ///
 ///     HostedNode ── send, acknowledge, answer ──▶ lines ── writeLines ──▶ output
@@ -17,16 +16,13 @@ struct ServiceHost: Sendable {
 
     /// The node's name and cluster; nil before `init`.
     var identity: NodeIdentity?
-    /// The JSON text of each value. The node knows a value only by its number.
     var interner = MessageInterner()
     /// The current time, which the service sets before it calls the node.
     var now = Instant.zero
-    /// The values that the node holds.
     private(set) var values = ValueSet()
     var neighbors: ArraySlice<NodeID> = [] {
         didSet { connectionVersion += 1 }
     }
-    /// A counter by which protocols notice that `neighbors` may have changed.
     private(set) var connectionVersion = 0
     /// `deadlines[i]` is the time at which timer i fires; nil if it is not set.
     var deadlines: [Instant?] = []
@@ -48,8 +44,7 @@ struct ServiceHost: Sendable {
     /// The bytes of the complete lines that have not been written yet.
     private var lines: [UInt8] = []
     /// The first fatal error; nil if there was none. It comes from writing to `output`, from
-    /// syncing the disk, or from a protocol file (a protocol written in Python). After such an
-    /// error, no more lines are written.
+    /// syncing the disk, or from a protocol file. After such an error, no more lines are written.
     private(set) var failure: (any Error)?
     var output: any ServiceOutput
 
@@ -89,9 +84,9 @@ struct ServiceHost: Sendable {
     mutating func reply(_ reply: Reply, to sender: Packet.Sender?, after lineStart: [UInt8]) {
         guard failure == nil, let sender else { return }
 
-        // Gossip with msg_id 0 gets no reply. Such gossip comes from the Go program of the article
-        // on which this project is based. Its library takes `"in_reply_to":0` to mean "not a
-        // reply", so it would see a request of an unknown type, and exit.
+        // Gossip with msg_id 0 gets no reply. Such gossip comes from the article's Go program. Its
+        // library takes `"in_reply_to":0` to mean "not a reply", so it would see a request of an
+        // unknown type, and exit.
         if case .gossipOK = reply, sender.messageID == 0 { return }
 
         lines += lineStart
@@ -117,7 +112,6 @@ struct ServiceHost: Sendable {
         lines += identity.gossipStarts[destination.index]
         Gossip.writeRest(of: message, interner, into: &lines)
 
-        // If the line has turned out too long, replace it with shorter lines.
         if lines.count - start > Packet.lineLimit {
             if let (first, second) = message.halves {
                 lines.removeSubrange(start...)
@@ -169,23 +163,17 @@ struct ServiceHost: Sendable {
     }
 }
 
-/// The services that the protocol's node asks of its host, apart from `send` above.
 extension ServiceHost: NodeHost {
-    /// The margin by which a time-critical message is sent early, because real processes run late.
     /// With 25 processes on two busy cores, nearly all messages came less than 40 ms late. Without
     /// a margin, values missed the hub's batch by up to 20 ms.
     var headStart: TimeSpan { .milliseconds(30) }
 
     // MARK: Values
 
-    /// The clients' values that are in the node's file.
     var storedValues: [ValueID] { valueStore.map { Array($0.values) } ?? [] }
 
-    /// Returns the fixed number under which a value from before a restart is spread again.
     func sequenceNumber(ofStored value: ValueID) -> Int? { valueStore?.sequenceNumber(of: value) }
 
-    /// Writes a client's value to the node's file, if it has one. If that fails, it replies with an
-    /// error and returns false.
     mutating func store(_ value: ValueID, _ request: RequestID) -> Bool {
         do throws(ValueStore.Failure) {
             try valueStore?.insert(value, interner)
@@ -204,17 +192,14 @@ extension ServiceHost: NodeHost {
 
     func size(of value: ValueID) -> Int { interner.size(of: value) }
 
-    /// Adds a value to `values`. Returns false if the node already held it.
     mutating func learn(_ value: ValueID, from source: NodeID?) -> Bool { values.insert(value) }
 
     // MARK: Clients and timers
 
-    /// Replies to a broadcast.
     mutating func acknowledge(_ request: RequestID) {
         replyToClient(of: request, with: .broadcastOK)
     }
 
-    /// Replies to a read.
     mutating func answer(_ request: RequestID) {
         replyToClient(of: request, with: .readOK(messages: values))
     }

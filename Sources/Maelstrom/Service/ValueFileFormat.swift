@@ -1,5 +1,4 @@
-/// The format of the append-only log in which a node keeps the values of its clients, so that they
-/// survive a crash.
+/// The format of the append-only log of a `ValueStore`.
 ///
 ///     values of maelstrom-broadcast, format 1
 ///     83dcefb7 1

@@ -26,7 +26,6 @@ struct ValueStore: Sendable {
     private static let hashBitCount = 51
 
     private var storage: any ServiceStorage
-    /// True if the node's protocol needs sequence numbers.
     private let needsSequenceNumbers: Bool
     /// `sequenceNumbers[i]` is the sequence number of the value with ID i. Only the values that
     /// `open` has read are listed, and only if `needsSequenceNumbers` is true.
@@ -123,7 +122,6 @@ struct ValueStore: Sendable {
         sequenceNumbers += first..<(first + added.count)
     }
 
-    /// Returns the warning that an incomplete last line has been removed.
     private func warning(on tornWrite: ArraySlice<UInt8>) -> String {
         let text = JSONValue.string(String(decoding: tornWrite, as: UTF8.self)).summary
         return

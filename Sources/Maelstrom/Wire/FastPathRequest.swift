@@ -118,7 +118,6 @@ private struct PacketParser {
         return reader.take("}") && type != nil
     }
 
-    /// Reads the value of one of the body's keys.
     private mutating func readBodyValue(of key: PackedName) -> Bool {
         switch key {
         case .type: Self.setOnce(&type, reader.readName())

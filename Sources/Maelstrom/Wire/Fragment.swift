@@ -17,9 +17,7 @@ struct Fragment: Hashable, Sendable {
     let lineNumber: Int
     /// The position among the `count` fragments of the line, from 0.
     let index: Int
-    /// The number of fragments of the line.
     let count: Int
-    /// This fragment's part of the line.
     let text: String
 
     /// Cuts `bytes`, the UTF-8 text of the line with the number `line`, into fragments of about
@@ -54,7 +52,6 @@ struct Fragment: Hashable, Sendable {
 }
 
 extension Fragment {
-    /// Reads a fragment from the body of a packet.
     init(body: JSONObject) throws(RequestError) {
         guard let lineNumber = body["line"]?.integer, let index = body["index"]?.integer,
             let count = body["count"]?.integer, index >= 0, index < count,

@@ -12,7 +12,6 @@
 ///     bytes   {"a":1}\n{"b":2}\n{"c":3,"d":4,
 ///             └── lines taken ─┘^ lineStart  ^ searchStart
 package struct LineSplitter: Sendable {
-    /// A line of the stream.
     package enum Line: Hashable {
         /// A line without its line break.
         case whole(ArraySlice<UInt8>)
@@ -39,7 +38,6 @@ package struct LineSplitter: Sendable {
     /// The lines that `next` has returned are slices of `bytes`. Do not keep such a line during
     /// this call, or copy-on-write has to copy the buffer.
     package mutating func append(_ piece: ArraySlice<UInt8>) {
-        // Drop the lines that have been taken.
         bytes.removeSubrange(..<lineStart)
         searchStart -= lineStart
         lineStart = 0

@@ -13,7 +13,6 @@ extension Message.Content {
             return nil
 
         case .batch, .all:
-            // Both payloads simply deliver several values.
             guard let (first, second) = Self.halves(of: self.values) else { return nil }
             // A message of the kind `.request` asks for a reply. One reply is enough, so the first
             // half of a request is sent as a `.repair`, which only delivers values.
@@ -24,9 +23,8 @@ extension Message.Content {
             )
 
         case .digest(let held):
-            // A digest lists the values that the sender holds, and the receiver replies with those
-            // that are not listed. It takes each half for a whole digest, so its replies include
-            // values that the sender already has. That is wasteful, but loses nothing.
+            // The receiver takes each half for a whole digest, so its replies include values that
+            // the sender already has. That is wasteful, but loses nothing.
             guard let (first, second) = Self.halves(of: Array(held)) else { return nil }
             return (
                 Self(kind: kind, payload: .digest(ValueSet(first))),
@@ -34,7 +32,6 @@ extension Message.Content {
             )
 
         case .difference(let delivered, let wanted):
-            // A difference, the reply to a digest, both delivers values and asks for others.
             // Separate the two lists first. The caller halves a part again if it is still too long.
             if !delivered.isEmpty {
                 return (

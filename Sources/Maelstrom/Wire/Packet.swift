@@ -52,7 +52,6 @@ public struct Packet: Hashable, Sendable {
         messageID = id.integer
     }
 
-    /// Returns the string at `key`. Throws if the key is missing or has another type.
     private static func string(
         _ key: String, in members: JSONObject
     ) throws(PacketError) -> String {

@@ -1,5 +1,5 @@
-/// A message that a node printed, read as Maelstrom reads it. The tester, which takes Maelstrom's
-/// place, reads the output of the nodes with it.
+/// A message that a node printed, read as Maelstrom reads it. The tester reads the output of the
+/// nodes with it.
 ///
 ///     {"src":"n0","dest":"c1","body":{"type":"broadcast_ok","in_reply_to":1}}
 ///
@@ -15,7 +15,6 @@ package struct PrintedMessage: Sendable {
     /// True if the line continues after the message. Maelstrom ignores that rest.
     package let hasTrailingText: Bool
 
-    /// The keys of an envelope.
     private static let envelopeKeys = ["src", "dest", "body", "id"]
 
     /// Reads the message from a line without its line break.

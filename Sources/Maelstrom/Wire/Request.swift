@@ -29,7 +29,6 @@ public enum Request: Hashable, Sendable {
 
         /// Creates a kind from the `type` of a request; nil if it is unknown.
         init?(_ type: JSONValue) {
-            // `equalsASCII` is a fast test for equality with a short ASCII string.
             guard case .string(let name) = type,
                 let kind = Self.allCases.first(where: { name.equalsASCII($0.rawValue) })
             else { return nil }

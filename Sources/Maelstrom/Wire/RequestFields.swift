@@ -48,12 +48,10 @@ struct RequestFields {
         try strings(in: body[key], called: key)
     }
 
-    /// Returns the array at `key`; nil if the key is absent.
     func optionalArray(_ key: String) throws(RequestError) -> [JSONValue]? {
         body[key] == nil ? nil : try array(key)
     }
 
-    /// Returns the Boolean at `key`; nil if the key is absent.
     func optionalBool(_ key: String) throws(RequestError) -> Bool? {
         switch body[key] {
         case nil: return nil
@@ -138,8 +136,8 @@ struct RequestFields {
         }
     }
 
-    /// The control message, which is a message of the protocol's own; nil if the body has no
-    /// `says`. The keys `about`, `numbers` and `data` are optional:
+    /// The control message; nil if the body has no `says`. The keys `about`, `numbers` and `data`
+    /// are optional:
     ///
     ///     {"type":"gossip","messages":[],"repair":true,"says":"graft","about":[7]}
     private var controlMessage: Gossip.ControlMessage? {
