@@ -73,7 +73,6 @@ public struct AntiEntropy: Hashable, Sendable {
 /// An anti-entropy mode that users choose by name: one of the cases of `AntiEntropy.Mode`, or
 /// version vectors.
 package struct AntiEntropyMode: Hashable, Sendable {
-    /// The value for `AntiEntropy.mode`.
     fileprivate let mode: AntiEntropy.Mode
     /// True if nodes compare version vectors.
     package let usesVectors: Bool

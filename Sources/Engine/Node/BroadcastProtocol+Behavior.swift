@@ -1,21 +1,15 @@
 /// The behaviour that follows from a protocol's rule, batching and anti-entropy together. Nodes,
 /// metrics and views ask these questions, so that they need not test for a particular rule.
-///
-/// The answers rest on the `traits` that each rule declares. A rule is either built in, or comes
-/// from a protocol file, which a user has written in Python.
 extension BroadcastProtocol {
-    /// The traits of the dissemination rule.
     package var traits: ProtocolTraits { rule.traits }
 
-    /// The type of the nodes' *strategy*: the state machine that runs the rule on each node. It is
-    /// nil if the rule needs no messages or state of its own.
+    /// The type of the nodes' strategy; nil if the rule needs no messages or state of its own.
     var strategyType: (any DisseminationStrategy.Type)? { traits.strategyType?(self) }
 
     // MARK: The links that values take
 
-    /// True if the rule supports `gossipsWithNeighbors`, the setting with which a node draws its
-    /// random peers from its neighbours, and not from all nodes. Some rules do not, because their
-    /// design is that every node knows all others, and so has no neighbours to prefer.
+    /// True if the rule supports `gossipsWithNeighbors`. Some rules do not, because their design is
+    /// that every node knows all others, and so has no neighbours to prefer.
     ///
     /// `switchRule` turns an unsupported setting off, but a caller can turn it on again.
     package var canGossipWithNeighbors: Bool { !traits.sending.knowsAllNodes }
@@ -53,7 +47,6 @@ extension BroadcastProtocol {
     /// but the sender, without batching.
     var isUnbatchedFlood: Bool { rule.floods && batching == .eager }
 
-    /// True if the strategy times its batches itself.
     var strategyTimesBatches: Bool { traits.sending.strategyTimesBatches?(rule) ?? false }
 
     /// The period of the node's batch timer; nil if it does not batch, or if its strategy times the
@@ -99,9 +92,8 @@ extension BroadcastProtocol {
 
     // MARK: Repair
 
-    /// True if nodes keep version vectors, which summarize the values that a node has from each
-    /// origin (the node that got them from a client). That takes messages that carry each value's
-    /// origin, and a strategy to hold the vector.
+    /// True if nodes keep version vectors. That takes messages that carry each value's origin, and
+    /// a strategy to hold the vector.
     package var keepsVersionVectors: Bool { traits.recovery.carriesOrigins && strategyType != nil }
 
     /// True if a restarted node tells the others, without waiting for a message.
@@ -115,7 +107,6 @@ extension BroadcastProtocol {
     package func exchangeInterval(nodeCount: Int) -> TimeSpan? {
         guard let antiEntropy else { return nil }
 
-        // A rule may stretch the interval in large clusters.
         let scale = traits.recovery.exchangeIntervalFactor?(nodeCount) ?? 1
         return antiEntropy.interval * Int64(scale)
     }

@@ -1,11 +1,10 @@
 /// The protocol-specific part of a message, in addition to the values that the message carries.
 /// For example, a Plumtree node requests a value by sending the verb `graft` and naming the value.
 ///
-/// All protocols put their messages into these few fields. So the code that encodes, traces and
-/// measures messages needs no change for a new protocol. That includes protocol files, the
-/// protocols that users write in Python.
+/// All protocols, including protocol files, put their messages into these few fields. So the code
+/// that encodes, traces and measures messages needs no change for a new protocol.
 package struct ControlMessage: Hashable, Sendable {
-    /// The verb, such as `graft`.
+    /// The verb, such as `graft`, which says what kind of message this is.
     package let verb: String
     /// Values that the message names without carrying them.
     package let namedValues: [ValueID]
@@ -54,7 +53,6 @@ package struct ControlMessage: Hashable, Sendable {
 
     var dataText: String { String(decoding: data, as: UTF8.self) }
 
-    /// Creates a control message.
     package init(
         _ verb: String, naming namedValues: [ValueID] = [], numbers: [Int] = [],
         data: [UInt8] = []
@@ -91,7 +89,6 @@ extension Message.Content {
     /// this to compute the sizes of messages.
     @inline(__always)
     func forEachMember(_ body: (String, MessageMember) -> Void) {
-        // First the members that tell the receiver the kind of message and of payload.
         switch payload {
         case .digest(let held):
             body("repair", .flag)
@@ -104,7 +101,6 @@ extension Message.Content {
             if kind == .request { body("pull", .flag) }
         }
 
-        // Then the fields of the control message. Empty fields are left out.
         guard let controlMessage else { return }
         body("says", .text(controlMessage.verb))
         if !controlMessage.namedValues.isEmpty { body("about", .list(controlMessage.namedValues)) }

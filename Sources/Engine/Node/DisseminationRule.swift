@@ -32,14 +32,13 @@ package struct DisseminationRule: Hashable, Sendable {
     /// The number of random nodes that get a value or batch at a time; nil if the rule has no such
     /// setting.
     @RuleSetting package var fanout: Int?
-    /// The length of a round, in which a node contacts one random peer; nil if the rule has no
-    /// rounds.
+    /// The length of a round; nil if the rule has no rounds.
     @RuleSetting package var roundInterval: TimeSpan?
     /// The settings that only this rule has. The rule's source file declares a `SettingKey` for
     /// each.
-    var settings: [RuleSpecificSetting] = []
+    private(set) var settings: [RuleSpecificSetting] = []
     /// The nodes that get a new value, unless a strategy sends it.
-    var receivers = Receivers.nobody
+    private(set) var receivers = Receivers.nobody
     /// The rule's name, strategy and other fixed properties. Every node has a copy of the rule, so
     /// the traits are stored on the heap, where all copies share them.
     @Indirect package var traits: ProtocolTraits
@@ -62,6 +61,20 @@ package struct DisseminationRule: Hashable, Sendable {
 
     /// True if the rule itself sends nothing, so that values spread by anti-entropy alone.
     package var sendsNothing: Bool { receivers == .nobody && traits.strategyType == nil }
+
+    /// The value of a setting; nil if the rule lacks the setting. An assignment is ignored if the
+    /// rule lacks the setting, or if the new value is nil.
+    package subscript<Value>(key: SettingKey<Value>) -> Value? {
+        get { settings.first { $0.name == key.name }.map { Value.restored(from: $0.value) } }
+        set {
+            guard let newValue, let index = settings.firstIndex(where: { $0.name == key.name })
+            else { return }
+            settings[index].value = newValue.storedValue
+        }
+    }
+
+    /// Returns the value of a setting, or its default if the rule lacks it.
+    func value<Value>(_ key: SettingKey<Value>) -> Value { self[key] ?? key.defaultValue }
 }
 
 /// A setting that some rules have and others lack, such as the fan-out. The initial value decides:

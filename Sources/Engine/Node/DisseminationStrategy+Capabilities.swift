@@ -1,8 +1,8 @@
-// The optional parts of a `DisseminationStrategy`, the state machine of one node. Every strategy
-// inherits all four protocols with their defaults, so a caller needs no cast at run time.
+// The optional parts of a `DisseminationStrategy`. Every strategy inherits all four protocols with
+// their defaults, so a caller needs no cast at run time.
 
-/// A strategy's influence on anti-entropy, the periodic exchanges with random peers. By default, it
-/// has none, and `RandomGossip` performs the standard exchange.
+/// A strategy's influence on anti-entropy. By default, it has none, and `RandomGossip` performs the
+/// standard exchange.
 protocol AntiEntropyCapability {
     /// Starts an exchange with `peers`. Returns false to use the standard exchange instead.
     mutating func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool
@@ -46,7 +46,7 @@ extension FaultCapability {
 }
 
 /// A strategy's description of itself, for reports and the dashboard. Some defaults follow from
-/// `unsent`, the strategy's list of the values that it has yet to send.
+/// `unsent`.
 protocol InspectionCapability {
     /// Returns the node's state as named fields, and the peers that it has chosen, for display.
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport
@@ -95,7 +95,7 @@ extension DisseminationStrategy {
 }
 
 /// A strategy's reaction to events that concern the run itself, and not the simulated cluster.
-/// Push-sum and protocol files (protocols written in Python) need them.
+/// Push-sum and protocol files need them.
 protocol SimulationCapability {
     /// Tells the strategy that the user has broadcast the latest value by hand. Called after
     /// `DisseminationStrategy.take`.

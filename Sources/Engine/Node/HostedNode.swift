@@ -268,10 +268,9 @@ extension HostedNode {
 
     /// Repairs losses from before a switch to a protocol with version vectors.
     ///
-    /// Such a protocol finds missing values by comparing vectors, which summarize what each node
-    /// has received. But a new strategy's vector starts empty, so it cannot show that an earlier
-    /// value is missing. Each node therefore compares its actual values once with a common partner,
-    /// n0. This is a best effort: the exchange is not repeated if n0 cannot be reached.
+    /// A new strategy's vector starts empty, so it cannot show that an earlier value is missing.
+    /// Each node therefore compares its actual values once with a common partner, n0. This is a
+    /// best effort: the exchange is not repeated if n0 cannot be reached.
     private mutating func exchangeEarlierValues(on host: inout some NodeHost) {
         let partner = NodeID(0)
         if id != partner { gossip.exchange(with: [partner], mode: .pushPullDigest, on: &host) }

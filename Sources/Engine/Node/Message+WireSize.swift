@@ -1,4 +1,4 @@
-/// The size of a message in the test harness Maelstrom, where it travels as one line of JSON:
+/// The size of a message in Maelstrom, where it travels as one line of JSON:
 ///
 ///     {"src":"n0","dest":"n12","body":{"type":"gossip","messages":[7,8],"repair":true}}
 ///

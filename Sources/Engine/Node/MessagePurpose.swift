@@ -1,6 +1,6 @@
 import Text
 
-/// The purpose of a message, as its protocol declares it for each verb (name of a message).
+/// The purpose of a message, as its protocol declares it for each verb.
 ///
 /// The wire format, traces and traffic counts know only the coarser `Message.Kind`, in which every
 /// purpose but `dissemination` counts as a repair.
@@ -60,8 +60,8 @@ extension Message.Content {
         // Any other message is a repair, unless its verb says otherwise.
         guard let name = controlMessage?.verb else { return .repair }
 
-        // The verbs of a protocol file (a user's Python code) are unrelated to the built-in verbs,
-        // even if they have the same names.
+        // The verbs of a protocol file are unrelated to the built-in verbs, even if they have the
+        // same names.
         if controlMessage?.isFromProtocolFile == true {
             return valueCount == 0 ? .control : .repair
         }

@@ -1,10 +1,9 @@
 /// The contents of queued messages. The common content, a single new value, fits into the
 /// `QueuedMessage` itself. Any other content is stored here in a slot, to which the message refers.
 ///
-/// If a node sends the same control message (the protocol-specific part of a content) to several
-/// peers in a row, the copies share one slot, which is freed with the last of them. Most of
-/// GossipSub's messages are such copies, and a smaller store saves cache misses, which dominate
-/// their cost with 10,000 nodes.
+/// If a node sends the same control message to several peers in a row, the copies share one slot,
+/// which is freed with the last of them. Most of GossipSub's messages are such copies, and a
+/// smaller store saves cache misses, which dominate their cost with 10,000 nodes.
 struct MessageStore: Sendable {
     private var contents = Slots<Message.Content>()
     /// Entry i is the number of messages with the content in slot i.
@@ -63,8 +62,6 @@ struct MessageStore: Sendable {
 }
 
 extension Message.Content {
-    /// True if there is a control message. `controlMessages` is the storage of the optional
-    /// `controlMessage`: an array of at most one element.
     @inline(__always)
     fileprivate var hasControlMessage: Bool { !controlMessages.isEmpty }
 

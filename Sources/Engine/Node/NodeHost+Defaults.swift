@@ -1,6 +1,5 @@
-/// The defaults for a simple `NodeHost`, the environment in which a node runs. Such a host persists
-/// nothing, considers all nodes reachable, and runs no protocol file (a protocol written in
-/// Python). `NodeHost.swift` explains each requirement.
+/// The defaults for a simple `NodeHost`, which persists nothing, considers all nodes reachable, and
+/// runs no protocol file.
 ///
 /// Keep the defaults `mutating`, like the requirements. On a host that is a constant, Swift would
 /// silently call a non-mutating default in place of the host's own implementation.

@@ -1,12 +1,10 @@
 /// The values that a node knows, indexed by origin and sequence number, so that two nodes can find
 /// their difference by exchanging version vectors.
 ///
-/// A value's origin is the node that got it from a client. Each origin numbers its broadcasts in
-/// sequence. An entry is a value with its origin and number.
-///
-/// `vector` says which broadcasts are known, and `segments` holds the value of each of them.
+/// Each origin numbers its broadcasts in sequence. An *entry* is a value with its origin and
+/// number. `vector` says which broadcasts are known, and `segments` holds the value of each of
+/// them.
 struct OriginLog: Sendable {
-    /// All broadcasts known.
     private(set) var vector = VersionVector()
     /// `segments[i]` holds the values whose origin is node i, in the order of their sequence
     /// numbers. For example, the broadcasts 5, 6, 7 and 9 can be two segments, which start at 5 and
@@ -70,7 +68,6 @@ struct OriginLog: Sendable {
         let origin = entry.origin.index
         while segments.count <= origin { segments.append([]) }
 
-        // Extend the preceding segment if the number continues it, or else start a new segment.
         let preceding = segmentIndex(for: entry.number, of: entry.origin)
         if let preceding, segments[origin][preceding].end == entry.number {
             segments[origin][preceding].values.append(entry.value)

@@ -19,8 +19,8 @@ package struct ProtocolTraits: Hashable, Sendable {
     /// The name on a command line.
     package let name: String
     package let routing: Routing
-    /// Returns the type of the nodes' strategy, the state machine that runs the rule; nil if they
-    /// need no messages or state of their own under these settings.
+    /// Returns the type of the nodes' strategy; nil if they need no messages or state of their own
+    /// under these settings.
     var strategyType: (@Sendable (BroadcastProtocol) -> (any DisseminationStrategy.Type)?)?
     /// The result that the nodes work towards, such as push-sum's average; nil if they only spread
     /// values. A rule with a goal needs a `reporting.monitor` that tests for it.
@@ -95,7 +95,7 @@ extension ProtocolTraits {
 
     /// The rule's own messages.
     package struct Messages: Sendable {
-        /// The verbs (names of messages) for which the rule declares a purpose.
+        /// The verbs for which the rule declares a purpose.
         package var verbs: [MessageVerb] = []
         /// The verb of messages that only name values that their sender can supply, such as
         /// GossipSub's IHAVE; nil if there is none. If the receiver already holds all those values,

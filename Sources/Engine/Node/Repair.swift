@@ -17,7 +17,6 @@ package struct Repair: Hashable, Sendable {
     package let name: String
     package let scope: Scope
 
-    /// Periodic gossip with other nodes.
     package static let antiEntropy = Repair(name: "anti-entropy", scope: .allValues)
 }
 

@@ -1,5 +1,4 @@
 /// The timer and the choice of peer for a node that contacts one random peer in each round.
-/// `RumorNode` and `PushSumNode` each have one.
 ///
 /// Rounds begin at all multiples of the interval, so nodes with the same clock are synchronous.
 struct RoundSchedule: Sendable {

@@ -1,8 +1,6 @@
 /// A value with its origin and sequence number: an entry of an `OriginLog`.
 struct SequencedValue: Hashable, Sendable {
-    /// The node that got the value from a client.
     let origin: NodeID
-    /// The sequence number of the broadcast at its origin.
     let number: Int
     let value: ValueID
 

@@ -19,22 +19,6 @@ package struct SettingKey<Value: RuleValue>: Sendable {
     }
 }
 
-extension DisseminationRule {
-    /// The value of a setting; nil if the rule lacks the setting. An assignment is ignored if the
-    /// rule lacks the setting, or if the new value is nil.
-    package subscript<Value>(key: SettingKey<Value>) -> Value? {
-        get { settings.first { $0.name == key.name }.map { Value.restored(from: $0.value) } }
-        set {
-            guard let newValue, let index = settings.firstIndex(where: { $0.name == key.name })
-            else { return }
-            settings[index].value = newValue.storedValue
-        }
-    }
-
-    /// Returns the value of a setting, or its default if the rule lacks it.
-    func value<Value>(_ key: SettingKey<Value>) -> Value { self[key] ?? key.defaultValue }
-}
-
 /// A value that a rule stores as an integer, so that rules are cheap to copy and compare.
 package protocol RuleValue: Equatable, Sendable {
     static func restored(from storedValue: Int) -> Self

@@ -28,7 +28,6 @@ enum VectorMessage: Hashable, Sendable {
         }
     }
 
-    /// Returns the encoded message.
     func content(_ kind: Message.Kind) -> Message.Content {
         switch self {
         case .compare(let vector):

@@ -1,8 +1,4 @@
 /// One factory for each value of `--protocol`, with the defaults of the command line.
-///
-/// Two parameters recur. `batching` says whether a node sends each value at once (`.eager`) or
-/// collects values for an interval. `antiEntropy` adds periodic exchanges with random peers, which
-/// repair losses.
 extension BroadcastProtocol {
     /// Returns flooding: a node forwards a new value to all its neighbours except the sender.
     public static func flood(

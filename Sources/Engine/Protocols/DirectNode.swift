@@ -1,8 +1,7 @@
 /// A node that sends its clients' values directly to all other nodes, and detects losses by
 /// comparing version vectors with random peers.
 ///
-/// A version vector summarizes the values that a node has. From time to time, each node starts
-/// an exchange, in which it is the asker:
+/// From time to time, each node starts an exchange, in which it is the asker:
 ///
 ///     asker ── compare: the asker's vector ────────────────────────────────────────▶ peer
 ///     asker ◀─ tell: what the asker lacks, and a request if the peer lacks values ── peer
@@ -18,7 +17,6 @@
 struct DirectNode: DisseminationStrategy {
     private let id: NodeID
     private let nodeCount: Int
-    /// The node's entries: values with their origin and sequence number.
     private var log = OriginLog()
     /// The values of clients that the next `flush` sends.
     private var pending: [SequencedValue] = []
@@ -71,8 +69,7 @@ struct DirectNode: DisseminationStrategy {
         pending = []
     }
 
-    /// Starts a comparison with each of `peers`. Returns true, so that the standard exchange of
-    /// anti-entropy does not run as well.
+    /// Starts a comparison with each of `peers`.
     mutating func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool {
         for peer in peers { host.send(repair: .compare(vectorAtLastExchange), to: peer) }
         vectorTwoExchangesAgo = vectorAtLastExchange

@@ -1,8 +1,5 @@
 /// Simple rules, under which a node at most passes new values on. They have no messages or state of
 /// their own, and so need no `DisseminationStrategy`.
-///
-/// In their traits, `routing` says which links values take: those of the scenario's topology, or
-/// links to random nodes. `tuning` lists the values that a search for good settings tries.
 extension DisseminationRule {
     /// Flooding: a node sends a new value to its neighbours, as `Flood` describes.
     package static let flood = DisseminationRule(
@@ -23,7 +20,7 @@ extension DisseminationRule {
         return DisseminationRule(fanout: fanout, receivers: .random, traits: traits)
     }
 
-    /// No forwarding: values spread only by anti-entropy, the periodic exchanges with random peers.
+    /// No forwarding: values spread only by anti-entropy.
     package static let antiEntropyOnly = DisseminationRule(
         traits: ProtocolTraits(
             name: "none", routing: .random,

@@ -31,9 +31,8 @@ struct Batcher: Sendable {
             // As without batches, a flood does not send a value back to where it came from.
             let values = settings.rule.floods ? values(notFrom: receiver) : pending.map(\.value)
 
-            // With `sendsEmpty`, even an empty batch is sent, as in Lakshya Singh's article
-            // "Efficient Gossip in Distributed Systems". The number of messages then does not
-            // depend on the load.
+            // With `sendsEmpty`, even an empty batch is sent, as in the article. The number of
+            // messages then does not depend on the load.
             guard sendsEmpty || !values.isEmpty else { continue }
             host.send(Message.Content(kind: .dissemination, payload: .batch(values)), to: receiver)
         }

@@ -1,6 +1,5 @@
-/// A timer of a protocol file (a user's protocol in Python) that had not fired when the run ended,
-/// and whose delay exceeds the run's recovery period: the quiet time that is left for repairs
-/// before the final reads.
+/// A timer of a protocol file that had not fired when the run ended, and whose delay exceeds the
+/// run's recovery period.
 ///
 /// Reports name such a timer when values have not reached all nodes, because the run may have been
 /// too short for it.

@@ -1,5 +1,5 @@
-/// Everything that a node of a protocol file (a user's protocol in Python) can know during one
-/// event. The engine passes it to the `ProtocolRunner`, which runs the file's handlers.
+/// Everything that a node of a protocol file can know during one event. The engine passes it to the
+/// `ProtocolRunner`.
 package struct NodeContext: Sendable {
     package let id: NodeID
     package let nodeCount: Int

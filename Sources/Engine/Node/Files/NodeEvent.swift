@@ -1,5 +1,5 @@
-/// An event at a node of a protocol file, a user's protocol in Python. A `ProtocolRunner` passes it
-/// to a handler, a method in that file, and returns the `NodeEffects`.
+/// An event at a node of a protocol file. A `ProtocolRunner` passes it to a handler, and returns
+/// the `NodeEffects`.
 ///
 /// The `new` values are those that the node did not hold before the event. The `NodeContext` of the
 /// event already lists them as held.

@@ -1,7 +1,6 @@
 import Text
 
-/// A mistake in a protocol file (a user's protocol in Python), such as an exception. It ends the
-/// run.
+/// A mistake in a protocol file, such as an exception. It ends the run.
 package struct ProtocolFailure: Error, Hashable, Sendable {
     /// The event during which the mistake showed.
     package struct Occasion: Hashable, Sendable {
@@ -58,7 +57,6 @@ extension ProtocolFailure: CustomStringConvertible {
 extension NodeEvent {
     /// Returns the event as a noun phrase, with nodes called by `name`: `value 4 from n2`.
     package func phrase(naming name: (NodeID) -> String) -> String {
-        // Longer lists and data are shortened.
         let maxListedCount = 8
         let maxDataLength = 200
 

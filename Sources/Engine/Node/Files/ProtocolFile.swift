@@ -25,8 +25,8 @@ package struct ProtocolFile: Hashable, Sendable {
         }
     }
 
-    /// The facts about the file's code that can be known without running a node. A verb is the name
-    /// of a message, and a handler is the method that a message or a timer calls.
+    /// The facts about the file's code that can be known without running a node. A *handler* is the
+    /// method that a message or a timer calls.
     package struct Declarations: Sendable {
         /// The first line of the class's documentation; may be empty.
         package var summary = ""

@@ -1,15 +1,11 @@
-/// The interpreter of a `ProtocolFile`, a protocol that a user has written in Python. Its results
-/// depend only on its arguments.
-///
-/// `handle` takes an event and a `NodeContext`: all that the node knows, including its `state`. It
-/// runs the file's handler for the event, and returns the sends and timers that this asks for.
+/// The interpreter of a `ProtocolFile`. Its results depend only on its arguments.
 ///
 /// The handlers run in another process, and round trips to it are slow. The simulation therefore
 /// tells the runner which events it expects, and the runner may compute many of them in one trip.
 /// `prefetch` computes a list of events now, while `expect` notes one event for a later trip. In
 /// both cases, a wrong forecast only costs time.
 package protocol ProtocolRunner: Sendable {
-    /// Returns the effects of `event`, and updates the node's `state`.
+    /// Runs the file's handler for `event`, returns its effects, and updates the node's `state`.
     func handle(_ event: NodeEvent, at node: inout NodeContext) throws(ProtocolFailure)
         -> NodeEffects
 

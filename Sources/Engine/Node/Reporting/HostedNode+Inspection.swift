@@ -1,14 +1,12 @@
 /// The state of a node, as metrics, reports and the dashboard see it.
 ///
-/// A protocol with its own messages and state has a `strategy`, which answers these questions. A
-/// node without a strategy, such as a plain flood, keeps values only in its `batcher`, where they
-/// wait for the next batch.
+/// A node without a strategy, such as a plain flood, keeps values only in its `batcher`.
 extension HostedNode {
     /// The values that the node's strategy has yet to send, or to send again. The values in the
     /// `batcher` are not included.
     var unsent: [ValueID] { strategy?.base.unsent ?? [] }
 
-    /// The number of values that wait for the next batch. The dashboard shows it.
+    /// The number of values that wait for the next batch.
     var queuedCount: Int { strategy?.base.queuedCount ?? batcher.pending.count }
 
     /// The values that the node's timers will send, offer or request, apart from anti-entropy.
@@ -23,20 +21,17 @@ extension HostedNode {
     /// when it announces values that the node has already forwarded.
     var maySendLater: Bool { strategy?.base.maySendLater ?? false }
 
-    /// The length of the lists that the node searches for each message, from which `MeteredRun`
-    /// estimates the work of a run. Unlike `queuedCount`, it can include lists of peers and
-    /// caches.
+    /// See `InspectionCapability.backlog`.
     var backlog: Int { strategy?.base.backlog ?? batcher.pending.count }
 
     /// The approximate size of the node's protocol state in bytes.
     var estimatedBytes: Int { batcher.pending.bufferBytes + (strategy?.base.estimatedBytes ?? 0) }
 
-    /// Returns the node's strategy; nil if it has another type, or none.
+    /// Returns nil if the strategy has another type, or if there is none.
     func strategy<Strategy: DisseminationStrategy>(as type: Strategy.Type) -> Strategy? {
         strategy?.base as? Strategy
     }
 
-    /// Returns the strategy's description of its state, and of the peers that it sends to.
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
         strategy?.base.report(neighbors: neighbors) ?? NodeReport()
     }

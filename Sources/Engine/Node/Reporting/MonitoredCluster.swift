@@ -1,9 +1,7 @@
-/// A simulated cluster at one instant, as a `ProtocolMonitor` sees it. A monitor takes the
-/// measurements that are special to one protocol, and may judge whether its nodes have converged.
+/// A simulated cluster at one instant, as a `ProtocolMonitor` sees it.
 ///
 /// The simulation fills in the first group of fields for each call of the monitor. It adds the
-/// other groups only for a report, or for a snapshot that the dashboard shows. A node is live
-/// unless it is down; a paused node is live.
+/// other groups only for a report, or for a snapshot that the dashboard shows.
 struct MonitoredCluster {
     /// The times from a node's crash or pause until other nodes noticed it.
     struct Detection {
@@ -58,8 +56,7 @@ struct MonitoredCluster {
 
     // MARK: For a snapshot (otherwise empty, false or nil)
 
-    /// The newest values, which the snapshot itself lists, oldest first. A `ValueSpread` tells
-    /// which nodes a value has reached so far.
+    /// The newest values, which the snapshot itself lists, oldest first.
     var recentValues: [ValueSpread] = []
     /// Returns true if a message is bringing one of the `recentValues` to a node that lacks it, or
     /// is offering or requesting that value. O(messages).
@@ -78,7 +75,7 @@ struct MonitoredCluster {
 
     // MARK: Queries
 
-    /// The number of nodes that are not down. O(nodes).
+    /// The number of live nodes. O(nodes).
     var liveCount: Int { nodeStates.count { $0 != .down } }
 
     /// The word for a node in results: `live node` if any node is down. O(nodes).

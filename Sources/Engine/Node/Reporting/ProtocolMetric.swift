@@ -13,11 +13,10 @@ package struct ProtocolMetric: Hashable, Sendable {
     }
 }
 
-/// The metrics of protocol files, which are protocols that the user has written in Python.
+/// The metrics of protocol files.
 ///
-/// There, a node can record named numbers, and choose a mark: its character on the map. A record
-/// called `estimate` has metrics such as `estimate.mean`, and the mark `L` has the metric `mark.L`.
-/// The dot in their names tells these metrics from all others.
+/// A recorded number called `estimate` has metrics such as `estimate.mean`, and the mark `L` has
+/// the metric `mark.L`. The dot in their names tells these metrics from all others.
 extension ProtocolMetric {
     private static let markPrefix = "mark."
 

@@ -1,9 +1,7 @@
 extension ProtocolTraits {
-    /// The English in which screens and reports describe a rule (a `DisseminationRule`, the choice
-    /// of `--protocol`). No run depends on it.
+    /// The English in which screens and reports describe a rule. No run depends on it.
     ///
-    /// A rule's own settings are those that no other rule has, such as GossipSub's D. A verb is the
-    /// name of a kind of message.
+    /// A rule's own settings are those that no other rule has, such as GossipSub's D.
     package struct Wording: Sendable {
         /// The receivers of a value in a few words: `to all neighbours`.
         package let summary: String
@@ -35,8 +33,8 @@ extension DisseminationRule {
     /// Returns the name under which screens and reports show a verb: `ping-req` for SWIM's `ask`.
     ///
     /// The verb may come from statistics that began before a switch of protocols, so all built-in
-    /// rules are asked for a name, and not only this rule. A protocol that the user has written in
-    /// a file chooses its own verbs, which are shown unchanged.
+    /// rules are asked for a name, and not only this rule. A protocol file chooses its own verbs,
+    /// which are shown unchanged.
     package func displayName(ofVerb verb: String) -> String {
         let isProtocolFile = traits.file != nil
         if isProtocolFile { return verb }

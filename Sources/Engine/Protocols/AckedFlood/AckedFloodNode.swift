@@ -41,7 +41,6 @@ struct AckedFloodNode: DisseminationStrategy {
 
     // MARK: Queueing and acknowledging
 
-    /// Queues a new value for all neighbours but its `source`, which is nil for a client.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         for peer in host.neighbors where peer != source {
             outboxes[outboxIndex(of: peer)].neverSent.append(value)
@@ -61,7 +60,6 @@ struct AckedFloodNode: DisseminationStrategy {
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
     ) {
-        // Store the values, and call `take` for each that is new.
         learnAndTake(values, from: source, on: &host)
 
         if controlMessage.verb == Verb.ack.name {
@@ -74,8 +72,6 @@ struct AckedFloodNode: DisseminationStrategy {
 
     // MARK: Sending
 
-    /// Sends the queued values. The node calls this for each batch or, without batches, after each
-    /// input.
     mutating func flush(on host: inout some NodeHost) {
         if let interval = batching.interval {
             sendBatches(every: interval, on: &host)
@@ -158,8 +154,6 @@ struct AckedFloodNode: DisseminationStrategy {
 
     // MARK: Settings and inspection
 
-    /// Adopts new settings. Returns false if they are for another rule, which has no retry
-    /// interval.
     mutating func change(to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost)
         -> Bool
     {

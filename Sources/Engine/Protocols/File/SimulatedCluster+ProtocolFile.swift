@@ -24,10 +24,7 @@ extension SimulatedCluster {
         return Overlay.builtInTopology(by: linked) ?? Overlay.spanningTree(linked)
     }
 
-    /// The late timer that is due first; nil if there is none, or if the run has not finished.
-    ///
-    /// A timer of a protocol file is late if it is still pending at the end, and its delay exceeds
-    /// the recovery period. Reports name such a timer when values have not reached all nodes.
+    /// The `LateTimer` that is due first; nil if there is none, or if the run has not finished.
     var timerDueAfterEnd: LateTimer? {
         let runsFile = simulation.currentScenario.broadcastProtocol.traits.file != nil
         guard phase == .finished, runsFile else { return nil }

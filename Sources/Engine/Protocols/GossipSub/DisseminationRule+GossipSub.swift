@@ -1,7 +1,6 @@
 /// The rule `--protocol gossipsub`: its traits, and the messages about unsuitable settings.
 ///
-/// A node pushes values to its mesh, which is about D of its neighbours, and keeps that number
-/// between D_low and D_high. `GossipSubParameters` explains each setting.
+/// `GossipSubParameters` explains each setting.
 extension DisseminationRule {
     /// Returns the rule of `GossipSubNode`, with the defaults of go-libp2p-pubsub 0.13.
     package static func gossipSub() -> DisseminationRule {
@@ -17,9 +16,6 @@ extension DisseminationRule {
         return DisseminationRule(settings: GossipSubKeys.defaults, traits: traits)
     }
 
-    /// The way in which nodes send. They decide themselves when to do so, which means that the
-    /// batching settings have no effect. A node checks a peer's value for the `validationTime`
-    /// before it forwards it, and `silentNodes` pass on only the values of their own clients.
     private static var gossipSubSending: ProtocolTraits.Sending {
         ProtocolTraits.Sending(
             hasMesh: true, decidesWhenToSend: true,
@@ -30,28 +26,23 @@ extension DisseminationRule {
             })
     }
 
-    /// The phrases with which reports and explanations describe the rule.
     private static var gossipSubWording: ProtocolTraits.Wording {
         ProtocolTraits.Wording(
-            // This says where a node sends a new value.
             summary: "to a mesh of D neighbours, and announced to others",
-            // This explains why a node never got a value. The subject is a neighbour that had the
-            // value, and "it" is the node that went without.
+            // The subject is a neighbour that had the value, and "it" is the node that went
+            // without.
             reasonForNotSending: "did not have it in its mesh, and sent it no IHAVE",
-            // This follows the name of the rule.
             settingsPhrase: { rule in " with D = \(rule.value(GossipSubKeys.d))" },
             contradiction: contradiction(in:), adjustedSettingWarning: adjustment(in:),
             valueSizeCaveat: limitOfModel(valueSize:))
     }
 
-    /// Returns GossipSub's own repair, unless the settings turn it off: a node announces its recent
-    /// values (IHAVE), and a neighbour requests those that it lacks (IWANT).
+    /// Returns GossipSub's own repair, unless the settings turn it off.
     @Sendable private static func repairByGossip(in rule: DisseminationRule) -> Repair? {
         guard GossipSubParameters(rule).gossips else { return nil }
         return Repair(name: "IHAVE and IWANT", scope: .recentValues)
     }
 
-    /// Adjusts a protocol that has just switched to GossipSub from another rule.
     @Sendable private static func turnOffAntiEntropy(in switched: inout BroadcastProtocol) {
         switched.antiEntropy = nil
     }
@@ -79,8 +70,7 @@ extension DisseminationRule {
         }
     }
 
-    /// Returns a note if nodes run with a lower `--d-out` than the user has chosen. That is the
-    /// number of mesh peers that a node should have dialled itself.
+    /// Returns a note if nodes run with a lower `--d-out` than the user has chosen.
     @Sendable private static func adjustment(in rule: DisseminationRule) -> String? {
         let used = GossipSubParameters(rule).outboundDegree
         guard let given = rule[GossipSubKeys.dOut], given != used else { return nil }

@@ -1,5 +1,5 @@
-/// The observer of GossipSub. It measures the mesh, the peers to which a node pushes values, and
-/// marks the silent nodes, which pass no values on, with `s` on the map.
+/// The observer of GossipSub. It measures the meshes, and marks the silent nodes with `s` on the
+/// map.
 struct GossipSubMonitor: ProtocolMonitor {
     static let meshDegree = ProtocolMetric(
         "mesh-degree", .number, "GossipSub: the mean number of peers in a live node's mesh.")

@@ -17,8 +17,7 @@ struct GossipSubNode: DisseminationStrategy {
     enum Verb {
         /// Asks the receiver to add the sender to its mesh.
         static let graft = MessageVerb("GRAFT", .control)
-        /// Ends a link of the mesh. Its number is the back-off in milliseconds: the time for which
-        /// the link may not be grafted again.
+        /// Ends a link of the mesh. Its number is the back-off in milliseconds.
         static let prune = MessageVerb("PRUNE", .control)
         static let ihave = MessageVerb("IHAVE", .control)
         static let iwant = MessageVerb("IWANT", .control)
@@ -71,24 +70,19 @@ struct GossipSubNode: DisseminationStrategy {
         mesh = Mesh(of: id)
     }
 
-    /// True if the node forwards only the values of its own clients.
     var isSilent: Bool { parameters.isSilent(id) }
 
-    /// The values that the node has yet to forward, because they are under validation.
     var unsent: [ValueID] { validations.map(\.value) }
 
-    /// True if a timer may still forward or announce a value.
     var maySendLater: Bool { !validations.isEmpty || hasGossip }
 
     /// Returns the values that await the end of their validation, and the next heartbeat's gossip.
-    /// With these, the simulation explains why some node still lacks a value.
     func plannedSends(awaiting _: AwaitedEvent) -> [PlannedSend] {
         var gossip = PlannedSend(gossipedValues, awaiting: AwaitedEvent(noun: "the next heartbeat"))
         gossip.skippedPeers = peersSkippedByGossip
         return [PlannedSend(unsent, awaiting: .validation), gossip]
     }
 
-    /// The length of the lists that the node searches, by which a run estimates its work.
     var backlog: Int { cache.count + refusals.count + validations.count + mesh.listedCount }
 
     var estimatedBytes: Int {
@@ -115,8 +109,7 @@ struct GossipSubNode: DisseminationStrategy {
         host.set(Self.heartbeatTimer, at: ticker?.deadline)
     }
 
-    /// Adopts new settings of GossipSub; returns false for any other protocol. The node keeps its
-    /// mesh, which the next heartbeat brings within the new bounds.
+    /// The node keeps its mesh, which the next heartbeat brings within the new bounds.
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {
@@ -129,7 +122,6 @@ struct GossipSubNode: DisseminationStrategy {
 
     // MARK: Values
 
-    /// Handles a new value from the peer `source` or, if that is nil, from a client.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         guard let source else { return forward(value, from: nil, on: &host) }
 
@@ -185,7 +177,6 @@ struct GossipSubNode: DisseminationStrategy {
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
     ) {
-        // Store the values, and call `take` for each that is new.
         learnAndTake(values, from: source, on: &host)
 
         let named = controlMessage.namedValues

@@ -1,7 +1,4 @@
 /// The parameters of a `GossipSubNode`, read once from the settings of its rule.
-///
-/// A node pushes values to its mesh, a few of its neighbours. At each heartbeat, it repairs the
-/// mesh, and gossips: it tells some other neighbours which values it has (IHAVE).
 struct GossipSubParameters: Sendable {
     /// The desired number of peers in the mesh, called D.
     let degree: Int

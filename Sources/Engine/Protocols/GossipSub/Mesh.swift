@@ -13,8 +13,7 @@ struct Mesh: Sendable {
     /// True if the mesh is known to be within its bounds, so that `maintain` need not check its
     /// size. Adding or removing a peer resets this.
     private var isSettled = false
-    /// The host's `connectionVersion`, a number that changes with the node's connections, at the
-    /// latest `updateConnections`; nil before the first.
+    /// The host's `connectionVersion` at the latest `updateConnections`; nil before the first.
     private var connectionVersion: Int?
     /// A time before which no back-off ends, so that `backoffs` need not be searched until then.
     private var nextExpiry = Instant.distantFuture
@@ -40,10 +39,8 @@ struct Mesh: Sendable {
     /// The length of the lists in which a heartbeat looks up each neighbour, as a measure of work.
     var listedCount: Int { peers.count + backoffs.count + disconnected.count }
 
-    /// The peers that were pruned lately.
     var backedOffPeers: [NodeID] { backoffs.map(\.peer) }
 
-    /// Returns the connected neighbours outside the mesh.
     func connectedNonMeshNeighbors() -> [NodeID] {
         var found = Array(neighbors)
         found.removeAll { $0 == id || peers.contains($0) || disconnected.contains($0) }

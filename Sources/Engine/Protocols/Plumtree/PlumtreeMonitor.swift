@@ -2,12 +2,9 @@ import Text
 
 /// The observer of Plumtree, whose headline on the dashboard is the number of redundant copies.
 ///
-/// In Plumtree, the first value from an origin floods the cluster, and the nodes prune the links
-/// that bring duplicates, which leaves a tree for that origin's later values.
-///
 /// A perfect tree brings one copy of a value to each node but its origin. Any further copy is
 /// redundant. The headline is about the latest value that has reached all live nodes. Under load,
-/// when clients send new values while others are spreading, it gives the mean of several.
+/// it gives the mean of several.
 struct PlumtreeMonitor: ProtocolMonitor {
     func state(of cluster: MonitoredCluster) -> ProtocolState {
         ProtocolState(headline: headline(about: cluster))
@@ -15,7 +12,6 @@ struct PlumtreeMonitor: ProtocolMonitor {
 
     private func headline(about cluster: MonitoredCluster) -> ProtocolState.Headline {
         let liveCount = cluster.liveCount
-        // Newest first: several values under load, and otherwise at most one.
         let sample = cluster.latestValueOrSampleUnderLoad { $0.holderCount >= liveCount }
         let counts = sample.compactMap { redundantCopyCount(of: $0, in: cluster) }
         guard let newest = sample.first, !counts.isEmpty else {
@@ -54,7 +50,6 @@ struct PlumtreeMonitor: ProtocolMonitor {
             "redundant copies of value \(value)", total.grouped, notes: [note(forTotal: total)])
         let copies = total.groupedWithNoun("redundant copy", plural: "redundant copies")
         headline.value = value
-        // The dashboard shows the first of these versions that fits.
         headline.captions = [
             "Value \(value) reached all nodes, with \(copies).",
             "Value \(value): \(copies).", copies,

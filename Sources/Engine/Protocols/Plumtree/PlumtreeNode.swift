@@ -33,12 +33,11 @@ struct PlumtreeNode: DisseminationStrategy {
     private var latestSenders: [NodeID: NodeID] = [:]
     /// The root of the latest value that the node has forwarded.
     private var latestRoot: NodeID?
-    /// The values that the next `flush` forwards: after each input, or on the timer for batches.
+    /// The values that the next `flush` forwards.
     private var pending: [PendingValue] = []
     /// The received announcements of values that the node lacked, earliest deadline first.
     private var announcements: [IHave] = []
 
-    /// A value with the root of its tree.
     private struct RootedValue {
         let value: ValueID
         let root: NodeID
@@ -235,7 +234,6 @@ struct PlumtreeNode: DisseminationStrategy {
         if !isTimerSet { host.set(firstStrategyTimer, at: announcements.first?.deadline) }
     }
 
-    /// Makes `source` a lazy peer in the trees of `roots`.
     private mutating func receivePrune(inTreesOf roots: [NodeID], from source: NodeID) {
         for root in roots { lazyPeers[root, default: NodeSet()].insert(source) }
     }
@@ -301,7 +299,7 @@ private struct ListsByNeighbor<Element> {
 extension DisseminationRule {
     private static let graftTimeoutKey = SettingKey("graft-timeout", default: TimeSpan.seconds(1))
 
-    /// Returns the description of the protocol, by which a scenario selects `PlumtreeNode`.
+    /// Returns the rule of `PlumtreeNode`.
     package static func plumtree(graftTimeout: TimeSpan = .seconds(1)) -> DisseminationRule {
         let traits = ProtocolTraits(
             name: "plumtree", routing: .scenarioTopology, strategyType: { _ in PlumtreeNode.self },

@@ -1,7 +1,6 @@
 import Text
 
-/// The sum and the weight that a push-sum node holds, or that a message carries. Nodes keep
-/// passing on half of their mass, so that each ratio of sum to weight approaches the mean input.
+/// The sum and the weight that a `PushSumNode` holds, or that a message carries.
 ///
 /// The arithmetic uses only basic IEEE 754 operations, which agree on all machines.
 struct PushSumMass: Hashable, Sendable {

@@ -1,19 +1,17 @@
 /// A node that computes the mean of all nodes' inputs by push-sum.
 ///
-/// Node i has the input i + 1. It starts with that as its sum, and a weight of 1. Once a round, it
-/// sends half of both to one random peer. Its estimate is the sum divided by the weight. The totals
-/// over all nodes and messages never change (mass conservation), so a lost or duplicated message
-/// shifts the result for good.
+/// Node i has the input i + 1. It starts with that as its sum, and a weight of 1. The two are its
+/// *mass*. Once a round, it sends half of both to one random peer. Its estimate is the sum divided
+/// by the weight. The totals over all nodes and messages never change (mass conservation), so a
+/// lost or duplicated message shifts the result for good.
 ///
 /// Kempe, Dobra and Gehrke, "Gossip-based computation of aggregate information", 2003. In addition,
 /// each message carries all the values that clients have broadcast and the node holds. Those values
 /// play no part in the mean; they let the node also serve as a broadcast protocol.
 struct PushSumNode: DisseminationStrategy {
     private let nodeCount: Int
-    /// The times of the rounds, and the random choice of a peer for each.
     private var rounds: RoundSchedule
     private(set) var input: Double
-    /// The node's sum and weight.
     private(set) var mass: PushSumMass
 
     init(
@@ -26,7 +24,6 @@ struct PushSumNode: DisseminationStrategy {
         mass = PushSumMass(sum: input, weight: 1)
     }
 
-    /// Returns the input with which a node starts: 1 for n0, 2 for n1, and so on.
     static func initialInput(of id: NodeID) -> Double { Double(id.index + 1) }
 
     /// True while the node has enough weight to send half. Lost messages can drain the weight.
@@ -37,7 +34,6 @@ struct PushSumNode: DisseminationStrategy {
     /// Does nothing. A new value needs no queue, since each message carries all the node's values.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {}
 
-    /// Adopts new settings. Returns false if the new protocol is not push-sum.
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {
@@ -89,7 +85,7 @@ struct PushSumNode: DisseminationStrategy {
 }
 
 extension DisseminationRule {
-    /// Returns the description of the protocol, by which a scenario selects `PushSumNode`.
+    /// Returns the rule of `PushSumNode`.
     package static func pushSum(
         roundInterval: TimeSpan = standardRoundInterval
     ) -> DisseminationRule {

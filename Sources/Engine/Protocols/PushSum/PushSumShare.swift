@@ -1,4 +1,4 @@
-/// The only message of push-sum: half of its sender's mass, which is a sum and a weight.
+/// The only message of push-sum: half of its sender's mass.
 ///
 /// A message can carry only whole numbers, so the sum and the weight are fixed-point numbers: the
 /// stored `sum` stands for `sum` / 2^`fractionBitCount`. The sender chooses that count so that the
@@ -49,8 +49,8 @@ struct PushSumShare: Hashable, Sendable {
         return PushSumMass(sum: Double(sum) * unit, weight: Double(weight) * unit)
     }
 
-    /// Returns the encoded message. It also carries `values`, the broadcast values that the sender
-    /// holds, which play no part in the mean.
+    /// Returns the encoded message, which also carries the broadcast `values` that the sender
+    /// holds.
     func content(carrying values: ValueSet) -> Message.Content {
         Message.Content(Self.verb, payload: .all(values), numbers: [sum, weight, fractionBitCount])
     }

@@ -1,9 +1,5 @@
 /// The estimates and the mass of a push-sum cluster at one instant, as `PushSumMonitor` sees them.
 ///
-/// In push-sum, the nodes estimate the mean of their inputs. Each holds a mass, which is a sum and
-/// a weight, and estimates sum / weight. In each round it sends half of its mass to a peer, unless
-/// its weight has become too small to halve.
-///
 /// Messages only move mass around, so the sums should add up to the total of the inputs, and the
 /// weights to the number of nodes. The shortfall is `lostMass`.
 struct PushSumSnapshot {
@@ -19,10 +15,8 @@ struct PushSumSnapshot {
             max(trueMean - estimates.lowerBound, estimates.upperBound - trueMean) / trueMean
         }
 
-        /// The middle of the range.
         var middle: Double { (estimates.lowerBound + estimates.upperBound) / 2 }
 
-        /// True if every estimate is within the tolerance.
         var isWithinTolerance: Bool { error <= PushSumSnapshot.tolerance }
 
         /// True if the estimates are so close to each other that they will hardly change again:

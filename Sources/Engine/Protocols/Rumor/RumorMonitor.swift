@@ -6,11 +6,8 @@ import Text
 /// removed once it has stopped. The residue is the share of the nodes that a finished rumour has
 /// missed.
 ///
-/// The dashboard gets the residue as its headline number, and a `Marking` for each recent rumour:
-/// the symbols of the nodes on the map, with a caption. Captions come in several versions, the
-/// longest first, and the first that fits is shown.
+/// The dashboard gets the residue as its headline number, and a `Marking` for each recent rumour.
 struct RumorMonitor: ProtocolMonitor {
-    // A shade is a colour: orange above zero, and blue below.
     private static let infectiveMark = NodeMark("!", shade: 1, "infective")
     private static let removedMark = NodeMark("✓", shade: -3, "removed")
 

@@ -20,7 +20,6 @@ struct RumorNode: DisseminationStrategy {
         static let feedback = MessageVerb("feedback", .control)
     }
 
-    /// The times of the rounds, and the random choice of a peer for each.
     private var rounds: RoundSchedule
     /// The limit k of a rumour's counter.
     private var counterLimit: Int
@@ -48,7 +47,6 @@ struct RumorNode: DisseminationStrategy {
         NodeReport(fields: [ProtocolField("infective for", .values(unsent))])
     }
 
-    /// Adopts new settings. Returns false if the new protocol is not rumour mongering.
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {
@@ -117,7 +115,7 @@ struct RumorNode: DisseminationStrategy {
 extension DisseminationRule {
     private static let rumorCounterKey = SettingKey("rumor-counter", default: 2)
 
-    /// Returns the description of the protocol, by which a scenario selects `RumorNode`.
+    /// Returns the rule of `RumorNode`.
     package static func rumor(
         counter: Int = 2, roundInterval: TimeSpan = standardRoundInterval
     ) -> DisseminationRule {
