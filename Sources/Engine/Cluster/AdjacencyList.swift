@@ -95,11 +95,9 @@ struct AdjacencyList: Sendable {
         return Int(entry.start)..<Int(entry.end)
     }
 
-    /// The neighbour at `index`.
     @inline(__always)
     subscript(index: Int) -> NodeID { targets[index] }
 
-    /// Returns the nodes to which `node` sends.
     func neighbors(of node: NodeID) -> ArraySlice<NodeID> { targets[indices(of: node)] }
 
     /// Counts the links over which `node` forwards a value that it got from `sender`: those to all

@@ -50,7 +50,6 @@ struct BitSet: Hashable, Sendable {
         }
     }
 
-    /// All words. Bit i of word w is number 64 * w + i.
     var words: [UInt64] { [low] + high }
 
     var isEmpty: Bool { low == 0 && high.isEmpty }

@@ -16,8 +16,7 @@ package struct BreadthFirstSearch {
         package let isComplete: Bool
     }
 
-    /// The links in compressed sparse row format, as in `CompactGraph`: node i sends to
-    /// `targets[starts[i]..<starts[i + 1]]`.
+    /// The links, as in `CompactGraph`: node i sends to `targets[starts[i]..<starts[i + 1]]`.
     private let starts: [Int]
     private let targets: [Int32]
     /// The first `reachedCount` entries are the nodes of the latest search, in the order in which
@@ -28,7 +27,6 @@ package struct BreadthFirstSearch {
     /// reach node i. The origin is its own parent.
     private var parents: [Int32]
 
-    /// A number that no node has.
     private static var noNode: Int32 { -1 }
 
     /// Creates a search of the graph in which node i sends to `neighbors[i]`. O(n + links).

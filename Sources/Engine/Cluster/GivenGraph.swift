@@ -4,9 +4,8 @@ struct GivenGraph: Hashable, Sendable {
     let graph: TopologyGraph
     /// The path of the file, `-` for standard input, or another name.
     let name: String
-    /// True if every link goes in both directions.
     let isUndirected: Bool
-    /// Further facts about the file, which do not count for equality.
+    /// Equality ignores the metadata.
     let metadata: GraphMetadata
 
     init(_ graph: TopologyGraph, name: String, metadata: GraphMetadata) {

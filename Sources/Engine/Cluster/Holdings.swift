@@ -16,12 +16,10 @@ struct Holdings: Hashable, Sendable {
     /// Node i holds value `64 * block + bit` if that bit of `words[block * nodeCount + i]` is set.
     private var words: [UInt64] = []
 
-    /// Creates the table of a cluster whose nodes hold nothing.
     init(nodeCount: Int) {
         self.nodeCount = nodeCount
     }
 
-    /// True if `node` holds `value`.
     @inline(__always)
     func contains(_ value: ValueID, at node: NodeID) -> Bool {
         let wordIndex = wordIndex(of: value, at: node)
@@ -113,13 +111,11 @@ struct Holdings: Hashable, Sendable {
         words.append(contentsOf: repeatElement(0, count: blockCount * nodeCount - words.count))
     }
 
-    /// Returns the index in `words` of the word that has `value` for `node`.
     @inline(__always)
     private func wordIndex(of value: ValueID, at node: NodeID) -> Int {
         (value.index >> 6) * nodeCount + node.index
     }
 
-    /// Returns the mask of `value` within its word.
     @inline(__always)
     private static func bit(of value: ValueID) -> UInt64 { 1 << UInt64(value.index & 63) }
 }

@@ -1,6 +1,5 @@
 /// A depth-first search of an undirected graph that finds its components, its cut vertices and its
-/// bridges, for `GraphStatistics`. A cut vertex is a node, and a bridge a link, without which the
-/// graph has more components. O(n + links), without recursion.
+/// bridges, as `GraphStatistics` defines them. O(n + links), without recursion.
 ///
 /// The method is that of Hopcroft and Tarjan. The search numbers the nodes as it discovers them,
 /// and the links over which it does so form a tree. The low point of a node is the lowest number

@@ -3,7 +3,6 @@
 /// Each node is in exactly one group. A `LatencyMap` gives latencies by these groups, and users may
 /// write the name of a group, such as `eu`, in place of its nodes.
 package struct NamedGroups: Hashable, Sendable {
-    /// The names of the groups.
     package let names: [String]
     /// The number of nodes in each group.
     let sizes: [Int]
@@ -26,7 +25,6 @@ package struct NamedGroups: Hashable, Sendable {
         (0..<nodeCount).map { $0 * count / nodeCount }
     }
 
-    /// The number of nodes in all groups.
     package var nodeCount: Int { groupOfNode.count }
 
     /// True if the nodes are split evenly among the groups, in order.

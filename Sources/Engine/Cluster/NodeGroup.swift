@@ -13,7 +13,6 @@ public enum NodeGroup: Hashable, Sendable {
         }
     }
 
-    /// True if the group contains no node.
     var isEmpty: Bool {
         if case .nodes(let nodes) = self { nodes.isEmpty } else { false }
     }
@@ -37,7 +36,6 @@ extension NodeGroup: CustomStringConvertible {
     public var description: String {
         guard case .nodes(let nodes) = self else { return "*" }
 
-        // Join consecutive nodes into ranges.
         var ranges: [(first: NodeID, last: NodeID)] = []
         for node in nodes {
             if let range = ranges.last, range.last.index + 1 == node.index {

@@ -61,7 +61,6 @@ extension ValueSet {
                 let end = start + runLength
                 ranges.extend(by: (firstValue + start)...(firstValue + end - 1))
 
-                // Clear the run.
                 rest &= UInt64.max << end
             }
         }

@@ -27,7 +27,6 @@ public struct ValueSet: Hashable, Sendable, Sequence {
     /// Returns the number of values below `limit`, which is 0 or more. O(limit / 64).
     public func count(below limit: Int) -> Int { bits.count(below: limit) }
 
-    /// The bytes that the set takes on the heap.
     var bufferBytes: Int { bits.bufferBytes }
 
     /// The set as 64-bit words. Bit i of word w is value 64 * w + i.

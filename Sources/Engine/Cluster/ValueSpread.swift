@@ -10,9 +10,9 @@ public struct ValueSpread: Hashable, Sendable {
     public var holders: NodeSet
     /// The number of nodes that hold it.
     public var holderCount: Int
-    /// The holders that are only presumed to have the value. The state of a real node, a program
-    /// under test, is hidden: its messages suggest that it has the value, but no reply to a `read`
-    /// request has confirmed that yet. Always empty for simulated nodes.
+    /// The holders that are only presumed to have the value. The state of a real node is hidden:
+    /// its messages suggest that it has the value, but no reply to a `read` request has confirmed
+    /// that yet. Always empty for simulated nodes.
     public var presumedHolders = NodeSet()
 
     /// Creates the spread of `value`, accepted by `origin`.

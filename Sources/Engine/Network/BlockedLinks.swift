@@ -29,8 +29,8 @@ public struct BlockedLinks: Hashable, Sendable {
 
     /// True if messages from `source` to `destination` are dropped.
     public func contains(from source: NodeID, to destination: NodeID) -> Bool {
-        // There is no entry if nothing is blocked, or if the destination is a service, such as a
-        // key-value store. Services are numbered after the nodes, and are never cut off.
+        // There is no entry if nothing is blocked, or if the destination is a service. Services are
+        // numbered after the nodes, and are never cut off.
         guard destination.index < sourceSetIndex.count else { return false }
         let index = sourceSetIndex[destination.index]
         let hasBlockedSources = index > Self.noSourceSet

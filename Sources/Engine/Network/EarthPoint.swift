@@ -1,5 +1,4 @@
 /// A place on the Earth's surface, as Cartesian coordinates in whole metres from its centre.
-/// `LinkLatencies` derives latencies from the distances between the places of nodes.
 ///
 /// Latitudes and longitudes would need trigonometric functions, whose results differ between
 /// machines. The distance between two Cartesian points needs only arithmetic and square roots.

@@ -85,8 +85,8 @@ public struct LatencyMap: Hashable, Sendable {
 
     /// Returns the mean latency of messages from `source` to `destination`, in milliseconds.
     ///
-    /// A service, such as a key-value store, is numbered after the nodes. It counts as a member of
-    /// the calling node's group.
+    /// A service, which is numbered after the nodes, counts as a member of the calling node's
+    /// group.
     public func meanMilliseconds(from source: NodeID, to destination: NodeID) -> Int {
         let involvesService = max(source, destination).index >= nodeCount
         // If one end is a service, the end with the lower number is the node that calls it.

@@ -1,9 +1,8 @@
 /// The distribution of the latency of a message between nodes, drawn for each message.
 ///
-/// As in Maelstrom, the test harness whose network is simulated, latencies are whole milliseconds:
-/// `uniform` is an integer in 0..<2*mean, and `exponential` is rounded down. The exception is a
-/// mean with a fraction of a millisecond, as from `LinkLatencies`. Its latencies are whole
-/// microseconds.
+/// As in Maelstrom, latencies are whole milliseconds: `uniform` is an integer in 0..<2*mean, and
+/// `exponential` is rounded down. The exception is a mean with a fraction of a millisecond, as from
+/// `LinkLatencies`. Its latencies are whole microseconds.
 public struct LatencyModel: Hashable, Sendable {
     /// The form of the distribution, with the names of Maelstrom's `--latency-dist`.
     public enum Distribution: String, CaseIterable, Hashable, Sendable {
@@ -55,7 +54,6 @@ public struct LatencyModel: Hashable, Sendable {
 
     private var microsecondsPerUnit: Int64 { isInMilliseconds ? 1_000 : 1 }
 
-    /// Returns the latency of one message.
     func draw(from random: inout RandomStream) -> TimeSpan {
         let meanUnits = isInMilliseconds ? meanMilliseconds : Int(mean.microseconds)
         let unitCount =

@@ -2,7 +2,7 @@
 /// the places of the nodes on the Earth. A `NetworkModel` uses them in place of its single mean.
 ///
 /// The latencies also cover pairs of nodes that the file does not link. They stay in force when the
-/// topology (the neighbours that nodes send to) changes.
+/// topology changes.
 package struct LinkLatencies: Hashable, Sendable {
     /// One direction of a link.
     package struct Arc: Hashable, Sendable {
@@ -63,8 +63,7 @@ package struct LinkLatencies: Hashable, Sendable {
     /// Returns the latency from `source` to `destination`; nil if no path leads there. `routes`
     /// keeps the paths that were found, for later calls.
     ///
-    /// A service, such as a key-value store, is numbered after the nodes. Messages to and from it
-    /// have no latency.
+    /// Messages to and from a service, which is numbered after the nodes, have no latency.
     func latency(from source: NodeID, to destination: NodeID, routes: inout RouteCache) -> TimeSpan?
     {
         let involvesService = max(source, destination).index >= nodeCount

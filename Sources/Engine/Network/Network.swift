@@ -22,16 +22,14 @@ struct Network: Sendable {
     private var routes = RouteCache()
     /// The random numbers for the model's loss and latency.
     private var random: RandomStream
-    /// The bandwidth limiter; nil if bandwidth is unlimited.
+    /// Nil if bandwidth is unlimited.
     private var limiter: BandwidthLimiter?
 
     // MARK: Faults
 
-    /// The links that are blocked now.
     var blockedLinks = BlockedLinks.none {
         didSet { updateCachedValues() }
     }
-    /// The currently active impairments.
     var impairments: [LinkImpairment] = [] {
         didSet { updateCachedValues() }
     }
@@ -75,7 +73,6 @@ struct Network: Sendable {
 
     // MARK: Bandwidth
 
-    /// True if bandwidth is limited, so that messages have a transmission delay.
     var hasBandwidthLimit: Bool { limiter != nil }
 
     /// Queues a message of `byteCount` bytes at its sender, and returns the time until it has left.
@@ -115,17 +112,14 @@ struct Network: Sendable {
             || drawImpairment(from: source, to: destination).isLost
     }
 
-    /// Draws the latency of one message on the link.
     mutating func drawLatency(from source: NodeID, to destination: NodeID) -> TimeSpan {
         latency(from: source, to: destination).draw(from: &random)
     }
 
-    /// Returns the latency model of the link.
     mutating func latency(from source: NodeID, to destination: NodeID) -> LatencyModel {
         model.latency(from: source, to: destination, routes: &routes)
     }
 
-    /// True if the link is blocked now.
     @inline(__always)
     func isCut(from source: NodeID, to destination: NodeID) -> Bool {
         blockedLinks.contains(from: source, to: destination)

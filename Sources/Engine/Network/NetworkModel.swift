@@ -3,7 +3,7 @@
 public struct NetworkModel: Hashable, Sendable {
     /// The rules for delivering messages.
     public enum Delivery: String, CaseIterable, Hashable, Sendable {
-        /// An imitation of the test harness Maelstrom. A message is *due* when its latency is over.
+        /// An imitation of Maelstrom. A message is *due* when its latency is over.
         ///
         /// In Maelstrom, each receiver has a queue and a thread, which takes the message with the
         /// earliest due time and sleeps until then. The simulator reproduces the effects:
@@ -76,7 +76,6 @@ public struct NetworkModel: Hashable, Sendable {
     package func latency(
         from source: NodeID, to destination: NodeID, routes: inout RouteCache
     ) -> LatencyModel {
-        // A shortcut for the usual case.
         if hasSingleMeanLatency && !opensConnections { return latency }
 
         // The link keeps the form of the distribution, but may have its own mean.

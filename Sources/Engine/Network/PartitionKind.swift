@@ -1,5 +1,4 @@
-/// The ways in which Maelstrom's nemesis, its fault injector, partitions a cluster, with
-/// Maelstrom's names.
+/// The ways in which Maelstrom's nemesis partitions a cluster, with Maelstrom's names.
 public enum PartitionKind: String, CaseIterable, Hashable, Sendable {
     /// One random node is cut off from the rest.
     case one
@@ -146,7 +145,6 @@ private struct ConnectionCounts {
             positions[last.index] = positions[node.index]
         }
 
-        // Append it to the next bucket.
         counts[node.index] = count + 1
         positions[node.index] = buckets[count + 1].count
         buckets[count + 1].append(node)

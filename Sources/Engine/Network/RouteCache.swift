@@ -1,7 +1,7 @@
 import HeapModule
 
-/// The latencies of the fastest paths over the arcs (directed links) of one `LinkLatencies`, for
-/// nodes that have no direct link. Each is computed when it is needed.
+/// The latencies of the fastest paths over the arcs of one `LinkLatencies`, for nodes that have no
+/// direct link. Each is computed when it is needed.
 ///
 /// There are two ways to find a time:
 ///
@@ -77,7 +77,6 @@ package struct RouteCache: Sendable {
         from source: NodeID, nodeCount: Int, arcs: (NodeID, (NodeID, Int64) -> Void) -> Void
     ) -> [Int64] {
         var times = [Int64](repeating: .max, count: nodeCount)
-        // The rank counts insertions, and orders the entries that have equal times.
         var queue: Heap = [Ranked(entry: source, time: 0, rank: 0)]
         var rank = 0
         times[source.index] = 0

@@ -2,9 +2,9 @@ import HeapModule
 
 /// The search for the fastest path between two nodes, from both ends (bidirectional Dijkstra).
 ///
-/// One front spreads from the source along the arcs (directed links), and another from the
-/// destination against them. A node that both have reached lies on a path. `RouteCache` keeps one
-/// search for all its queries, so that the arrays are reused.
+/// One front spreads from the source along the arcs, and another from the destination against them.
+/// A node that both have reached lies on a path. `RouteCache` keeps one search for all its queries,
+/// so that the arrays are reused.
 struct RouteSearch: Sendable {
     /// The search from one end.
     private struct Front {
@@ -36,7 +36,6 @@ struct RouteSearch: Sendable {
         private mutating func reach(_ node: NodeID, after time: Int64) {
             times[node.index] = time
             reached.append(node)
-            // The rank orders entries with equal times by their insertion.
             queue.insert(Ranked(entry: node, time: time, rank: reached.count))
         }
 
@@ -93,7 +92,6 @@ struct RouteSearch: Sendable {
             // A path that has not been found yet takes at least as long as both fronts together.
             guard nextForward.time + nextBackward.time < fastestTime else { break }
 
-            // Advance the front that is closer to its own start.
             if nextForward.time <= nextBackward.time {
                 forward.advance(towards: backward.times, fastestTime: &fastestTime)
             } else {

@@ -1,5 +1,5 @@
 /// The strongly connected components of a directed graph: sets of vertices that all reach each
-/// other. `PartitionSideSearch` finds the sides of a partition with them.
+/// other.
 ///
 /// Tarjan, "Depth-first search and linear graph algorithms", 1972, with the explicit stack `path`
 /// in place of recursion.

@@ -18,9 +18,9 @@ public struct RandomStream: RandomNumberGenerator, Hashable, Sendable {
         case node
         /// The loss and duplication on impaired links.
         case impairment
-        /// The scheduling delays that imitate the network of Maelstrom, a test bench.
+        /// The scheduling delays that imitate Maelstrom's network.
         case delay
-        /// The behaviour of the services that nodes can call, such as the key-value store `seq-kv`.
+        /// The behaviour of the services, such as `seq-kv`.
         case service
     }
 
@@ -31,7 +31,6 @@ public struct RandomStream: RandomNumberGenerator, Hashable, Sendable {
     /// Creates the stream of `seed` for one `purpose`. `index` distinguishes streams of the same
     /// purpose, such as the streams of different nodes.
     public init(seed: UInt64, purpose: Purpose, index: Int = 0) {
-        // Mix in the seed, the purpose and the index, one after the other.
         var mixed = Self.mix(seed &+ Self.increment)
         mixed = Self.mix(mixed ^ (purpose.rawValue &* Self.increment))
         state = Self.mix(mixed &+ UInt64(truncatingIfNeeded: index) &* Self.indexMultiplier)
@@ -151,8 +150,8 @@ extension RandomStream {
     }
 }
 
-/// The scheduling delays of a machine that runs Maelstrom, the test bench whose network the
-/// simulator imitates. They are exponential, with means taken from a recorded run.
+/// The scheduling delays of a machine that runs Maelstrom. They are exponential, with means taken
+/// from a recorded run.
 extension RandomStream {
     /// Returns the delay with which a thread wakes up after a sleep; 0.5 ms on average.
     mutating func threadDelay() -> TimeSpan { .microseconds(Int64(exponential(mean: 500))) }

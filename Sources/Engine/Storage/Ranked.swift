@@ -1,5 +1,4 @@
-/// An entry of a heap that is ordered by time, and then by rank. Such heaps hold future events,
-/// timers, and the nodes that a search for the fastest route has yet to visit.
+/// An entry of a heap that is ordered by time, and then by rank.
 ///
 /// A heap alone returns entries with equal times in no particular order. The rank makes them leave
 /// in the order in which they were inserted.

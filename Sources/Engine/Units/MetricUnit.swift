@@ -1,6 +1,5 @@
-/// The unit of a metric, which is a named number that describes a run, such as its latency.
-///
-/// The unit decides how reports print the metric's values, and how typed values are parsed.
+/// The unit of a metric. It decides how reports print the metric's values, and how typed values are
+/// parsed.
 package enum MetricUnit: Hashable, Sendable {
     /// A number of things. A mean over several runs may have decimals.
     case count
@@ -8,8 +7,8 @@ package enum MetricUnit: Hashable, Sendable {
     case number
     /// A number that is rounded to two decimals, or to two significant digits if it is small.
     case decimal
-    /// A number of any size and sign, such as a number that a user's Python protocol records. It is
-    /// rounded to significant digits.
+    /// A number of any size and sign, such as a number that a protocol file records. It is rounded
+    /// to significant digits.
     case real
     /// A size in bytes.
     case bytes

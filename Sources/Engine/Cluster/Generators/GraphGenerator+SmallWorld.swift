@@ -37,7 +37,6 @@ extension GraphGenerator {
                     let isLinkedToAll = builder.neighbors[node].count >= nodeCount - 1
                     if isLinkedToAll { continue }
 
-                    // Draw until the target is neither the node itself nor one of its neighbours.
                     var target: Int
                     repeat {
                         target = random.integer(below: nodeCount)

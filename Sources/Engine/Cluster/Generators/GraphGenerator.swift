@@ -51,12 +51,11 @@ package struct GraphGenerator: Hashable, Sendable {
     }
 
     package let name: String
-    /// Other names, each written as its `normalizedName`: in lower case, and without hyphens.
+    /// Other names, each written as its `normalizedName`.
     var synonyms: [String] = []
     var parameters: [Parameter] = []
     /// True if the links depend on the seed.
     var isRandom = false
-    /// The layout in which the nodes are drawn.
     var outline = Overlay.Outline.free
     /// Returns the largest number of nodes, so that the links fit into memory.
     var largestNodeCount: @Sendable (_ arguments: [Double]) -> Int = { _ in .max }

@@ -22,7 +22,6 @@ struct UndirectedGraph {
         neighbors[other].append(NodeID(one))
     }
 
-    /// Links two nodes, unless they are the same node or have a link already.
     mutating func linkIfPossible(_ one: Int, _ other: Int) {
         if canLink(one, other) { link(one, other) }
     }
