@@ -27,8 +27,8 @@ public struct JSONObject: Sendable {
     /// Setting a value replaces that of the last member with this key, or appends a new member.
     /// Setting nil removes all members with this key.
     public subscript(key: String) -> JSONValue? {
-        // `equalsASCII` is a fast test for equality. If `key` is not ASCII, it also accepts another
-        // Unicode spelling of `key` with the same number of bytes.
+        // If `key` is not ASCII, `equalsASCII` also accepts another Unicode spelling of `key` with
+        // the same number of bytes.
         get { members.last { $0.key.equalsASCII(key) }?.value }
         set {
             guard let newValue else { return members.removeAll { $0.key.equalsASCII(key) } }

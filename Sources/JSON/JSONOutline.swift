@@ -71,7 +71,6 @@ package struct JSONOutline: Sendable {
             if byte == UInt8(ascii: "\"") || (isClosing && level == keptLevels + 1) {
                 return position
             }
-            // An opening bracket adds a level, and a closing bracket removes a level.
             level += (asBrace == UInt8(ascii: "{") ? 1 : 0) - (isClosing ? 1 : 0)
         }
         return piece.endIndex

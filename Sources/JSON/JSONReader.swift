@@ -1,57 +1,26 @@
-extension JSONValue {
-    /// The maximum number of nested arrays and objects.
-    public static let depthLimit = 512
-
-    /// Creates a value from its JSON text, which must follow RFC 8259 without extensions.
-    ///
-    /// Whitespace around the value is skipped. Nesting deeper than `depthLimit` is an error;
-    /// duplicate keys are not.
-    public init(parsing bytes: ArraySlice<UInt8>) throws(JSONSyntaxError) {
-        var reader = JSONReader(bytes)
-        self = try reader.readDocument()
-    }
-
-    /// Returns the first value in `bytes`, and the text after it without leading whitespace.
-    ///
-    /// Strings follow other rules than in `init(parsing:)`:
-    ///
-    /// - As in Maelstrom, they may contain control characters and lone surrogates (half of a UTF-16
-    ///   pair, such as `\ud800`). A Swift string cannot hold a lone surrogate, so each becomes a
-    ///   private-use character, and different surrogates become different characters.
-    /// - They may have at most 100 combining marks in a row, because comparing or hashing a
-    ///   `String` takes quadratic time in the number of such marks.
-    package static func first(
-        in bytes: ArraySlice<UInt8>
-    ) throws(JSONSyntaxError) -> (value: JSONValue, rest: ArraySlice<UInt8>) {
-        var reader = JSONReader(bytes)
-        reader.allowsControlCharacters = true
-        reader.allowsLoneSurrogates = true
-        reader.limitsCombiningMarks = true
-        let value = try reader.readFirstValue()
-        return (value, bytes[reader.position...])
-    }
-}
-
 /// The parser behind `JSONValue.init(parsing:)` and `JSONValue.first(in:)`. It reads a text such as
 ///
 ///     {"src":"c1","dest":"n0","body":{"type":"broadcast","msg_id":1,"message":[7,true]}}
 ///
 /// Each `read` or `skip` method begins at `position`, and moves it past the text that it has
 /// consumed. An error reports the byte at `position`, so some methods move it back before they
-/// throw. Strings are read in `JSONReader+Strings.swift`.
+/// throw.
 struct JSONReader {
-    let bytes: ArraySlice<UInt8>
+    private let bytes: ArraySlice<UInt8>
     /// The index in `bytes` of the next byte to read.
-    var position: Int
+    private(set) var position: Int
 
     // The rules for strings that `JSONValue.first(in:)` turns on.
-    var allowsControlCharacters = false
-    var allowsLoneSurrogates = false
-    var limitsCombiningMarks = false
+    private let allowsControlCharacters: Bool
+    private let allowsLoneSurrogates: Bool
+    private let limitsCombiningMarks: Bool
 
-    init(_ bytes: ArraySlice<UInt8>) {
+    init(_ bytes: ArraySlice<UInt8>, hasMaelstromStrings: Bool = false) {
         self.bytes = bytes
         position = bytes.startIndex
+        allowsControlCharacters = hasMaelstromStrings
+        allowsLoneSurrogates = hasMaelstromStrings
+        limitsCombiningMarks = hasMaelstromStrings
     }
 
     /// Reads a value that must be the whole text, apart from whitespace.
@@ -97,7 +66,6 @@ struct JSONReader {
         }
     }
 
-    /// True if an array or an object begins at `position`.
     private var isAtContainer: Bool {
         guard let byte = nextByte else { return false }
         return byte == UInt8(ascii: "[") || byte == UInt8(ascii: "{")
@@ -211,10 +179,10 @@ struct JSONReader {
     // MARK: Bytes
 
     /// The byte at `position`; nil at the end.
-    var nextByte: UInt8? { position < bytes.endIndex ? bytes[position] : nil }
+    private var nextByte: UInt8? { position < bytes.endIndex ? bytes[position] : nil }
 
     /// Skips `character` if it comes next. Returns true if it did.
-    mutating func take(_ character: Unicode.Scalar) -> Bool {
+    private mutating func take(_ character: Unicode.Scalar) -> Bool {
         guard nextByte == UInt8(ascii: character) else { return false }
         position += 1
         return true
@@ -229,7 +197,7 @@ struct JSONReader {
 
     /// Returns the error that `position` does not hold what was `expected`. The error shows a
     /// visible ASCII character in quotes, and any other byte as two hexadecimal digits.
-    func unexpected(_ expected: String) -> JSONSyntaxError {
+    private func unexpected(_ expected: String) -> JSONSyntaxError {
         let found =
             switch nextByte {
             case nil: "the end"
@@ -242,30 +210,191 @@ struct JSONReader {
     }
 }
 
-/// An array or an object whose closing bracket has not been read yet.
-private struct OpenContainer {
-    let isObject: Bool
-    /// In an object, the key of the value that is being read.
-    var pendingKey = ""
-    private(set) var isEmpty = true
-    /// The contents so far: `object` if `isObject` is true, and otherwise `elements`.
-    private var object = JSONObject()
-    private var elements: [JSONValue] = []
+// MARK: Strings
 
-    init(isObject: Bool) {
-        self.isObject = isObject
+/// The reading of strings, with their escapes:
+///
+///     "n1"    "two\nlines"    "caf\u00e9"    "\ud83d\ude00"
+///
+/// A `\u` escape is a UTF-16 code unit. A character above U+FFFF takes two such escapes, a high and
+/// a low surrogate, as in the last example. A surrogate without its partner is called lone.
+extension JSONReader {
+    /// Reads the string that starts with the quotation mark at `position`.
+    private mutating func readString() throws(JSONSyntaxError) -> String {
+        let start = position
+        let text = try readQuotedText()
+
+        // A combining mark takes at least two bytes. A string of at most `2 * markLimit` bytes thus
+        // cannot have too many marks, and is not searched.
+        if limitsCombiningMarks, text.utf8.count > 2 * Self.markLimit,
+            text.hasCombiningMarksInRow(above: Self.markLimit)
+        {
+            position = start
+            throw unexpected("a string with at most \(Self.markLimit) combining marks in a row")
+        }
+        return text
     }
 
-    var value: JSONValue { isObject ? .object(object) : .array(elements) }
+    /// The most combining marks in a row, if `JSONValue.first(in:)` limits them.
+    private static let markLimit = 100
 
-    mutating func append(_ value: consuming JSONValue) {
-        if isEmpty { reserveCapacity() }
-        if isObject { object.append(pendingKey, value) } else { elements.append(value) }
-        isEmpty = false
+    private mutating func readQuotedText() throws(JSONSyntaxError) -> String {
+        // Skip the opening quotation mark.
+        position += 1
+        let start = position
+        skipPlainCharacters()
+
+        // A string without escapes is decoded in one piece.
+        if nextByte == UInt8(ascii: "\"") {
+            defer { position += 1 }
+            return try decode(start..<position)
+        }
+        return try readEscapedString(from: start)
     }
 
-    /// Makes room for four values, so that a small container need not grow step by step.
-    private mutating func reserveCapacity() {
-        if isObject { object.reserveCapacity(4) } else { elements.reserveCapacity(4) }
+    /// Reads the rest of a string from `position`, the first byte that is not a plain character.
+    /// The string's content begins at `start`.
+    private mutating func readEscapedString(
+        from start: Int
+    ) throws(JSONSyntaxError) -> String {
+        var content = try decode(start..<position)
+        while true {
+            if take("\\") {
+                content.unicodeScalars.append(try readEscape())
+            } else if take("\"") {
+                return content
+            } else {
+                throw unexpected("a character, an escape or '\"' in a string")
+            }
+
+            let plainStart = position
+            skipPlainCharacters()
+            content += try decode(plainStart..<position)
+        }
+    }
+
+    /// Skips plain characters: everything but a quotation mark, a backslash and, unless those are
+    /// allowed, a control character.
+    private mutating func skipPlainCharacters() {
+        while let byte = nextByte {
+            if byte < 0x20, !allowsControlCharacters { return }
+            if byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\") { return }
+            position += 1
+        }
+    }
+
+    /// Returns the text in `range`, which has no escapes. Throws if it is not valid UTF-8.
+    private func decode(_ range: Range<Int>) throws(JSONSyntaxError) -> String {
+        // Validating is much slower than decoding, and ASCII is always valid.
+        if range.allSatisfy({ bytes[$0] < 0x80 }) {
+            return String(decoding: bytes[range], as: UTF8.self)
+        }
+
+        guard let text = String(validating: bytes[range], as: UTF8.self) else {
+            // An error reports `position`. This method cannot change that, so it uses a copy.
+            var reader = self
+            reader.position = firstInvalidPosition(in: range)
+            throw reader.unexpected("valid UTF-8")
+        }
+        return text
+    }
+
+    /// Returns the position of the first invalid byte in `range`, which is not valid UTF-8.
+    private func firstInvalidPosition(in range: Range<Int>) -> Int {
+        var parser = UTF8.ForwardParser()
+        var iterator = bytes[range].makeIterator()
+        var index = range.lowerBound
+        while case .valid(let scalar) = parser.parseScalar(from: &iterator) {
+            index += scalar.count
+        }
+        return index
+    }
+
+    // MARK: Escapes
+
+    /// Reads the escape after a backslash: the `n` of `\n`, or the `u00e9` of `\u00e9`.
+    private mutating func readEscape() throws(JSONSyntaxError) -> Unicode.Scalar {
+        if take("u") { return try readEscapedScalar() }
+
+        let scalar: Unicode.Scalar? =
+            switch nextByte {
+            case UInt8(ascii: "\""): "\""
+            case UInt8(ascii: "\\"): "\\"
+            case UInt8(ascii: "/"): "/"
+            case UInt8(ascii: "b"): "\u{8}"
+            case UInt8(ascii: "f"): "\u{C}"
+            case UInt8(ascii: "n"): "\n"
+            case UInt8(ascii: "r"): "\r"
+            case UInt8(ascii: "t"): "\t"
+            default: nil
+            }
+        guard let scalar else { throw unexpected("one of \" \\ / b f n r t u after '\\'") }
+        position += 1
+        return scalar
+    }
+
+    /// Reads the digits after `\u`, and the second escape if they are the first half of a surrogate
+    /// pair.
+    private mutating func readEscapedScalar() throws(JSONSyntaxError) -> Unicode.Scalar {
+        let firstDigits = position
+        let unit = try readHexDigits()
+        if let scalar = Unicode.Scalar(unit) { return scalar }
+
+        // `unit` is a surrogate, because any other code unit is a scalar by itself.
+        if allowsLoneSurrogates {
+            return takeLowSurrogate(after: unit) ?? Self.standIn(forLoneSurrogate: unit)
+        }
+
+        // Swift calls a high surrogate a lead surrogate, and a low one a trail surrogate.
+        guard UTF16.isLeadSurrogate(unit) else {
+            position = firstDigits
+            throw unexpected("no low surrogate without a high one before it")
+        }
+        return try readLowSurrogate(after: unit)
+    }
+
+    /// Reads the escape of the low surrogate that must follow `high`, and returns the character of
+    /// the pair.
+    private mutating func readLowSurrogate(
+        after high: UInt16
+    ) throws(JSONSyntaxError) -> Unicode.Scalar {
+        guard take("\\"), take("u") else { throw unexpected("the escape of a low surrogate") }
+        let lowDigits = position
+        let low = try readHexDigits()
+        guard UTF16.isTrailSurrogate(low) else {
+            position = lowDigits
+            throw unexpected("a low surrogate, dc00 to dfff")
+        }
+        return UTF16.decode(UTF16.EncodedScalar([high, low]))
+    }
+
+    /// Like `readLowSurrogate`, but returns nil, and reads nothing, if there is no pair.
+    private mutating func takeLowSurrogate(after high: UInt16) -> Unicode.Scalar? {
+        var lookahead = self
+        guard UTF16.isLeadSurrogate(high), lookahead.take("\\"), lookahead.take("u"),
+            let low = try? lookahead.readHexDigits(), UTF16.isTrailSurrogate(low)
+        else { return nil }
+        self = lookahead
+        return UTF16.decode(UTF16.EncodedScalar([high, low]))
+    }
+
+    /// Returns the private-use character for a lone surrogate, which a Swift string cannot contain.
+    /// U+D800 becomes U+10D800, for example. All results are valid, so U+FFFD is never returned.
+    private static func standIn(forLoneSurrogate unit: UInt16) -> Unicode.Scalar {
+        Unicode.Scalar(0x10_0000 + UInt32(unit)) ?? "\u{FFFD}"
+    }
+
+    /// Reads the four digits of a `\u` escape, such as `00e9`.
+    private mutating func readHexDigits() throws(JSONSyntaxError) -> UInt16 {
+        var unit: UInt16 = 0
+        for _ in 0..<4 {
+            guard let byte = nextByte, let digit = Character(Unicode.Scalar(byte)).hexDigitValue
+            else {
+                throw unexpected("four hexadecimal digits after '\\u'")
+            }
+            unit = (unit << 4) | UInt16(digit)
+            position += 1
+        }
+        return unit
     }
 }

@@ -164,3 +164,71 @@ extension JSONValue {
         }
     }
 }
+
+// MARK: Parsing
+
+extension JSONValue {
+    /// The maximum number of nested arrays and objects.
+    public static let depthLimit = 512
+
+    /// Creates a value from its JSON text, which must follow RFC 8259 without extensions.
+    ///
+    /// Whitespace around the value is skipped. Nesting deeper than `depthLimit` is an error;
+    /// duplicate keys are not.
+    public init(parsing bytes: ArraySlice<UInt8>) throws(JSONSyntaxError) {
+        var reader = JSONReader(bytes)
+        self = try reader.readDocument()
+    }
+
+    /// Returns the first value in `bytes`, and the text after it without leading whitespace.
+    ///
+    /// Strings follow other rules than in `init(parsing:)`:
+    ///
+    /// - As in Maelstrom, they may contain control characters and lone surrogates (half of a UTF-16
+    ///   pair, such as `\ud800`). A Swift string cannot hold a lone surrogate, so each becomes a
+    ///   private-use character, and different surrogates become different characters.
+    /// - They may have at most 100 combining marks in a row, because comparing or hashing a
+    ///   `String` takes quadratic time in the number of such marks.
+    package static func first(
+        in bytes: ArraySlice<UInt8>
+    ) throws(JSONSyntaxError) -> (value: JSONValue, rest: ArraySlice<UInt8>) {
+        var reader = JSONReader(bytes, hasMaelstromStrings: true)
+        let value = try reader.readFirstValue()
+        return (value, bytes[reader.position...])
+    }
+}
+
+// MARK: Checking values
+
+extension JSONValue {
+    /// The value as an `Int`; nil if it is not a whole number or does not fit.
+    package var integer: Int? {
+        guard case .number(let number) = self else { return nil }
+        return number.integer
+    }
+
+    /// True if the value is a whole number of any size.
+    package var isWholeNumber: Bool {
+        if case .number(let number) = self { number.isWhole } else { false }
+    }
+
+    /// A short description of the value for error messages, on one line: `null`, `1.5`, `"n1"`,
+    /// `an array` or `an object`. Long numbers and strings end in `…`.
+    package var summary: String {
+        switch self {
+        case .null, .bool: description
+        case .number(let number): Self.shorten(number.text)
+        case .string(let string): JSONValue.string(Self.shorten(string)).description
+        case .array: "an array"
+        case .object: "an object"
+        }
+    }
+
+    /// The most Unicode scalars that a summary shows of a number or a string.
+    private static let summaryLength = 40
+
+    private static func shorten(_ text: String) -> String {
+        let beginning = text.unicodeScalars.prefix(summaryLength)
+        return beginning.endIndex == text.endIndex ? text : String(beginning) + "…"
+    }
+}

@@ -75,11 +75,9 @@ private struct JSONWriter {
 
         while true {
             if let child = writeItems(of: &container, depth: parents.count + 1) {
-                // Descend into a nested container.
                 parents.append(container)
                 container = child
             } else if let parent = parents.popLast() {
-                // The container is closed, so go on with the rest of its parent.
                 container = parent
             } else {
                 return
@@ -147,7 +145,6 @@ private struct JSONWriter {
         append(bracket)
     }
 
-    /// Returns true if the items of a container at `depth` get a line each.
     private func isIndented(_ depth: Int) -> Bool { depth <= indentedLevels }
 
     /// Begins a new line, with two spaces for each level of `indentation`.

@@ -3,10 +3,8 @@
 /// The letter é can be one scalar, or an e followed by a combining accent. Swift's `==` equates
 /// such canonically equivalent spellings, but they are different JSON strings.
 extension String {
-    /// Returns true if both strings have the same Unicode scalars.
-    ///
-    /// In contrast, `==` also equates canonically equivalent spellings, and takes quadratic time in
-    /// the number of combining marks on one letter.
+    /// Returns true if both strings have the same Unicode scalars. Unlike `==`, this does not take
+    /// quadratic time in the number of combining marks on one letter.
     package func hasSameScalars(as other: String) -> Bool {
         utf8.count == other.utf8.count && utf8.elementsEqual(other.utf8)
     }
@@ -26,5 +24,23 @@ extension String {
         for byte in utf8 { hasher.combine(byte) }
         // This byte does not occur in UTF-8, so it marks the end of the string.
         hasher.combine(0xFF as UInt8)
+    }
+}
+
+extension String {
+    /// Returns true if more than `limit` combining marks follow each other.
+    func hasCombiningMarksInRow(above limit: Int) -> Bool {
+        var marksInRow = 0
+        for scalar in unicodeScalars {
+            // No scalar below U+0300 is a mark, so the lookups are skipped for those. A mark is a
+            // scalar that extends the character before it, or that normalization may reorder.
+            let isMark =
+                scalar.value >= 0x300
+                && (scalar.properties.isGraphemeExtend
+                    || scalar.properties.canonicalCombiningClass != .notReordered)
+            marksInRow = isMark ? marksInRow + 1 : 0
+            if marksInRow > limit { return true }
+        }
+        return false
     }
 }
