@@ -1,25 +1,19 @@
 import Engine
 
-/// The result of one event at a node of a user's Python protocol, as read from Python's reply.
+/// The result of one event, as read from Python's reply.
 ///
-/// Python writes it as the tuple `(sends, timers, records, rare_parts)`. *Records* are the node's
-/// own measurements, and `rare_parts` is `None` or has what most events do not produce, such as
-/// printed lines. Here a handler has sent value 7 to n1 and n2, set a timer for 0.5 s, and recorded
-/// its round:
+/// Python writes it as the tuple `(sends, timers, records, rare_parts)`. `rare_parts` is `None` or
+/// has what most events do not produce, such as printed lines. Here a handler has sent value 7 to
+/// n1 and n2, set a timer for 0.5 s, and recorded its round:
 ///
 ///     ([([1, 2], "push", [7], [], [], "")], [(500000, "retry", 0)], {"round": 3.0}, None)
-///
-/// `PythonReply` is read from front to back. Its `skip` consumes the given value only if that comes
-/// next, and returns whether it did.
 struct EventResult: Sendable {
     /// The estimated size of a result apart from its sends and the content of its reply.
     private static var overheadBytes: Int { 300 }
 
     private(set) var effects = NodeEffects()
-    /// The node's saved fields after the event, from which it can be rebuilt. Python saves them
-    /// only now and then, so this is usually empty.
+    /// The node's new checkpoint. Python saves one only now and then, so this is usually empty.
     private(set) var checkpoint: [UInt8] = []
-    /// The approximate size in memory.
     private(set) var estimatedBytes = 0
 
     /// Reads the next result in `reply`. Python has already checked its node and value numbers.
@@ -38,9 +32,6 @@ struct EventResult: Sendable {
     }
 
     /// Reads one message with all of its receivers: `([1, 2], "push", [7], [], [], "")`.
-    ///
-    /// The *verb* is the message's type. *Carried* values are delivered to the receiver, while
-    /// *named* values are only mentioned, as in an offer or an acknowledgement.
     private mutating func readSends(from reply: inout PythonReply) {
         reply.beginTuple()
         let destinations = reply.readList { NodeID($0.readInteger()) }
@@ -58,8 +49,7 @@ struct EventResult: Sendable {
         }
     }
 
-    /// Reads a list of integers and floats. A message stores only integers, so a float becomes a
-    /// marker and its bits: `[3, 0.5]` becomes `[3, floatMark, bits of 0.5]`.
+    /// Reads a list of integers and floats. For the floats, see `ControlMessage.floatMark`.
     private static func readNumbers(from reply: inout PythonReply) -> [Int] {
         var numbers: [Int] = []
         for _ in 0..<reply.readCount() {
@@ -99,8 +89,8 @@ struct EventResult: Sendable {
         checkpoint = Array(reply.readBytes())
     }
 
-    /// Reads the node's character on the dashboard's map, and the peers that it has chosen:
-    /// `(76, [1, 2])` for the mark `L` (code point 76) with n1 and n2, or `(0, None)` for neither.
+    /// Reads the node's mark and links: `(76, [1, 2])` for the mark `L` (code point 76) with n1 and
+    /// n2, or `(0, None)` for neither.
     private mutating func readAppearance(from reply: inout PythonReply) {
         reply.beginTuple()
         let codePoint = reply.readInteger()

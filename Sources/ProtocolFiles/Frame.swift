@@ -1,4 +1,4 @@
-/// A request to the Python process that runs a user's protocol, or a part of such a request.
+/// A request to a `PythonProcess`, or a part of such a request.
 ///
 /// A request is its size and one tuple in the format of Python's `marshal` module: the `Kind`, and
 /// then the arguments. Each value begins with a `MarshalCode` (see below), and numbers are
@@ -66,7 +66,6 @@ struct Frame {
     private mutating func append(longInteger integer: Int) {
         let digitBits = MarshalCode.digitBits
         let significantBits = Int.bitWidth - integer.magnitude.leadingZeroBitCount
-        // Divide, rounding up.
         let digitCount = (significantBits - 1) / digitBits + 1
 
         begin(.longInteger, count: integer.signum() * digitCount)

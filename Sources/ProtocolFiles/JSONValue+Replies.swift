@@ -1,9 +1,8 @@
 import Engine
 import JSON
 
-/// The reading of the JSON in which a Python process describes a protocol file (a user's protocol
-/// in Python), the fields of a node, or a failure. A part that is missing or has another type reads
-/// as a default value.
+/// The reading of the JSON in which a Python process describes a protocol file, the fields of a
+/// node, or a failure. A part that is missing or has another type reads as a default value.
 extension JSONValue {
     /// The fields (Python attributes) of a node, from pairs of texts: `[["round", "3"]]`.
     var fields: [ProtocolField] {
@@ -24,7 +23,6 @@ extension JSONValue {
         value(at: key)?.elements.map(\.stringOrEmpty) ?? []
     }
 
-    /// Returns the string at `index` of an array.
     fileprivate func text(at index: Int) -> String {
         index < elements.count ? elements[index].stringOrEmpty : ""
     }
@@ -61,11 +59,8 @@ extension ProtocolFile.Declarations {
         summary = json.text(at: "summary")
         className = json.text(at: "class")
         pythonVersion = json.text(at: "python")
-        // The hash of the code as release 0.8.0 computed it.
         legacyHash = json.text(at: "legacy_hash")
 
-        // A verb is a type of message. Random loss spares the reliable ones, and those for
-        // repair bring values that a node has missed. Records are the nodes' own measurements.
         handlers = json.texts(at: "handlers")
         reliableVerbs = json.texts(at: "reliable_verbs")
         repairVerbs = json.texts(at: "repair_verbs")
@@ -78,7 +73,6 @@ extension ProtocolFile.Declarations {
         handlesStopEvent = json.flag(at: "stops", default: false)
         spreadsValues = json.flag(at: "spreads", default: true)
 
-        // The sources are the file itself and the user's files that it imports.
         if case .object(let textsByPath)? = json.value(at: "sources") {
             paths = textsByPath.members.map(\.key)
         }

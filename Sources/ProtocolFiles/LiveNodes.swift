@@ -1,11 +1,10 @@
 import Engine
 import Files
 
-/// A Python process that runs the nodes of a user's protocol, with a record of each node's state.
+/// A Python process that runs the nodes of a protocol file, with a record of each node's state.
 ///
 /// The process keeps each node's Python object in a numbered *slot*. A node's state is identified
-/// by its *version*, a hash of the events that have led to it. A `Transition` is an event with the
-/// versions before and after it.
+/// by its version; see `Transition`.
 ///
 /// ## Rebuilding a node
 ///
@@ -53,11 +52,9 @@ struct LiveNodes {
         let transition: Transition
     }
 
-    /// The path of the user's Python file, as the user gave it.
     private let path: String
     /// Nil once the process has ended.
     private var process: PythonProcess?
-    /// The slots by their numbers.
     private var slots: [SlotState] = []
     /// The requests that get no reply. They are sent in front of the next request that gets one.
     private var unsentRequests: [UInt8] = []

@@ -1,20 +1,14 @@
 import Engine
 import JSON
 
-/// The encoding of a node and its events for the Python process that runs a user's protocol.
-///
-/// A `NodeContext` is all that a node knows during one event. The protocol spreads *values*, which
-/// are numbered from 0. The process keeps each node in a numbered *slot*. It can rebuild a node
-/// from its *checkpoint*, the saved fields, and its *history*, the encoded events since then.
-///
-/// A `Frame` is a Python value in the binary format of Python's `marshal` module. `Host` in
-/// `_host.py` reads these frames; the comments show them as Python values.
+/// The encoding of a node and its events for the Python process; see `LiveNodes` for slots and
+/// rebuilding. `Host` in `_host.py` reads these frames. The comments show them as Python values.
 extension NodeContext {
     /// Returns the request that creates the node in `slot`, as it was at its checkpoint.
     ///
     ///     (RESTORE, slot, (id, node_count, is_legacy), '{"fanout":3}', checkpoint)
     ///
-    /// `is_legacy` is true with `--legacy-copying`, which runs the file as version 0.8.0 did.
+    /// `is_legacy` is `hasLegacyCopying`.
     func restoreRequest(in slot: Int) -> [UInt8] {
         Frame.request(.restore, argumentCount: 4) { frame in
             frame.append(slot)
@@ -53,8 +47,7 @@ extension NodeContext {
     ///
     ///     (kind, microseconds, seed, known_value_count, changed_words, connections, details)
     ///
-    /// `known_value_count` is one more than the highest value that the node has heard of. The last
-    /// three parts are described at the methods that append them.
+    /// The last three parts are described at the methods that append them.
     func frame(of event: NodeEvent) -> Frame {
         // The seed of this event's random numbers. All its 64 bits would overflow an `Int`.
         let upperBitsOfSeed = Int(seed >> 4)
@@ -71,9 +64,8 @@ extension NodeContext {
         return frame
     }
 
-    /// Appends the index and the bits of each 64-bit word that has changed since the previous event
-    /// in `heldValueBits`, the bit set of the node's values. A node that has just got its first
-    /// values, 0 and 2, has `((0, 0b101),)`.
+    /// Appends the index and the bits of each word of `heldValueBits` that has changed since the
+    /// previous event. A node that has just got its first values, 0 and 2, has `((0, 0b101),)`.
     private func appendChangedWords(to frame: inout Frame) {
         let previousWords = state.previousHeldValueBits
         var changedIndices: [Int] = []
@@ -90,9 +82,8 @@ extension NodeContext {
         }
     }
 
-    /// Appends `(neighbors, disconnected, value_size)`: the node's neighbours, the peers to which
-    /// it has no connection, and the bytes of a value. Appends `None` instead if the connections
-    /// are known to be those of the previous event.
+    /// Appends `(neighbors, disconnected, value_size)`, or `None` if the connections are known to
+    /// be those of the previous event.
     private func appendConnections(to frame: inout Frame) {
         guard mayHaveChangedConnections else {
             frame.append(.pythonNone)
@@ -132,15 +123,15 @@ extension NodeEvent {
         }
     }
 
-    /// Appends the `details` of an event. `new` lists the values that the node did not hold before.
+    /// Appends the `details` of an event.
     ///
     ///     start, stop    None
     ///     timer          (handler, key)
     ///     values         (sender, new), with None as the sender of a client's values
     ///     message        (handler, sender, new, values, about, numbers, text)
     ///
-    /// A message delivers its `values`, and only mentions those in `about`, as in an offer. Its
-    /// `numbers` and its `text` are any further data of the protocol.
+    /// `about`, `numbers` and `text` are the `namedValues`, `numbers` and `data` of the
+    /// `ControlMessage`.
     fileprivate func appendDetails(to frame: inout Frame) {
         switch self {
         case .start, .stop: frame.append(.pythonNone)
@@ -169,8 +160,7 @@ extension NodeEvent {
 }
 
 extension Frame {
-    /// Appends the name of the Python method that handles a timer or a type of message (a *verb*):
-    /// `on_pull` for `pull`.
+    /// Appends the name of the Python method that handles a timer or a verb: `on_pull` for `pull`.
     fileprivate mutating func append(handlerOf name: String) {
         append(("on_" + name).utf8, as: .internedText)
     }

@@ -4,11 +4,8 @@ import Platform
 import Synchronization
 import Text
 
-/// Writes to standard error what protocol files (users' protocols in Python) print, and how they
-/// fail. It serves commands that have no screen of their own, and stays silent until
-/// `useStandardError` is called.
-///
-/// The extensions below connect it to the *runners*, which execute those files for the simulation.
+/// Writes to standard error what protocol files print, and how they fail. It serves commands that
+/// have no screen of their own, and stays silent until `useStandardError` is called.
 package enum ProtocolConsole {
     /// The exit status after a failure. It is nil until `useStandardError` turns the console on.
     private static let failureStatus = Mutex<Int32?>(nil)
@@ -60,8 +57,7 @@ extension PythonRunner: PrintingRunner {
 extension ProtocolRunner {
     /// Writes the failure with the seed of its run, and ends the program, if the console is in use.
     ///
-    /// An `AbsentRunner` stands for a file that a stored run names, but whose code was not loaded.
-    /// Its failure only asks for that file, so the seed is left out.
+    /// The failure of an `AbsentRunner` only asks for its file, so the seed is left out.
     package func report(_ failure: ProtocolFailure, seed: UInt64) {
         let isCodeMissing = self is AbsentRunner
         let text =

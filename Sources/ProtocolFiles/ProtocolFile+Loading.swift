@@ -4,16 +4,14 @@ import JSON
 import Synchronization
 import Text
 
-/// The loading of a protocol file: a user's protocol in Python, as in `--protocol fanout.py`.
+/// The loading of a protocol file, as in `--protocol fanout.py`.
 ///
 /// This is the entry to the module `ProtocolFiles`. A path goes into `load`, and a `ProtocolFile`
-/// comes out. Its *runner* takes the events of the simulated nodes, and returns their effects. The
-/// Python side is the embedded package `gossip_lab`, in the folder `Kit`. Read `PythonRunner.swift`
-/// next, and then `LiveNodes.swift`.
+/// comes out. The Python side is the embedded package `gossip_lab`, in the folder `Kit`. Read
+/// `PythonRunner.swift` next, and then `LiveNodes.swift`.
 ///
-/// A file's *sources* are the file itself and the user's files that it imports. Each has a
-/// `FileVersion`, which changes whenever it is saved. The file is loaded again only if one of those
-/// versions has changed.
+/// A file's *sources* are the file itself and the user's files that it imports. The file is loaded
+/// again only if the `FileVersion` of one of them has changed.
 ///
 /// Python is a child process, not a library. The programs thus need not link to it, use the
 /// packages of the user's environment, and survive a handler that crashes or never returns.

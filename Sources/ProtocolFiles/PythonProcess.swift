@@ -6,7 +6,7 @@ import Synchronization
 import SystemPackage
 import Text
 
-/// A child process in which Python runs a user's protocol. It answers one request at a time.
+/// A child process in which Python runs a protocol file. It answers one request at a time.
 ///
 /// The process starts with a short launcher script, `Kit/launch.py`, which writes a zero byte when
 /// it is ready. It then receives the *kit*, the Python package `gossip_lab`, which serves requests.
@@ -130,7 +130,6 @@ struct PythonProcess: Sendable {
                 let cause = signal == 0 ? "" : " with signal \(signal)"
                 throw InputFailure("Python has ended\(cause) without an answer")
             }
-            // `PythonReply.init` is nil until the whole reply has arrived.
             if let completeReply = PythonReply(received) { return completeReply }
         }
     }

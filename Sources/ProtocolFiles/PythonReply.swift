@@ -1,14 +1,13 @@
 import JSON
 
-/// A reader for one reply of the Python process that runs a user's protocol.
+/// A reader for one reply of a `PythonProcess`.
 ///
-/// A reply is its size in four bytes, and the tuple `(text, effects)` in Python's `marshal` format.
-/// The text is JSON or empty, and `effects` is a list with an element for each event that has run.
-/// Each value begins with a *code* (`MarshalCode`), a byte that gives its type, and numbers are
-/// little-endian. The examples below are bytes in hexadecimal.
+/// A reply is its size in four bytes, and the tuple `(text, effects)` in Python's `marshal` format,
+/// as in a `Frame`. The text is JSON or empty, and `effects` is a list with an element for each
+/// event that has run. The examples below are bytes in hexadecimal.
 ///
-/// The caller knows the layout and reads from front to back, so most codes are skipped unchecked.
-/// Reading beyond the end gives zeros.
+/// The caller knows the layout and reads from front to back, so most `MarshalCode`s are skipped
+/// unchecked. Reading beyond the end gives zeros.
 struct PythonReply {
     /// The reply's text: the protocol's description, the fields of a node, or a failure. Nil if the
     /// reply has only the effects of events.

@@ -3,19 +3,13 @@ import Files
 import JSON
 import Synchronization
 
-/// Runs a protocol file, a user's protocol in Python, for the simulation engine.
+/// The `ProtocolRunner` of a loaded protocol file.
 ///
-/// The engine owns each node's state, and passes it to `handle` with every event. That state is a
-/// *checkpoint* of the node's fields, and the *history* of its events since then. It is identified
-/// by a *version* number, and a `Transition` is an event that leads from one version to the next.
-///
-/// For speed, the runner keeps a live copy of the node in a *slot* of a `Worker`, a Python process
-/// from the `WorkerPool`. If that copy is lost or has another version, it is rebuilt from the
-/// checkpoint and the history. That happens, for example, when the user *rewinds* a run on the
-/// interactive dashboard. Only a run that `isObserved`, which keeps detailed logs, can be rewound.
-///
-/// The engine may also announce coming events through `expect` and `prefetch`, so that Python can
-/// compute their results early.
+/// The engine owns each node's state, a `StoredNode`, and passes it to `handle` with every event.
+/// For speed, the runner keeps a live copy of the node in a slot of a `Worker`, a Python process
+/// from the `WorkerPool`. If that copy is lost or has another version, `LiveNodes` rebuilds it.
+/// That happens, for example, when the user rewinds a run on the dashboard. Only a run that
+/// `isObserved` can be rewound.
 ///
 /// A process gets the file's text rather than reading its path. So all runs of one runner use the
 /// same code, even if the user saves the file meanwhile.
@@ -112,8 +106,6 @@ final class PythonRunner: ProtocolRunner {
         }
     }
 
-    /// Computes the coming `events` in one batch, so that `handle` has their results at once.
-    /// Returns the number of events, from the first on, that were computed.
     func prefetch(_ events: [ExpectedEvent]) -> Int {
         guard let worker = events.first?.node.slot?.worker else { return 0 }
 
@@ -126,7 +118,6 @@ final class PythonRunner: ProtocolRunner {
         return worker.withNodes { $0.prefetch(events, in: slots) }
     }
 
-    /// Announces a node's next event, which the request for another event may then take along.
     func expect(_ next: ExpectedEvent) {
         guard let slot = next.node.slot else { return }
         let transition = Transition(next.event, at: next.node, from: next.node.state.version)
@@ -135,13 +126,12 @@ final class PythonRunner: ProtocolRunner {
 
     // MARK: Other requests
 
-    /// Returns the node's Python attributes, for display; empty if they cannot be had.
+    /// Returns no fields if they cannot be had.
     func fields(of node: NodeContext) -> [ProtocolField] {
         let hasHadEvents = node.state.version != 0
         guard hasHadEvents, let slot = usableSlot(for: node) else { return [] }
 
         return slot.worker.withNodes { nodes in
-            // Bring the live copy into the node's state first.
             nodes.prepare(slot.number, for: node)
             let request = Frame.request(.fields, argumentCount: 1) { $0.append(slot.number) }
             return nodes.exchange(request).reply?.json?.fields ?? []
@@ -208,8 +198,7 @@ final class PythonRunner: ProtocolRunner {
 }
 
 extension NodeContext {
-    /// The place of the node's live copy; nil at first. It is stored in `state.cache`, an untyped
-    /// reference that the engine keeps for the runner.
+    /// The place of the node's live copy; nil at first.
     fileprivate var slot: Worker.Slot? {
         get { state.cache as? Worker.Slot }
         set { state.cache = newValue }
@@ -224,8 +213,6 @@ extension NodeContext {
             state.checkpoint = checkpoint
             state.history = []
         }
-        // `heldValueBits` is the set of broadcast values that the node holds. The next event tells
-        // Python only how that set has changed since this event.
         state.previousHeldValueBits = heldValueBits
         state.version = transition.versionAfter
     }

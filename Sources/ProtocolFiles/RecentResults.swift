@@ -1,11 +1,10 @@
-/// A cache of what the handlers of a user's Python protocol have returned for recent events.
+/// A cache of what handlers have returned for recent events.
 ///
-/// When the user steps back in a run on the interactive dashboard, the run is replayed from an
-/// earlier state. Events whose results are still in this cache then need no Python.
+/// When the user steps back in a run on the dashboard, the run is replayed from an earlier state.
+/// Events whose results are still in this cache then need no Python.
 ///
-/// The key of a result is the node's *version* after the event: a hash of all events that have led
-/// to that state. The cache keeps two generations, about 32 MB in all, and drops the older one when
-/// the newer one is full.
+/// The key of a result is the node's version after the event; see `Transition`. The cache keeps two
+/// generations, about 32 MB in all, and drops the older one when the newer one is full.
 struct RecentResults {
     private static let generationBytes = 16_000_000
 

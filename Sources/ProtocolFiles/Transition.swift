@@ -1,7 +1,7 @@
 import Engine
 import Text
 
-/// An event that takes a node of a user's Python protocol from one state to the next.
+/// An event that takes a node of a protocol file from one state to the next.
 ///
 /// The *version* of a state is a hash of everything that has led to it. Handlers are deterministic,
 /// so a result that is known for a version holds wherever that version occurs again, as when the
@@ -19,11 +19,11 @@ struct Transition {
 
         // All new nodes have version 0, which cannot tell them apart. So their hash starts from the
         // run's seed and from `restoreRequest`, the bytes that create the node in Python with its
-        // ID and settings. `stableHash(after:)` continues a hash with further bytes.
+        // ID and settings.
         let isFirstEvent = version == 0
 
-        // A Python process keeps each node in a numbered *slot*, and `in: 0` means slot 0. Every
-        // node is hashed as if it were in that slot, so its real slot does not affect its version.
+        // Every node is hashed as if it were in slot 0, so its real slot does not affect its
+        // version.
         let hashOfPast =
             isFirstEvent ? node.restoreRequest(in: 0).stableHash(after: node.runSeed) : version
 

@@ -2,8 +2,8 @@ import Engine
 import Files
 import Synchronization
 
-/// A Python process that keeps the nodes of one protocol file, a user's protocol, alive between
-/// their events. Any thread may use it, through `withNodes`.
+/// A Python process that keeps the nodes of one protocol file alive between their events. Any
+/// thread may use it, through `withNodes`.
 ///
 /// Each node has a numbered `Slot`. When a slot is no longer needed, its number is *released*. The
 /// next call of `withNodes` lets the process forget that node, and only then is the number *free*
@@ -56,7 +56,6 @@ final class Worker: Sendable {
         }
     }
 
-    /// The process, with the record of the nodes in it.
     private let nodes: Mutex<LiveNodes>
     private let slotNumbers = Mutex(SlotNumbers())
     /// True if a slot may have been released. It saves `withNodes` from locking `slotNumbers`.

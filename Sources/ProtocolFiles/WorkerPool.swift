@@ -2,8 +2,7 @@ import CProtocolKit
 import Platform
 import Synchronization
 
-/// The Python processes (`Worker`s) that run the simulated nodes of users' protocol files. The pool
-/// decides in which process a new node gets its place, a `Worker.Slot`.
+/// The `Worker`s of all protocol files. The pool decides in which process a new node gets its slot.
 ///
 /// A process serves many nodes: a process for each node would limit a cluster to hundreds. Each
 /// thread prefers a process of its own, so that parallel runs seldom wait for each other.
