@@ -2,9 +2,7 @@ package import Engine
 
 /// The measuring of further quantities for simulated runs that have finished.
 ///
-/// A `Quantity` is a metric at some time, such as the number of nodes reached after 1.5 s. A
-/// `RunOutcome` has the figures of one run, but only some quantities. To get another, the run is
-/// simulated again from its `Scenario`.
+/// A `RunOutcome` has only some quantities. To get another, the run is simulated again.
 extension Array where Element == RunOutcome {
     /// Returns these outcomes with the values of `quantities`. `scenarios[i]` is the scenario of
     /// `self[i]`.

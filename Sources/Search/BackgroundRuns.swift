@@ -3,8 +3,7 @@ package import Engine
 import Platform
 import Synchronization
 
-/// Simulates many scenarios on all cores in the background. The caller polls for their *outcomes*,
-/// the figures of each finished run.
+/// Simulates many scenarios on all cores in the background. The caller polls for their outcomes.
 ///
 /// The runs are cancelled when the last reference is released.
 package final class BackgroundRuns: Sendable {
@@ -25,10 +24,8 @@ package final class BackgroundRuns: Sendable {
 
     /// Starts to run `scenarios`; each must have a time limit.
     package init(_ scenarios: [Scenario]) {
-        // This is `async`, with an extra stack on which a crash handler can run.
         DispatchQueue.global(qos: .utility).asyncWithSignalStack(group: work) { [state] in
             RunPool(scenarios: scenarios).run { _ in
-                // The pool asks regularly whether to go on.
                 state.entries.withLock(\.shouldContinue)
             } onResults: { _, results in
                 state.entries.withLock { $0.finished.append(results.outcome) }

@@ -27,7 +27,6 @@ package struct RunPool: Sendable {
         package var elapsed = Duration.zero
     }
 
-    /// The results of a finished run: its full report, and its outcome, which has the main figures.
     package typealias Results = (report: RunReport, outcome: RunOutcome)
 
     /// The state that the threads share.
@@ -77,7 +76,6 @@ package struct RunPool: Sendable {
     /// The scenarios to run; each must have a time limit.
     private let scenarios: [Scenario]
     private let workerCount: Int?
-    /// The further metrics to measure in each run, such as the nodes reached after 1.5 s.
     private let quantities: [Quantity]
 
     /// Creates a pool that makes one run per core at a time, or fewer if `workerCount` is lower.

@@ -1,7 +1,6 @@
 package import Engine
 
-/// A minimal failing run, described as text. Its nodes are either simulated, or *real*: the user's
-/// programs, run as processes.
+/// A minimal failing run of simulated or real nodes, described as text.
 ///
 /// It is the result of *shrinking*, which repeats a failing run with less and less in it, such as
 /// fewer nodes and faults, for as long as it still fails. The description tells what happened (the
@@ -15,7 +14,7 @@ package struct MinimalRun: Hashable, Sendable {
     /// True if the report prints the timeline. A timeline that had to be abridged may be left out,
     /// in favour of `verdictReason` and `evidence`.
     package var showsTimeline = true
-    /// The number of clients' requests, without the reads that check the nodes at the end.
+    /// The number of clients' requests, without the final reads.
     package var requestCount = 0
     /// The verdict in capitals, such as `INVALID`; nil for a simulated run.
     package var verdictWord: String?
@@ -47,8 +46,7 @@ package struct MinimalRun: Hashable, Sendable {
     /// True if the run fails only under `--must-pass`: its verdict is valid, but the nodes have
     /// shown a defect, such as a deadlock.
     package var failsOnlyUnderMustPass = false
-    /// True if the run can be repeated on a virtual clock, which skips idle time; false if it needs
-    /// real time.
+    /// True if the run can be repeated in virtual time; false if it needs real time.
     package var usesVirtualTime = true
     /// The mistakes that the diagnosis inferred from the full run, such as `no-retry`; nil for a
     /// simulated run. Shrinking removes counterexamples and could thus suggest false mistakes, so

@@ -3,9 +3,6 @@ import Formats
 
 /// The timeline of a short run, one event per line.
 ///
-/// In a run, clients send requests to nodes. Then the clients stop, the nodes get time to recover,
-/// and *final reads* check what they hold. The nodes are simulated, or are *real* programs.
-///
 /// Given a value that a client has broadcast, the timeline shows how that value spread. Otherwise
 /// it shows the requests and their replies. This timeline is about the value 3:
 ///
@@ -79,7 +76,6 @@ package struct RunTimeline: Sendable {
             return
         }
 
-        // The event `.invoked` is a client's request.
         let lastRequestBeforeMistake = steps.last { step in
             guard case .invoked(let operation) = step.entry.event else { return false }
             let isAtSameNode = narrator.name(of: operation.node) == mistake.node
@@ -100,7 +96,6 @@ package struct RunTimeline: Sendable {
 
     /// The number of requests before the final reads.
     package var requestCount: Int {
-        // The clients stop when the run enters the phase `.recovering`.
         let stepsBeforeRecovery = steps.prefix { $0.entry.event != .entered(.recovering) }
         return stepsBeforeRecovery.count { step in
             if case .invoked = step.entry.event { true } else { false }
@@ -119,7 +114,6 @@ package struct RunTimeline: Sendable {
         for step in steps {
             guard let line = narrator.line(about: step) else { continue }
 
-            // A line is a `phrase`, such as `n0 sends 3 to n1`, and a `suffix`, such as `: lost`.
             // Only lines with equal suffixes merge, so a lost message never joins a delivered one.
             guard let previous = lines.last, previous.suffix == line.suffix else {
                 lines.append(line)

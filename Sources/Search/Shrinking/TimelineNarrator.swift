@@ -6,9 +6,6 @@ import Formats
 /// A line also tells what became of its event, such as the reply to a request or the loss of a
 /// message: `n0 asks seq-kv: read "n" → 4`. That happens later in the run, so the narrator first
 /// goes through all steps and notes it.
-///
-/// A *step* is an event and, if the nodes are real programs, the `body` of its message. A client's
-/// request is an *operation*. A *service* is a store that nodes can call, such as `seq-kv`.
 struct TimelineNarrator: Sendable {
     /// A message as a reply refers to it: by its sender, and the `msg_id` that the sender gave it.
     private struct MessageReference: Hashable {
@@ -16,7 +13,7 @@ struct TimelineNarrator: Sendable {
         let messageID: Int
     }
 
-    /// The phrase for the start of the recovery period, after which clients only do final reads.
+    /// The phrase for the start of the recovery period.
     static let clientsStopPhrase = "clients stop"
 
     /// The value whose spread is told; nil to tell all requests and their replies.
@@ -77,7 +74,6 @@ struct TimelineNarrator: Sendable {
             messageNumbers[reference] = message.number
         }
 
-        // A reply has the ID of its request in `in_reply_to`.
         guard let requestID = body.messageIDs.request else { return }
         let request = MessageReference(sender: message.destination, messageID: requestID)
         guard let requestNumber = messageNumbers[request] else { return }
@@ -96,7 +92,6 @@ struct TimelineNarrator: Sendable {
 
         switch event {
         case .invoked(let operation):
-            // A client has sent a request.
             guard let phrase = phrase(for: operation, body: step.body) else { return nil }
             return TimelineEntry(instant, phrase)
         case .sent(let message):
@@ -105,11 +100,10 @@ struct TimelineNarrator: Sendable {
             return TimelineEntry(instant, phrase, suffix: loss)
         case .cut(let links) where !links.isEmpty:
             return TimelineEntry(instant, phrase(forCut: links))
-        // A cut of no links means that the network has healed. `.impaired` is a change in the
-        // faults that lose, duplicate or delay messages. These events have their own words.
+        // A cut of no links means that the network has healed. That event and `.impaired` have
+        // their own words.
         case .cut, .impaired: return TimelineEntry(instant, event.phrase())
         case .nodes(let affectedNodes, _):
-            // Nodes were killed, paused, resumed or restarted.
             let words = affectedNodes.map(name(of:)) + [event.phrase()]
             return TimelineEntry(instant, words.joined(separator: " "))
         case .entered(.recovering): return TimelineEntry(instant, Self.clientsStopPhrase)

@@ -1,8 +1,7 @@
-/// The result of a search for the cheapest settings of a protocol that meet the user's *goals*,
-/// such as `p99 <= 1s`: the recommended settings, and the simulated runs that support them.
+/// The result of a `SettingSearch`: the recommended settings, and the simulated runs that support
+/// them.
 ///
-/// A *trial* is a choice of settings with the results of its runs. The trials here differ only in
-/// the interval between a node's messages. For example, there may be one each for 120, 150, 200,
+/// The trials differ only in their period. For example, there may be one each for 120, 150, 200,
 /// 250 and 300 ms, of which `bestIndex` recommends 200 ms.
 package struct Advice: Sendable {
     /// The best settings at several intervals, the shortest interval first. If no settings meet the

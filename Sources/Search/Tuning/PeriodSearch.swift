@@ -1,9 +1,8 @@
 /// The state of a branch-and-bound search for the longest period that meets the goals, for each
 /// choice of the other settings. It is the first phase of a `SettingSearch`.
 ///
-/// The *period* is the interval between a node's messages. A longer period is taken to be slower
-/// and cheaper. A *goal* is a limit such as `p99 <= 1s`. A *candidate* is one choice of the other
-/// settings, such as a fan-out of 3, and a *trial* simulates a candidate at one period.
+/// A *candidate* is one choice of the other settings, such as a fan-out of 3, and a trial simulates
+/// a candidate at one period.
 ///
 /// For each candidate, an exponential search goes from slow to fast until a period meets the goals,
 /// and a binary search then finds the longest such period. With 20 periods, of which those up to
@@ -39,8 +38,7 @@ struct PeriodSearch {
 
         /// The period that has come closest to the goals, by `closestLimitRatio`.
         fileprivate(set) var closestIndex = 0
-        /// The lowest *limit ratio* so far: a trial's highest ratio of a measurement to its limit.
-        /// For the goal `p99 <= 1s`, 1.5 s gives 1.5. The goals are met at 1 or less.
+        /// The lowest `Trial.worstRatioToGoalLimit` so far.
         fileprivate(set) var closestLimitRatio = Double.infinity
 
         /// The step size while no period has met the goals.

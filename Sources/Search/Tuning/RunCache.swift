@@ -3,11 +3,8 @@ import Synchronization
 
 /// A cache of simulated runs, which searches for good settings share so that none repeats a run.
 ///
-/// A *scenario* describes a run completely, including its seed. So if a search raises the number of
-/// seeds for some settings from 10 to 20, only 10 runs are new. New runs are made in parallel.
-///
-/// A run measures either *dissemination*, how values spread, or *failure detection*, how the nodes
-/// notice a crash.
+/// A scenario includes its seed. So if a search raises the number of seeds for some settings from
+/// 10 to 20, only 10 runs are new. New runs are made in parallel.
 package final class RunCache {
     private struct Key: Hashable {
         let scenario: Scenario
@@ -23,7 +20,6 @@ package final class RunCache {
         self.shouldContinue = shouldContinue
     }
 
-    /// The number of runs.
     var count: Int { cachedRuns.count }
 
     /// Returns the run of each scenario, executing any that are not cached.
@@ -76,8 +72,7 @@ package final class RunCache {
             shouldContinue(countBefore + progress().finishedCount)
         }
 
-        // An outcome holds only some measurements. `measuring` repeats each run whose outcome lacks
-        // one of the `quantities`, and returns nil if its closure returns false.
+        // `measuring` repeats each run whose outcome lacks one of the `quantities`.
         let measured = outcomes.measuring(quantities, in: scenarios) { [shouldContinue] in
             shouldContinue(countBefore + scenarios.count)
         }

@@ -1,12 +1,9 @@
 package import Engine
 
-/// The settings that a search may change, each with the values to choose from.
+/// The settings that a `SettingSearch` may change, each with the values to choose from.
 ///
-/// The search looks for the cheapest settings that meet *goals* such as `p99 <= 1s`. The goals are
-/// about *dissemination*, how values spread, or *failure detection*, how the nodes notice a crash.
-///
-/// Each setting is an *axis*. The *period* is the axis for the interval between a node's messages,
-/// and every space has one. For a protocol that floods values over a topology, the axes are:
+/// Each setting is an *axis*, and every space has one for the period. For a protocol that floods
+/// values over a topology, the axes are:
 ///
 ///     period   batch-interval   10ms, 12ms, 15ms, …, 60s
 ///     others   topology         grid, line, total, …
@@ -51,8 +48,8 @@ package struct SearchSpace: Hashable, Sendable {
     /// The interval is not searched like the other settings, because that would multiply the runs.
     package var mayAddRejoinInterval = false
 
-    /// The intervals to try for *anti-entropy*, the periodic exchanges with random peers that
-    /// repair losses; the longest first. Their setting is called `gossip-interval`.
+    /// The intervals to try for anti-entropy, the longest first. Their setting is called
+    /// `gossip-interval`.
     package static let antiEntropyIntervals = ["30s", "10s", "5s", "2s", "1s"]
 
     /// The rejoin intervals to try, the longest first.
@@ -171,7 +168,6 @@ package struct SearchSpace: Hashable, Sendable {
         let broadcastProtocol = scenario.broadcastProtocol
         let traits = broadcastProtocol.traits
 
-        // Each protocol lists its own settings, such as a fan-out, with the values to try.
         var axes = traits.tuning.settings.map { setting in
             let numbers = hasFaults ? (setting.valuesUnderFaults ?? setting.values) : setting.values
             return Axis(name: setting.name, numbers: numbers)

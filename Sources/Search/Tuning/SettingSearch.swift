@@ -8,8 +8,8 @@ package import Engine
 ///
 /// A *trial* is a choice of settings with the results of its simulated runs, and the *baseline* is
 /// the trial of the user's current settings. The goals must be met under each *condition*, such as
-/// 100 and 1000 nodes. They are about how fast values spread, or about *failure detection*, how the
-/// nodes notice a crash.
+/// 100 and 1000 nodes. They are about *dissemination*, how fast values spread, or about *failure
+/// detection*, how the nodes notice a crash.
 ///
 /// The search has three phases, with ever fewer settings and more runs for each:
 ///
@@ -40,7 +40,6 @@ package struct SettingSearch: Sendable {
         let cost: Double
     }
 
-    /// The settings that may change, the *axes*, each with the values to choose from.
     package private(set) var space: SearchSpace
     /// The settings before the search, in the order of `space.axes`: the period first.
     package private(set) var current: [SearchSpace.SettingChoice]
@@ -86,8 +85,7 @@ package struct SettingSearch: Sendable {
     /// Runs the search, using and extending `cache`. The first rule that applies decides:
     ///
     /// 1. The current settings are to be kept, are in the space and meet the goals: they win.
-    /// 2. The cluster stays partitioned, and may get a *rejoin interval*, at which nodes try to
-    ///    reach those that they consider dead: search with that interval.
+    /// 2. The cluster stays partitioned, and may get a rejoin interval: search with that interval.
     /// 3. Otherwise, search the space as it is.
     package func advice(with cache: RunCache) throws -> Advice {
         // A baseline that may be the answer gets more seeds until it clearly meets or misses the
@@ -139,8 +137,7 @@ package struct SettingSearch: Sendable {
             runnersUp = ranking.filter { $0.others != winner.others }
         } else {
             // No finalist meets the goals, so show the candidate that came closest, at the period
-            // where it did. A *limit ratio* is a result divided by its limit: 1.5 for a p99 of
-            // 1.5 s and the goal `p99 <= 1s`.
+            // where it did.
             let closest = candidates.min { $0.closestLimitRatio < $1.closestLimitRatio }
             // There are no candidates only if an axis has no values.
             guard let closest else { throw CancellationError() }
@@ -155,14 +152,12 @@ package struct SettingSearch: Sendable {
             alternatives: runnersUp.map { (settings: settings(of: $0), cost: $0.cost) })
     }
 
-    /// Runs the first phase. Returns a *candidate* for each choice of the other settings, with the
-    /// longest period that was found to meet the goals (`goodIndex`) and its cost (`goodCost`).
+    /// Runs the first phase. Returns a candidate for each choice of the other settings.
     private func searchPeriods(with cache: RunCache) throws -> [PeriodSearch.Candidate] {
         // In failure detection, a long period notices crashes late, and a short period declares
         // live nodes dead. Perhaps only one period does neither, so none may be skipped.
         var search = PeriodSearch(in: space, maySkipPeriods: !runner.isAboutFailureDetection)
 
-        // In each pass, `search` names the candidates to try next, each at the period `nextIndex`.
         while true {
             let indices = search.indicesToTry()
             if indices.isEmpty { return search.candidates }
@@ -336,8 +331,7 @@ package struct SettingSearch: Sendable {
                 of: faulty.map { scenarioForRun(number, of: $0) }, measuring: [],
                 isAboutFailureDetection: true)
 
-            // A false positive is a live node that was declared dead. It has no duration if some
-            // nodes never considered it alive again.
+            // A false positive has no duration if some nodes never considered the node alive again.
             let falsePositives = results.compactMap(\.membershipReport).flatMap(\.falsePositives)
             let isAnyPermanent = falsePositives.contains { $0.duration == nil }
             if isAnyPermanent { return true }

@@ -5,9 +5,6 @@ package import Engine
 /// A failure among 25 nodes with random partitions may also occur among 3 nodes with a single cut,
 /// where it is easier to understand. Each `ShrinkStrategy` proposes smaller scenarios, the
 /// *candidates*, and the search goes on from the first candidate that still fails.
-///
-/// A scenario has two sources of faults: `faults` are scheduled for fixed times, and the `nemesis`
-/// causes random faults. Its *time limit* is the time for which clients send requests.
 extension Scenario {
     /// Shrinks a failing scenario until no smaller candidate fails, or `shouldContinue` returns
     /// false.
@@ -89,7 +86,6 @@ private enum ShrinkStrategy: CaseIterable, Sendable {
 
 /// The candidates of each `ShrinkStrategy`.
 extension Scenario {
-    /// Returns a copy to which `change` has been applied.
     private func changed(_ change: (inout Scenario) -> Void) -> Scenario {
         var scenario = self
         change(&scenario)
@@ -98,8 +94,7 @@ extension Scenario {
 
     // MARK: Faults
 
-    /// Returns versions that keep only a part of the faults. The random faults come in *families*,
-    /// such as partitions and kills.
+    /// Returns versions that keep only a part of the faults.
     fileprivate func versionsWithFewerFaults(timeLimit: TimeSpan) -> [Scenario] {
         let families = nemesis.families
 
@@ -208,7 +203,6 @@ extension Scenario {
         scenario.nodeCount = count
         scenario.network.removePerLinkLatencies()
 
-        // The rule that spreads new values may have a fan-out, and so may anti-entropy.
         let maxFanout = max(1, count - 1)
         let ruleFanout = scenario.broadcastProtocol.rule.fanout
         scenario.broadcastProtocol.rule.fanout = ruleFanout.map { min($0, maxFanout) }

@@ -1,17 +1,13 @@
 package import Engine
 
-/// A choice of settings with the results of its simulated runs, from which a search learns the cost
-/// of the settings and whether they meet the goals.
+/// A choice of settings with the results of its simulated runs, from which a `SettingSearch` learns
+/// the cost of the settings and whether they meet the goals.
 ///
-/// A *goal* such as `p99 <= 1s` limits a *metric*, here the p99 latency. A `Quantity` names the
-/// metric to measure. The verdict comes from the *limit ratio* of the metric to its limit: 800 ms
-/// gives 0.8, and 1.5 s gives 1.5. The goals must be met under each *condition*, such as 100 and
-/// 1000 nodes, and each condition has its own runs, which differ in their seeds.
-///
-/// The goals are either about *dissemination*, how values spread, or about *failure detection*, how
-/// the nodes notice a crash. The two have different runs and different costs.
+/// The verdict comes from the *limit ratio* of a metric to its limit: for the goal `p99 <= 1s`, 800
+/// ms gives 0.8, and 1.5 s gives 1.5. Each condition has its own runs, which differ in their seeds.
+/// Goals about dissemination and about failure detection have different runs and different costs.
 package struct Trial: Sendable {
-    /// The settings. The first is the period, the interval between a node's messages.
+    /// The settings. The first is the period.
     package let settings: [SearchSpace.SettingChoice]
     /// The scenario under each condition.
     package let scenarios: [Scenario]
@@ -121,12 +117,10 @@ package struct Trial: Sendable {
 
     /// Returns the estimate of a quantity; its mean is nil if nothing was measured.
     package func estimate(of quantity: Quantity, under condition: Int) -> MeanEstimate {
-        // Dissemination.
         guard let probePacketsPerSecond else {
             return quantity.estimate(in: runs[condition].compactMap(\.outcome))
         }
 
-        // Failure detection.
         let reports = runs[condition].compactMap(\.membershipReport)
         switch quantity.metric {
         case .falseDeaths:
@@ -173,18 +167,15 @@ package struct Trial: Sendable {
 
 /// A finished run.
 package enum TrialRun: Sendable {
-    /// A run that measured dissemination.
     case dissemination(RunOutcome)
     /// A run that measured only failure detection.
     case failureDetection(MembershipReport)
 
-    /// The result of a `dissemination` run; otherwise nil.
     fileprivate var outcome: RunOutcome? {
         guard case .dissemination(let outcome) = self else { return nil }
         return outcome
     }
 
-    /// The result of a `failureDetection` run; otherwise nil.
     var membershipReport: MembershipReport? {
         guard case .failureDetection(let report) = self else { return nil }
         return report

@@ -2,12 +2,9 @@ import Engine
 
 /// Runs the settings that a `SettingSearch` wants to try, and decides how many runs they get.
 ///
-/// The search looks for the cheapest settings that meet *goals* such as `p99 <= 1s`. The goals are
-/// about how fast broadcast values spread, or about *failure detection*, how nodes notice a crash.
-///
-/// A *trial* runs one choice of settings under each *condition*, with several seeds. If the goals
-/// must be met with 100 and with 1000 nodes, a trial with 10 seeds has 20 runs. A trial is nil if
-/// its settings are inconsistent.
+/// A trial runs one choice of settings under each condition, with several seeds. If the goals must
+/// be met with 100 and with 1000 nodes, a trial with 10 seeds has 20 runs. A trial is nil if its
+/// settings are inconsistent.
 ///
 /// A trial's *verdict* is that the goals are met or missed. Two tests say how sure it is:
 ///
@@ -18,9 +15,7 @@ import Engine
 ///
 /// A *shortened* run has fewer broadcasts and ends sooner, for a quick estimate.
 struct TrialRunner: Sendable {
-    /// The goals, all to be met under each condition.
     let goals: [Goal]
-    /// The metric to minimize.
     let cost: Quantity
     /// The number of seeds in a full trial.
     let seedCount: Int
@@ -52,7 +47,6 @@ struct TrialRunner: Sendable {
 
     // MARK: Choosing the number of seeds
 
-    /// Returns a third of `seedCount`, but at least 2.
     private static func reduced(_ seedCount: Int) -> Int { max(2, seedCount / 3) }
 
     /// Returns a rough trial of each choice, from one shortened run per condition.
@@ -226,8 +220,7 @@ struct TrialRunner: Sendable {
         let timeForValues = TimeSpan.microseconds(Int64(seconds.rounded(.up) * 1_000_000))
         shortened.workload.timeLimit = min(timeLimit, timeForValues)
 
-        // The *recovery* is the time from the last broadcast to the final check. The last value
-        // needs only the longest time that any goal allows, and gets a second more.
+        // The last value needs only the longest time that any goal allows, and gets a second more.
         let limitsInMilliseconds = goals.filter(\.metric.isTime).compactMap(\.upperLimit)
         let longestMicroseconds = Int64((limitsInMilliseconds.max() ?? 0) * 1_000)
         shortened.recovery = min(scenario.recovery, .microseconds(longestMicroseconds + 1_000_000))
@@ -236,7 +229,6 @@ struct TrialRunner: Sendable {
 }
 
 extension Scenario {
-    /// The scenario without any faults, whether random (the `nemesis`) or scheduled.
     var withoutFaults: Scenario {
         var scenario = self
         scenario.nemesis.families = []
