@@ -30,8 +30,7 @@ package struct AtomicFile: ~Copyable {
     /// The final path, without symbolic links.
     private let path: String
     private let replaceableKinds: [FileKind]
-    /// The files that the caller has written, which may be replaced whatever their kind. A
-    /// `FileVersion` includes the size and modification time, so a changed file no longer matches.
+    /// The files that the caller has written, which may be replaced whatever their kind.
     private let ownFiles: Set<FileVersion>
     private var partFile: LockedFile
     /// True if the `.part` file must be deleted on deinitialization.

@@ -16,7 +16,6 @@ package enum FileIdentity: Hashable, Sendable {
     private static let maxSymbolicLinks = 40
     private static let maxPathLength = 4_096
 
-    /// Creates the identity of the file at `path`.
     package init(path: String) {
         self = Stat(path: path)?.identity ?? .missing(path: Self.resolved(path))
     }
@@ -34,7 +33,6 @@ package enum FileIdentity: Hashable, Sendable {
     private static func resolved(_ path: String, linkCount: Int) -> String {
         if let existingPath = realPath(path) { return existingPath }
 
-        // `a/b.txt` has the folder `a/`, with its slash. `b.txt` has the folder "".
         let (folder, name) = path.pathParts
 
         // `realpath` fails on a dangling link, so we follow it ourselves. Links may form a cycle.

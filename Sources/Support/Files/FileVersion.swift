@@ -13,7 +13,7 @@ package struct FileVersion: Hashable, Sendable {
     private let modificationSeconds: Int
     private let modificationNanoseconds: Int
 
-    /// Creates the version of the file at `path`; nil if there is none.
+    /// Returns nil if there is no file at `path`.
     package init?(path: String) {
         guard let status = Stat(path: path) else { return nil }
         identity = status.identity

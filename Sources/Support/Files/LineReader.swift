@@ -25,7 +25,6 @@ package struct LineReader: ~Copyable, Sendable {
             self.end = end
         }
 
-        /// The line as text.
         package var text: String { String(decoding: bytes, as: UTF8.self) }
 
         /// The line without the zeros that a crash of the machine may have left at its end.
@@ -67,7 +66,6 @@ package struct LineReader: ~Copyable, Sendable {
             throw SystemFailure("it is a directory")
         }
         let descriptor = try FileDescriptor.openInput(path)
-        // This initializer of `LockedFile` takes no lock.
         self.init(LockedFile(path: path, descriptor: descriptor))
     }
 

@@ -24,7 +24,7 @@ package enum ProgramFile: Hashable, Sendable {
         } else if unsafe access(path, X_OK) != 0 {
             self = .notExecutable
         } else {
-            // `folder` is `bin/` for `bin/node`, and empty for `node`. With a dot, both are paths.
+            // `folder` is empty for `node`. With a dot, it is a path even then.
             let (folder, name) = path.pathParts
             let absoluteFolder = FileIdentity.resolved(folder + ".")
             self = .executable(path: absoluteFolder + "/" + name)

@@ -32,7 +32,6 @@ package enum StandardOutput {
         }
     }
 
-    /// True if standard output is a terminal.
     package static var isTerminal: Bool { isatty(STDOUT_FILENO) == 1 }
 
     /// The width of the terminal in characters; nil if there is none or its width is unknown.
@@ -41,7 +40,6 @@ package enum StandardOutput {
 
 /// The stream for everything that is not the program's result, such as errors and progress.
 package enum StandardError {
-    /// True if standard error is a terminal.
     package static var isTerminal: Bool { isatty(STDERR_FILENO) == 1 }
 
     /// The width of the terminal in characters; nil if there is none or its width is unknown.

@@ -1,7 +1,6 @@
 import Platform
 import SystemPackage
 
-/// The status of a file (`stat(2)`), looked up by a path that is a `String`.
 extension Stat {
     /// Creates the status of the file at `path`, following symbolic links; nil if there is none.
     init?(path: String) {

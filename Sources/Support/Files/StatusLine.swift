@@ -13,7 +13,6 @@ package struct StatusLine: Sendable {
     /// The width of the text on the screen, which the next text must cover.
     private var shownWidth = 0
 
-    /// Creates the line, which is empty.
     package init(isVisible: Bool = true) {
         self.isVisible = isVisible && StandardError.isTerminal
     }

@@ -26,7 +26,6 @@ package struct SystemFailure: Error, CustomStringConvertible {
         self.description = description
     }
 
-    /// Creates a failure with this text, which another program has caused.
     init(externalChange description: String) {
         self.init(description)
         isExternalChange = true

@@ -134,9 +134,7 @@ struct UTF8Transcoder: ~Copyable {
         return removeWholeUTF16(isAtEnd: isAtEnd)
     }
 
-    /// Does the work of `removeWholeCharacters` for UTF-8.
-    ///
-    /// Invalid bytes are decoded as Windows-1252, because Excel writes that encoding, and people
+    /// Decodes invalid bytes as Windows-1252, because Excel writes that encoding, and people
     /// concatenate files. If the real encoding is another, the digits and line breaks still
     /// survive.
     private mutating func removeWholeUTF8(isAtEnd: Bool) -> [UInt8] {
@@ -152,7 +150,6 @@ struct UTF8Transcoder: ~Copyable {
         return isValid ? text : text.utf8WithWindows1252Fallback
     }
 
-    /// Does the work of `removeWholeCharacters` for UTF-16, whose code units have two bytes.
     private mutating func removeWholeUTF16(isAtEnd: Bool) -> [UInt8] {
         let highOffset = encoding == .utf16BigEndian ? 0 : 1
         let lowOffset = 1 - highOffset

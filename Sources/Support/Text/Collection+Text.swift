@@ -1,4 +1,3 @@
-/// Lists for messages and reports, where a long list must be cut short.
 extension Collection {
     /// Returns the first `limit` elements as text, and a mark if there are more: `n3 n4 n8 …`.
     package func listed(atMost limit: Int, separator: String = " ") -> String {
