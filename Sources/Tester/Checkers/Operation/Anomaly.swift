@@ -1,7 +1,6 @@
 package import JSON
 
-/// One type of misbehaviour in a *history*, the record of the clients' requests and their outcomes,
-/// with the operations that prove one instance of it.
+/// One type of misbehaviour in a history, with the operations that prove one instance of it.
 ///
 /// For example, an anomaly of the type `inconsistent-offsets` has this summary and evidence:
 ///
@@ -11,7 +10,7 @@ package import JSON
 package struct Anomaly: Sendable {
     private static var maxEvidenceCount: Int { 6 }
 
-    /// The name, such as `lost-write`; that of the test tool Maelstrom if it has one.
+    /// The name, such as `lost-write`; Maelstrom's if it has one.
     package let type: String
     /// True if the anomaly makes the history invalid.
     package var isForbidden = true
@@ -27,7 +26,6 @@ package struct Anomaly: Sendable {
     /// False if later operations can disprove the anomaly.
     package var isCertain: Bool
 
-    /// Creates an anomaly.
     package init(
         _ type: String, count: Int = 1, summary: String, evidence: [Evidence], advice: String = "",
         isCertain: Bool = true
@@ -103,7 +101,6 @@ package struct Evidence: Hashable, Sendable {
     /// A clause without its subject, such as `read 3 from key 7`.
     package let text: String
 
-    /// Creates a line.
     package init(_ process: Int, at moment: HistoryOperation.Moment, _ text: String) {
         self.process = process
         self.moment = moment
@@ -112,6 +109,5 @@ package struct Evidence: Hashable, Sendable {
 }
 
 extension [Evidence] {
-    /// The lines in history order.
     package var inHistoryOrder: [Evidence] { sorted { $0.moment.index < $1.moment.index } }
 }

@@ -5,8 +5,7 @@ package import JSON
 /// For example, the verdict is invalid, the reason is `a message was lost: key 7, message 3`, and
 /// an anomaly of the type `lost-write` has the operations that prove it.
 ///
-/// A *history* records the requests of a test's clients, and their outcomes. Verdicts and results
-/// follow those of the test tool Maelstrom.
+/// Verdicts and results follow Maelstrom's.
 package struct Findings: Sendable {
     package var validity: Validity
     /// The results with Maelstrom's names, without the verdict.
@@ -23,15 +22,13 @@ package struct Findings: Sendable {
     /// The failure in a few words, without counts or keys, such as `lost values`; nil if there is
     /// no failure, or if the types of `anomalies` describe it.
     package var failureKind: String?
-    /// The times, in ascending milliseconds, that values took to become *stable*: from when a value
-    /// was known to be in a set until the last read that lacked it. Empty unless the clients add
+    /// The stable latencies of the values, in ascending milliseconds. Empty unless the clients add
     /// values to a set and read it.
     package var stableLatencies: [Int] = []
     /// The first value that was known to be in the set, but is missing from the last read; nil if
     /// there is none.
     package var firstLost: Int?
 
-    /// Creates the findings of a checker.
     package init(
         _ validity: Validity, reason: String, results: JSONObject = [:],
         anomalies: [Anomaly] = [], notes: [String] = [], failureKind: String? = nil

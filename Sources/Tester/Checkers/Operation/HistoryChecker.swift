@@ -1,4 +1,4 @@
-/// A checker of the *history* of one run: the requests of the clients, and their outcomes.
+/// A checker of the history of one run.
 ///
 /// The caller adds the operations one at a time, and asks for `findings()` to get the verdict.
 ///

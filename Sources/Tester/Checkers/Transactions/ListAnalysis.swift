@@ -9,9 +9,8 @@
 /// 2. Replay each successful transaction, and check its reads.
 /// 3. Order the elements of each key, and add the dependencies to `anomalies.graph`.
 ///
-/// A transaction is a list of *steps*, such as `[["r", 1, [3]], ["append", 1, 4]]`. Transactions,
-/// keys and elements are `Int32` indices into the tables of `TransactionLog`. The log calls an
-/// element a *version*, so `step.version` is the element that a step appended.
+/// Each element is a version of the `TransactionLog`, so `step.version` is the element that a step
+/// appended.
 struct ListAnalysis {
     /// A list that a successful transaction read; empty for null.
     struct Read {
@@ -28,9 +27,8 @@ struct ListAnalysis {
         var stepIndex: Int32 = -1
     }
 
-    let log: TransactionLog
-    /// The result. Its `obstacle`, if it has one, is the reason why the history cannot be judged.
-    var anomalies: TransactionAnomalies
+    private let log: TransactionLog
+    private(set) var anomalies: TransactionAnomalies
 
     /// The append of each element.
     private var appends: [Append]
@@ -54,7 +52,6 @@ struct ListAnalysis {
 
     // MARK: Appends
 
-    /// Fills `appends` and `areIntermediate`.
     private mutating func findAppends() {
         let noElement = TransactionLog.nilVersion
         var latestElementOfKey = [Int32](repeating: noElement, count: log.keyCount)
@@ -94,58 +91,12 @@ struct ListAnalysis {
     }
 
     /// Returns the transaction that appended `element`; nil if there is none, or if it failed.
-    func appenderUnlessFailed(of element: Int32) -> Int32? {
+    private func appenderUnlessFailed(of element: Int32) -> Int32? {
         guard let transaction = appender(of: element) else { return nil }
         return log[transaction: transaction].mayHaveCommitted ? transaction : nil
     }
 
     // MARK: Within transactions
-
-    /// A transaction's knowledge of a key's list, after some of its steps.
-    ///
-    ///     steps so far            the next read must
-    ///     append 3                end with 3
-    ///     read [1], append 3      be [1, 3]
-    ///     read null, append 3     be [3]
-    private struct ListState {
-        /// The whole list as the transaction must see it next; nil while the list is unknown.
-        private var expectedList: [Int32]?
-        /// The elements that the transaction appended to an unknown list.
-        private var expectedSuffix: [Int32] = []
-        /// True if the latest step was a read that returned null.
-        private(set) var isAfterNullRead = false
-        /// The list of the first read; nil before it.
-        private(set) var firstRead: ArraySlice<Int32>?
-        /// True if an append has followed the first read.
-        var hasUpdated = false
-
-        func agrees(with list: ArraySlice<Int32>) -> Bool {
-            if let expectedList { return list.elementsEqual(expectedList) }
-            return list.suffix(expectedSuffix.count).elementsEqual(expectedSuffix)
-        }
-
-        mutating func recordRead(of list: ArraySlice<Int32>, isNull: Bool) {
-            // Maelstrom lets any list follow a read of null, unless an append comes between them.
-            expectedList = isNull ? nil : Array(list)
-            expectedSuffix = []
-            isAfterNullRead = isNull
-            if firstRead == nil { firstRead = list }
-        }
-
-        mutating func recordAppend(of element: Int32) {
-            // An append after a read of null extends the empty list.
-            if isAfterNullRead {
-                expectedList = []
-                isAfterNullRead = false
-            }
-
-            if expectedList == nil {
-                expectedSuffix.append(element)
-            } else {
-                expectedList?.append(element)
-            }
-        }
-    }
 
     /// A list that a transaction read and then appended to. Two transactions that do so with the
     /// same list are a lost update.
@@ -154,10 +105,8 @@ struct ListAnalysis {
         let list: ArraySlice<Int32>
     }
 
-    /// Follows the steps of each successful transaction, to find wrong reads and lost updates, and
-    /// to fill `reads`.
+    /// Replays each successful transaction, to find wrong reads and lost updates.
     private mutating func replayTransactions() {
-        // The state of each key in the current transaction.
         var states: [Int32: ListState] = [:]
         // The latest transaction that made each update.
         var updaters: [Update: Int32] = [:]
@@ -203,8 +152,7 @@ struct ListAnalysis {
         _ step: TransactionLog.Step, by writer: Int32, _ state: inout ListState,
         _ updaters: inout [Update: Int32]
     ) {
-        if let list = state.firstRead, !state.hasUpdated {
-            state.hasUpdated = true
+        if let list = state.beginUpdate() {
             if let rival = updaters.updateValue(writer, forKey: Update(key: step.key, list: list)) {
                 anomalies.addLostUpdate(of: log.text(of: list), key: step.key, in: [rival, writer])
             }
@@ -218,8 +166,6 @@ struct ListAnalysis {
     /// - an element that the reader itself appends only later (a future read);
     /// - an element that occurs twice;
     /// - an intermediate last element (G1b), as in `[3]` if another transaction appended 3 and 4.
-    ///
-    /// G1a and G1b are the standard names of these anomalies.
     private mutating func checkElements(
         of step: TransactionLog.Step, at stepIndex: Int, readBy reader: Int32
     ) {
@@ -253,8 +199,6 @@ struct ListAnalysis {
 
     // MARK: The version order
 
-    /// Finds the version order of each key, checks the key's reads against it, and adds the
-    /// dependencies that follow from it.
     private mutating func orderElementsOfKeys() {
         let readsOfKeys = GroupedLists(reads, count: log.keyCount) { $0.key }
         let elementsOfKeys = log.versionsOfKeys
@@ -327,5 +271,91 @@ struct ListAnalysis {
                     key: log.key(of: element), in: [appends[Int(aborted)].transaction, writer])
             }
         }
+    }
+
+    // MARK: Dependencies
+
+    /// The version order of one key.
+    private struct ElementOrder {
+        let elements: ArraySlice<Int32>
+        /// The index of each element in the slice `elements`, which need not count from 0; the last
+        /// index if it occurs twice.
+        let positions: [Int32: Int]
+        /// The appends of elements that are not in `elements`, and so come after all of them.
+        let unseenWrites: [TransactionLog.Write]
+    }
+
+    /// Adds the dependencies that follow from one key, whose version order is `elements`.
+    /// `appended` has every element that was appended to the key, whether or not it was read.
+    ///
+    /// The order `[3, 4]` gives these edges. A report names an edge's `version` to explain it.
+    ///
+    ///     kind         from                  to                    version
+    ///     writeWrite   the appender of 3     the appender of 4     4
+    ///     writeRead    the appender of 3     a reader of [3]       3
+    ///     readWrite    a reader of [3]       the appender of 4     4
+    private mutating func addDependencies(
+        of elements: ArraySlice<Int32>, appended: [Int32], reads: [Read]
+    ) {
+        let positions = Dictionary(zip(elements, elements.indices)) { _, last in last }
+        var unseenWrites: [TransactionLog.Write] = []
+        for element in appended {
+            let isUnseen = positions[element] == nil
+            guard isUnseen, let writer = appenderUnlessFailed(of: element) else { continue }
+            unseenWrites.append((transaction: writer, version: element))
+        }
+
+        let order = ElementOrder(
+            elements: elements, positions: positions, unseenWrites: unseenWrites)
+        addWriteDependencies(in: order)
+        addReadDependencies(of: reads, in: order)
+    }
+
+    /// Orders the appender of each element before the appender of the next, and the last appender
+    /// before the unseen writes.
+    private mutating func addWriteDependencies(in order: ElementOrder) {
+        for (element, next) in zip(order.elements, order.elements.dropFirst()) {
+            // An element that occurs twice counts only at its last position. In `[1, 2, 1]`, the
+            // pair (2, 1) is adjacent, and the pair (1, 2) is not.
+            let areAdjacent = order.positions[next] == order.positions[element, default: 0] + 1
+            guard areAdjacent, let writer = appenderUnlessFailed(of: element),
+                let nextWriter = appenderUnlessFailed(of: next)
+            else { continue }
+            anomalies.graph.add(.writeWrite, from: writer, to: nextWriter, version: next)
+        }
+
+        if let last = order.elements.last, let lastWriter = appenderUnlessFailed(of: last) {
+            anomalies.graph.connect(.writeWrite, from: [lastWriter], to: order.unseenWrites)
+        }
+    }
+
+    /// Orders each reader after the appender of its last element, and before the appender of the
+    /// first element that it missed. A reader of the whole order missed only the unseen writes.
+    private mutating func addReadDependencies(of reads: [Read], in order: ElementOrder) {
+        var readersOfWholeOrder: [Int32] = []
+        for read in reads {
+            let reader = read.transaction
+
+            // A reader of an empty list missed the very first element.
+            var firstMissedPosition = order.elements.startIndex
+            if let last = log.elements[read.elements].last {
+                if let writer = appenderUnlessFailed(of: last) {
+                    anomalies.graph.add(.writeRead, from: writer, to: reader, version: last)
+                }
+                // If the last element is not in the version order, its successor is unknown.
+                guard let position = order.positions[last] else { continue }
+                firstMissedPosition = position + 1
+            }
+
+            guard firstMissedPosition < order.elements.endIndex else {
+                readersOfWholeOrder.append(reader)
+                continue
+            }
+            let missed = order.elements[firstMissedPosition]
+            if let writer = appenderUnlessFailed(of: missed) {
+                anomalies.graph.add(.readWrite, from: reader, to: writer, version: missed)
+            }
+        }
+        anomalies.graph.connect(.readWrite, from: readersOfWholeOrder, to: order.unseenWrites)
     }
 }

@@ -1,38 +1,11 @@
-/// Ordering the versions of registers by the time at which clients saw them, if the user assumes
-/// that keys are sequential or linearizable (`KeyOrder`).
+/// Finding the version edges that contradict the assumed `KeyOrder`.
 ///
-/// A *version* is one value of one key, and *nil* is a key's version before its first write. A
-/// *version edge* leads from a version to a later one. If one client writes 1 and then 2, and
-/// another reads 2 and then 1, the edges 1 → 2 and 2 → 1 form a cycle. An edge that lies on a cycle
-/// is called *backward*, and so is an edge that leads to nil.
-///
-/// `versionEdges` starts with the edges of single transactions, such as "read 1, then write 2".
+/// If one client writes 1 and then 2, and another reads 2 and then 1, the edges 1 → 2 and 2 → 1
+/// form a cycle. An edge that lies on a cycle is called *backward*, and so is an edge that leads to
+/// the nil version.
 extension RegisterAnalysis {
-    /// Adds the version edges that `order` implies. A key whose versions would form a cycle gets no
-    /// such edges, and is reported as `cyclic-versions`.
-    mutating func addVersionEdges(impliedBy order: KeyOrder) {
-        let observed = VersionOrder(log, order).edges
-        guard !observed.isEmpty else { return }
-
-        let backward = backwardEdges(among: observed)
-        // Kept for `linearizabilityViolation`.
-        backwardEdge = backward.first
-
-        var cyclicKeys: Set<Int32> = []
-        for edge in backward {
-            let key = log.key(of: edge.from)
-            guard cyclicKeys.insert(key).inserted else { continue }
-            anomalies.add(
-                "cyclic-versions", log.summary(ofBackward: edge), key: key,
-                in: [edge.earlierTransaction, edge.laterTransaction])
-        }
-
-        let consistent = observed.filter { !cyclicKeys.contains(log.key(of: $0.from)) }
-        versionEdges += consistent.map { VersionEdge(from: $0.from, to: $0.to) }
-    }
-
     /// Returns the backward edges, the clearest example first.
-    private func backwardEdges(
+    func backwardEdges(
         among observed: [VersionOrder.ObservedEdge]
     ) -> [VersionOrder.ObservedEdge] {
         // Nil comes before all values.
@@ -40,8 +13,7 @@ extension RegisterAnalysis {
 
         let betweenValues = observed.filter { !$0.leadsToNil }
         let allEdges = versionEdges + betweenValues.map { VersionEdge(from: $0.from, to: $0.to) }
-        // An edge lies on a cycle if its ends are in one strongly connected component. All edges of
-        // a version graph have the kind `writeWrite`.
+        // An edge lies on a cycle if its ends are in one strongly connected component.
         let components = versionGraph(of: allEdges).components(.writeWrite)
         if components.hasCycles {
             backward += betweenValues.filter {
@@ -59,7 +31,6 @@ extension RegisterAnalysis {
         let analysis = RegisterAnalysis(log, .linearizable)
         if let edge = analysis.backwardEdge { return log.summary(ofBackward: edge) }
 
-        // Look for a cycle among the dependencies between transactions and their real-time order.
         // A finding has no example cycle if the search ran out of budget.
         var graph = analysis.anomalies.graph
         log.addTimeEdges(to: &graph, [.realtime])
@@ -74,7 +45,7 @@ extension RegisterAnalysis {
 extension TransactionLog {
     /// Describes a version edge that contradicts the version order, such as
     /// `process 2 read 1 from key 7 after 2 had been written`.
-    fileprivate func summary(ofBackward edge: VersionOrder.ObservedEdge) -> String {
+    func summary(ofBackward edge: VersionOrder.ObservedEdge) -> String {
         let process = self[transaction: edge.laterTransaction].process
         let key = keyName(of: edge.from)
         let laterValue = valueText(of: edge.to)

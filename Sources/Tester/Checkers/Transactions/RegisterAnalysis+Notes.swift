@@ -1,28 +1,20 @@
 import Text
 
-/// Mistakes with registers that Maelstrom lets pass, such as a read of a value that nobody wrote.
-/// They become notes, and leave the verdict as Maelstrom would give it.
-///
-/// A *version* is one value of one key, such as key 1 with the value 7. Versions and transactions
-/// are `Int32` numbers. `reads` has the values that successful transactions read from a key before
-/// they wrote to it.
+/// Mistakes that Maelstrom lets pass. They become notes, and leave the verdict as it is.
 extension RegisterAnalysis {
     // MARK: Garbage reads
 
-    /// Notes reads of values that no transaction wrote: `2 reads returned a value that nobody
-    /// wrote, such as 7 from key 1. Maelstrom lets it pass.`
-    mutating func noteGarbageReads() {
+    /// A note on reads of values that no transaction wrote: `2 reads returned a value that nobody
+    /// wrote, such as 7 from key 1. Maelstrom lets it pass.` Nil if there are none.
+    var garbageReadsNote: String? {
         let garbageReads = reads.filter { writers[Int($0.version)] == Self.noWriter }
-        guard let firstRead = garbageReads.first else { return }
+        guard let firstRead = garbageReads.first else { return nil }
 
         // A node may have answered 0 for keys that were never written.
         let areAllZero = garbageReads.allSatisfy { log.integer(of: $0.version) == 0 }
         let advice = areAllZero ? " The value of a missing key is null." : ""
-        // A *defect* is a proven mistake, even if the verdict is "valid".
-        anomalies.defect = "a read returned a value that nobody wrote"
-        anomalies.notes.append(
-            "\(garbageReads.count.withNoun("read")) returned a value that nobody wrote, such as "
-                + "\(valueFromKey(firstRead.version)).\(advice) Maelstrom lets it pass.")
+        return "\(garbageReads.count.withNoun("read")) returned a value that nobody wrote, such as "
+            + "\(valueFromKey(firstRead.version)).\(advice) Maelstrom lets it pass."
     }
 
     /// Returns `7 from key 1`.
@@ -35,7 +27,8 @@ extension RegisterAnalysis {
     /// Only this many reads of a transaction are checked, from its start.
     private static var maxCheckedReadCount: Int { 8 }
 
-    /// Notes the first two transactions whose writes were interleaved (the anomaly G0).
+    /// A note on the first two transactions whose writes were interleaved (the anomaly G0); nil if
+    /// there are none.
     ///
     /// Both wrote the same two keys, and had completed before a third transaction read one key from
     /// each. Whichever came last, one of its writes is missing. Maelstrom overlooks this, because
@@ -44,7 +37,7 @@ extension RegisterAnalysis {
     ///     [["w", 1, 10], ["w", 2, 11]]
     ///     [["w", 1, 20], ["w", 2, 21]]
     ///     [["r", 1, 10], ["r", 2, 21]]    key 1 from the first, but key 2 from the second
-    mutating func noteInterleavedWrites() {
+    var interleavedWritesNote: String? {
         let readsOfTransactions = GroupedLists(reads, count: log.transactions.count) {
             $0.transaction
         }
@@ -56,11 +49,11 @@ extension RegisterAnalysis {
             for left in seen {
                 for right in seen where left < right {
                     guard areInterleaved(left, right, readBy: reader) else { continue }
-                    addInterleavingNote(left, right, readBy: reader)
-                    return
+                    return interleavingNote(left, right, readBy: reader)
                 }
             }
         }
+        return nil
     }
 
     /// Returns true if two versions have different writers, each of which had also written to the
@@ -84,13 +77,12 @@ extension RegisterAnalysis {
         return log.steps(of: writer).contains { !$0.isRead && $0.key == key }
     }
 
-    private mutating func addInterleavingNote(_ left: Int32, _ right: Int32, readBy reader: Int32) {
+    private func interleavingNote(_ left: Int32, _ right: Int32, readBy reader: Int32) -> String {
         let transaction = log[transaction: reader]
-        anomalies.notes.append(
-            "The writes of two transactions seem to be interleaved (G0): at "
-                + "\(transaction.begin.text), process \(transaction.process) read "
-                + "\(valueFromKey(left)) and \(valueFromKey(right)), though each of the two had "
-                + "written both keys. Apply a transaction's writes atomically. Maelstrom does not "
-                + "see it here, but does with txn-list-append.")
+        return "The writes of two transactions seem to be interleaved (G0): at "
+            + "\(transaction.begin.text), process \(transaction.process) read "
+            + "\(valueFromKey(left)) and \(valueFromKey(right)), though each of the two had "
+            + "written both keys. Apply a transaction's writes atomically. Maelstrom does not "
+            + "see it here, but does with txn-list-append."
     }
 }

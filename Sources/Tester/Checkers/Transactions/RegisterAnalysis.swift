@@ -1,23 +1,23 @@
 /// Analyses transactions that read and write registers, by Maelstrom's rules for
 /// `txn-rw-register`.
 ///
-/// A *version* is one value of one key. Before its first write, a key has the *nil version*, which
-/// clients read as null. The order of versions is only partly known: the nil version precedes all
-/// others, and a value that a transaction read precedes the value that it then wrote. For example,
-/// the two *steps* `[["r", 1, 3], ["w", 1, 4]]` put 3 before 4. A `KeyOrder`, such as "keys are
-/// linearizable", may order more versions.
+/// Before its first write, a key has the *nil version*, which clients read as null. The order of
+/// versions is only partly known: the nil version precedes all others, and a value that a
+/// transaction read precedes the value that it then wrote. For example, `[["r", 1, 3], ["w", 1,
+/// 4]]` puts 3 before 4. A `KeyOrder` may order more versions.
 ///
 /// The analysis has three passes:
 ///
 /// 1. Find the transaction that wrote each version.
 /// 2. Replay each successful transaction, check its reads, and collect the version order.
-/// 3. Add the dependencies between transactions to `anomalies.graph`. The kind of an edge says what
-///    its two transactions did: `readWrite` leads from a reader to the writer of a later version.
+/// 3. Add the dependencies between transactions to `anomalies.graph`.
 ///
 /// An *external* read is a transaction's first read of a key that it has not yet written. It shows
 /// the work of other transactions, so only its version creates dependencies.
 ///
-/// Transactions, keys and versions are the numbers of `TransactionLog`.
+/// Transactions, keys and versions are the numbers of `TransactionLog`. `RegisterAnalysis+Keys`
+/// finds violations of the `KeyOrder`, and `RegisterAnalysis+Notes` the mistakes that Maelstrom
+/// lets pass.
 struct RegisterAnalysis {
     /// An external read that returned a value. If the transaction reads that value again, the
     /// repetition counts too.
@@ -42,8 +42,7 @@ struct RegisterAnalysis {
     static var noWriter: Int32 { -1 }
 
     let log: TransactionLog
-    /// The result. Its `obstacle`, if it has one, is the reason why the history cannot be judged.
-    var anomalies: TransactionAnomalies
+    private(set) var anomalies: TransactionAnomalies
 
     /// The transaction that wrote each version, or `noWriter`.
     private(set) var writers: [Int32]
@@ -51,9 +50,9 @@ struct RegisterAnalysis {
     private var areFinal: [Bool]
     private(set) var reads: [ValueRead] = []
     private var nilReads: [NilRead] = []
-    var versionEdges: [VersionEdge] = []
+    private(set) var versionEdges: [VersionEdge] = []
     /// The clearest violation of the assumed `KeyOrder`; nil if there is none.
-    var backwardEdge: VersionOrder.ObservedEdge?
+    private(set) var backwardEdge: VersionOrder.ObservedEdge?
 
     init(_ log: TransactionLog, _ order: KeyOrder) {
         self.log = log
@@ -62,29 +61,27 @@ struct RegisterAnalysis {
         areFinal = Array(repeating: false, count: log.versions.count)
         guard anomalies.obstacle == nil else { return }
 
-        // 1. The writers.
         findWriters()
         guard anomalies.obstacle == nil else { return }
 
-        // 2. The reads and the version order.
         replayTransactions()
         dropCyclicVersionOrders()
         addVersionEdges(impliedBy: order)
 
-        // 3. The dependencies.
         addWriteReadDependencies()
         addDependenciesOfVersionEdges()
         addDependenciesOfNilReads()
 
-        // Finally, notes on mistakes that Maelstrom does not see.
-        noteGarbageReads()
-        noteInterleavedWrites()
+        if let note = garbageReadsNote {
+            anomalies.defect = "a read returned a value that nobody wrote"
+            anomalies.notes.append(note)
+        }
+        if let note = interleavedWritesNote { anomalies.notes.append(note) }
     }
 
     // MARK: Writers
 
-    /// Fills `writers` and `areFinal`. The analysis gives up if two writes that may have committed
-    /// made the same version.
+    /// The analysis gives up if two writes that may have committed made the same version.
     private mutating func findWriters() {
         var latestVersionOfKey = [Int32](repeating: TransactionLog.nilVersion, count: log.keyCount)
         for (number, transaction) in log.transactions.enumerated() {
@@ -166,10 +163,8 @@ struct RegisterAnalysis {
         }
     }
 
-    /// Follows the steps of each successful transaction, to find wrong reads and lost updates, and
-    /// to fill `reads`, `nilReads` and `versionEdges`.
+    /// Replays each successful transaction, to find wrong reads and lost updates.
     private mutating func replayTransactions() {
-        // The state of each key in the current transaction.
         var states: [Int32: KeyState] = [:]
         // For each version, the latest transaction that read it and then overwrote it. The nil
         // version has an entry for each key, under a negative number.
@@ -209,7 +204,7 @@ struct RegisterAnalysis {
         if let expected = state.expected, expected != read.version {
             anomalies.addInternalAnomaly(read, in: reader)
         }
-        // A read of the nil version (`hasVersion` is false) has no writer to check.
+        // The nil version has no writer to check.
         guard read.hasVersion else { return }
 
         // Reading null and then 3 is no anomaly for Maelstrom, so it only gets a note.
@@ -281,7 +276,6 @@ struct RegisterAnalysis {
     private mutating func dropCyclicVersionOrders() {
         // The edge 3 → 3 of `[["r", 1, 3], ["w", 1, 3]]` does not count as a cycle here.
         let graph = versionGraph(of: versionEdges.filter { $0.from != $0.to })
-        // An edge lies on a cycle if both its ends are in one strongly connected component.
         let components = graph.components(.writeWrite)
         guard components.hasCycles else { return }
 
@@ -299,6 +293,28 @@ struct RegisterAnalysis {
         versionEdges.removeAll { cyclicKeys.contains(log.key(of: $0.from)) }
     }
 
+    /// Adds the version edges that `order` implies. A key whose versions would form a cycle gets no
+    /// such edges, and is reported as `cyclic-versions`.
+    private mutating func addVersionEdges(impliedBy order: KeyOrder) {
+        let observed = VersionOrder(log, order).edges
+        guard !observed.isEmpty else { return }
+
+        let backward = backwardEdges(among: observed)
+        backwardEdge = backward.first
+
+        var cyclicKeys: Set<Int32> = []
+        for edge in backward {
+            let key = log.key(of: edge.from)
+            guard cyclicKeys.insert(key).inserted else { continue }
+            anomalies.add(
+                "cyclic-versions", log.summary(ofBackward: edge), key: key,
+                in: [edge.earlierTransaction, edge.laterTransaction])
+        }
+
+        let consistent = observed.filter { !cyclicKeys.contains(log.key(of: $0.from)) }
+        versionEdges += consistent.map { VersionEdge(from: $0.from, to: $0.to) }
+    }
+
     // MARK: Dependencies
 
     /// Orders the writer of each version before its readers.
@@ -312,7 +328,6 @@ struct RegisterAnalysis {
 
     /// Orders the writer and the readers of each version before the writers of its successors.
     private mutating func addDependenciesOfVersionEdges() {
-        // A `GroupedLists` is a table: `readsOfVersions[v]` lists the reads of the version `v`.
         let readsOfVersions = GroupedLists(reads, count: log.versions.count) { $0.version }
         let edgesFromVersions = GroupedLists(versionEdges, count: log.versions.count) { $0.from }
         for version in 0..<Int32(log.versions.count) {

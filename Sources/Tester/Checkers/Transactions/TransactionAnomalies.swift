@@ -5,8 +5,7 @@
 /// names in Elle, Maelstrom's checker of transactions. The others are cycles in `graph`, which
 /// `TransactionChecker` searches afterwards.
 ///
-/// A *version* is one value of one key. Transactions, keys and versions are passed as their `Int32`
-/// numbers in `log`. The *evidence* of an anomaly has a line for each transaction involved.
+/// Transactions, keys and versions are passed as their numbers in `log`.
 ///
 /// Only the first instance of each type is described, and further instances are counted. The
 /// summaries are therefore autoclosures.

@@ -4,9 +4,8 @@ import Text
 /// The checker of `txn-rw-register` and `txn-list-append`, with the rules of Elle as Maelstrom runs
 /// it.
 ///
-/// A transaction is a list of steps, such as `[["r", 1, 3], ["w", 1, 4]]`. From the values that
-/// were read, an analysis infers which transactions must precede which. A cycle of such
-/// dependencies is an *anomaly*, and so are some single reads, such as that of a failed
+/// From the values that were read, an analysis infers which transactions must precede which. A
+/// cycle of such dependencies is an anomaly, and so are some single reads, such as that of a failed
 /// transaction's write. A history is invalid if one of the consistency models, such as
 /// `serializable`, forbids one of its anomalies.
 ///
@@ -65,14 +64,11 @@ package struct TransactionChecker: HistoryChecker {
     /// Returns the findings for each group of models. The history is analysed only once.
     private func findings(forModelGroups groups: [[ConsistencyModel]]) -> [Findings] {
         let analysis = analyzeLog()
-        // An *obstacle* is a reason why the history cannot be judged.
         if let obstacle = analysis.obstacle ?? keyTypeObstacle {
             return groups.map { _ in .unknown(because: obstacle) }
         }
 
-        // A model's `ordering` is the order in time that transactions must also respect: `.none`,
-        // each client's own order, or real time. One graph serves all models, so it gets the edges
-        // for all their orderings.
+        // One graph serves all models, so it gets the time edges for all their orderings.
         let orderings = Set(groups.joined().map(\.ordering))
         var graph = analysis.graph
         log.addTimeEdges(to: &graph, orderings)

@@ -1,26 +1,14 @@
-/// Explaining a dependency cycle, in which each transaction must precede the next, and the last the
-/// first. The explanation has a summary, and a line of evidence for each transaction:
+/// Explaining a dependency cycle, with a summary and a line of evidence for each transaction:
 ///
 ///     transactions missed each other's writes
 ///     read key 1 without 1, which process 2 wrote
 ///     read key 2 without 1, which process 1 wrote
-///
-/// A *process* is a client. A *step* of a cycle is a transaction with its edge to the next one. The
-/// *form* of a cycle depends on its *anti-dependencies*, by which a transaction precedes another
-/// because it missed the other's write:
-///
-///     g0             none, and each dependency is an overwrite
-///     g1c            none, and some transaction read another's write
-///     gSingle        exactly one
-///     gNonadjacent   several, but no two in a row
-///     g2             two in a row
 extension TransactionLog {
     /// Returns the anomaly for the cycles of one form, with the example cycle as its evidence.
     func anomaly(of finding: CycleSearch.Finding) -> Anomaly {
         let summary: String
         let advice: String
-        // With the ordering `.none`, all edges follow from reads and writes. The last two cases are
-        // cycles that also have an edge for time: a process's own order, or real time.
+        // The last two cases are cycles that also have an edge for time.
         switch (finding.form, finding.ordering) {
         case (.g0, .none):
             summary = "transactions overwrote each other"
@@ -79,8 +67,7 @@ extension TransactionLog {
 
     /// Returns, for example, `wrote 3 to key 1; process 2 read it`.
     private func reason(why step: Cycle.Step, precedes successor: String) -> String {
-        // The step's `version` is the key and value that the edge is about. Edges for time have
-        // none, and use neither text.
+        // Edges for time have no version, and use neither text.
         let key = keyName(of: step.version)
         let value = valueText(of: step.version)
         switch step.kind {

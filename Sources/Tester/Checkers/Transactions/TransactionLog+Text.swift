@@ -1,12 +1,4 @@
 /// The words for transactions in a report: evidence, parts of summaries, and notes.
-///
-/// A line of *evidence* says what one transaction did, such as `read 3, then wrote 4 in key 1`.
-/// A *step* is one read or write of a transaction, and a *version* is one value of one key.
-/// Transactions, keys and versions are passed as their numbers in the log.
-///
-/// A key holds a register or a list. A step that read a list has a `listRange` in the log's array
-/// `elements`, which stores the versions of all such lists. Its `version` is `nilVersion`, as is
-/// that of a step that read null.
 extension TransactionLog {
     /// The most steps that one line shows.
     private static var maxShownStepCount: Int { 5 }
@@ -135,7 +127,7 @@ extension TransactionLog {
     }
 
     /// Returns the reason why a history that writes a version twice cannot be judged. If any reply
-    /// has other steps than its request (`changedReplies`), the reason blames that reply instead.
+    /// has other steps than its request, the reason blames that reply instead.
     func duplicateWriteReason(of version: Int32) -> String {
         if let changedReplies {
             return "a reply changed a write: \(changedReplies.example). Return the writes of a "
@@ -175,7 +167,6 @@ extension TransactionLog {
                 if !step.isRead {
                     writtenKeys.insert(step.key)
                 } else if step.hasVersion || step.listRange != nil {
-                    // The read returned a value or a list.
                     return false
                 } else if writtenKeys.contains(step.key) {
                     hasReadAfterOwnWrite = true

@@ -2,9 +2,6 @@
 ///
 /// In *process order*, a transaction precedes the next one of the same process (client). In
 /// *real-time order*, it precedes every transaction that began after it had completed.
-///
-/// A transaction is referred to by its index in `transactions`. Its `begin.index` and `end.index`
-/// are the positions of its invocation and its completion in the history.
 extension TransactionLog {
     /// The successful transactions in the order of their invocations.
     var successfulTransactions: [Int32] {
@@ -17,7 +14,7 @@ extension TransactionLog {
     func addTimeEdges(to graph: inout DependencyGraph, _ levels: Set<Cycle.OrderingLevel>) {
         if levels.contains(.process) {
             var latestOfProcess: [Int: Int32] = [:]
-            // As in Jepsen's checker Elle, transactions with an unknown outcome do not count.
+            // As in Elle, transactions with an unknown outcome do not count.
             for transaction in successfulTransactions {
                 let process = self[transaction: transaction].process
                 if let previous = latestOfProcess.updateValue(transaction, forKey: process) {

@@ -6,6 +6,9 @@ import JSON
 /// writes 4 to it. A *version* is one value of one key: a value of a register, or an element of a
 /// list. Transactions, keys and versions are referred to by `Int32` numbers, which are their
 /// indices in `transactions`, `keys` and `versions`.
+///
+/// The extensions order the transactions in time (`+Time`), and put them into words for a report
+/// (`+Text`, `+Cycles`).
 struct TransactionLog: Sendable {
     /// A transaction with a version that it wrote.
     typealias Write = (transaction: Int32, version: Int32)
@@ -59,8 +62,7 @@ struct TransactionLog: Sendable {
     /// The versions in the lists that were read, one list after another.
     private(set) var elements: [Int32] = []
     private(set) var versions: [Version] = []
-    /// The distinct keys and values. An `Interner` numbers JSON values as they first appear, and
-    /// lists them by number in its own `values`.
+    /// The distinct keys and values.
     private(set) var keys = Interner()
     private var values = Interner()
     /// The number of each version, by its key and its value packed into one number.
@@ -147,7 +149,6 @@ struct TransactionLog: Sendable {
         if case .string = key { hasTextKeys = true } else { hasOtherKeys = true }
     }
 
-    /// Sets the obstacle, unless there is one already.
     private mutating func giveUp(because reason: @autoclosure () -> String) {
         if obstacle == nil { obstacle = reason() }
     }

@@ -1,14 +1,11 @@
 /// Infers the version order of registers from the order in which clients observed the versions.
 ///
-/// A *version* is one value of one key. If a client (a *process*) reads 1 from a key, and 2 in its
-/// next transaction, `KeyOrder.sequential` gives an edge from version 1 to version 2. With
-/// `KeyOrder.linearizable`, the later transaction may be that of any client.
+/// If a client reads 1 from a key, and 2 in its next transaction, `KeyOrder.sequential` gives an
+/// edge from version 1 to version 2. With `KeyOrder.linearizable`, the later transaction may be
+/// that of any client. The rules are those of Elle, with `:sequential-keys?` and
+/// `:linearizable-keys?`.
 ///
-/// Before its first write, a key has the version *nil*. The rules are those of Elle, Jepsen's
-/// checker of transactions, with `:sequential-keys?` and `:linearizable-keys?`.
-///
-/// Transactions, keys and versions are their `Int32` numbers in the log. The *history* lists the
-/// *invocation* and the *completion* of each transaction, in the order of time.
+/// Transactions, keys and versions are the numbers of `TransactionLog`.
 struct VersionOrder {
     /// Two versions of a key, and the transactions that read or wrote them.
     struct ObservedEdge {
@@ -83,7 +80,6 @@ struct VersionOrder {
             guard !step.isRead else { continue }
 
             uses[index].last = version
-            // A write also replaces `first`, unless the use began by reading a non-nil value.
             let beganByReadingValue =
                 uses[index].isFirstRead && uses[index].first != TransactionLog.nilVersion
             if !beganByReadingValue {
@@ -167,7 +163,6 @@ struct VersionOrder {
     /// Orders each use of a key after the key's frontier at the time of its invocation.
     private mutating func addLinearizableEdges() {
         var frontiers = [Frontier](repeating: Frontier(), count: log.keyCount)
-        // The timeline has all invocations, but only the completions of successful transactions.
         for event in log.timeline {
             let transaction = event.transaction
             guard log[transaction: transaction].mayHaveCommitted else { continue }

@@ -4,30 +4,28 @@ package import Engine
 ///
 /// Gossip Glomers is a series of exercises in distributed systems, each of which prescribes a
 /// `maelstrom test` command. Challenge 4, for example, runs a grow-only counter on 3 nodes for 20
-/// seconds, at 100 operations per second and with partitions.
+/// seconds, at 100 operations per second and with partitions. The broadcast challenges come from
+/// `BroadcastChallenge`; some of them also limit the messages and the latency.
 package struct Challenge: Sendable {
     /// The name on the challenge's page, such as `3d`.
     package let name: String
     package let workload: any MaelstromWorkload
     package let nodeCount: Int
-    /// The time limit, in seconds.
     var timeLimitSeconds: Int64 = 20
     /// Client operations per second.
     var rate = 1_000.0
-    /// The mean latency between nodes, in milliseconds.
+    /// The mean latency between nodes.
     var latencyMilliseconds = 0
-    /// True if Maelstrom's *nemesis*, which injects random faults, partitions the network.
+    /// True if the nemesis partitions the network.
     var hasPartitions = false
     /// The limits on messages and latency; nil if there are none.
     package var limits: ChallengeLimits?
     /// True if every operation must succeed.
     package var requiresTotalAvailability = false
-    /// The number of clients for each node.
     package var clientsPerNode = 1
     /// The name of the model that transactions must satisfy; nil without transactions.
     package var consistencyModel: String?
 
-    /// All challenges.
     package static let all: [Challenge] = beforeBroadcast + broadcast + afterBroadcast
 
     private static let beforeBroadcast = [
