@@ -1,11 +1,4 @@
 // The examples and the most common options of the commands, which `--help` shows.
-//
-// The arguments of `ShortHelp` are:
-// - first, the example commands;
-// - `options`: the options to show, without their dashes; all options if it is left out;
-// - `takesScenario`: true if the command also takes the shared options that describe a simulated
-//   run (a scenario), such as `--topology` and `--loss`;
-// - `summaries` and `defaults`: the command's own text for a shared option, and for its default.
 
 import Engine
 import Formats
@@ -180,8 +173,7 @@ extension AdviseCommand: DocumentedCommand {
             ], defaults: defaultsByOption)
     }
 
-    /// The default that the help shows for each option. `advise` searches for settings that meet
-    /// the user's goals. It starts from a cluster that runs memberlist, HashiCorp's gossip library.
+    /// The default that the help shows for each option.
     private static var defaultsByOption: [String: String] {
         var defaults = [
             "gossip-fanout": "the protocol's own",
@@ -191,8 +183,7 @@ extension AdviseCommand: DocumentedCommand {
             defaults[name] = "chosen by the search"
         }
 
-        // `words` is the command line of that cluster. Each option in it, such as `--node-count`,
-        // is followed by its value.
+        // Each option among these words, such as `--node-count`, is followed by its value.
         let scenario = AdviceQuestion.defaultScenario
         let words = scenario.usualSpelling(of: scenario.arguments)
         for (option, value) in zip(words, words.dropFirst()) where option.hasPrefix("--") {

@@ -29,14 +29,13 @@ struct GossipLab: ParsableCommand {
         ])
 
     static func main() {
-        // A wrong command line exits with 2. But `test` and `judge` use the exit statuses of
-        // Maelstrom, Jepsen's test bench, where it is 254, because 2 means an unknown verdict.
+        // A wrong command line exits with 2. But `test` and `judge` use Maelstrom's exit statuses,
+        // where it is 254, because 2 means an unknown verdict.
         let judgingCommands = [TestCommand.configuration, JudgeCommand.configuration]
         let subcommandName = CommandLine.arguments.dropFirst().first
         let isJudging = judgingCommands.contains { $0.commandName == subcommandName }
 
-        // Protocols that users write in Python print to standard error. If such a protocol fails,
-        // the program exits with this status.
+        // Protocol files print to standard error. If one fails, the program exits with this status.
         ProtocolConsole.useStandardError(exitStatus: ExitCode.usageError.rawValue)
 
         runAndExit(usageError: isJudging ? TestCommand.usageError : .usageError)

@@ -4,28 +4,27 @@ import Formats
 import Search
 
 /// The input of `advise`, which searches for the cheapest settings that meet some goals. By default
-/// these are the settings of memberlist, the gossip library of Consul and other programs.
+/// these are the settings of memberlist.
 ///
 ///     gossip-lab advise --node-count 100,1000 --gossip-nodes 3,4 --goal 'p99 <= 1s'
 ///
-/// An *axis* is an option with its one or more values. There are two kinds:
+/// An option with its values is a `SweepAxis`. There are two kinds:
 ///
 /// - `--gossip-nodes` is a setting that the search may change. Its axis *restricts* the search to 3
 ///   and 4. A single value would fix the setting.
 /// - The search never changes `--node-count`. Its values are *conditions*: the goal must be met
 ///   with 100 and with 1000 nodes.
 ///
-/// The goals are either about *dissemination*, how values spread, or about *failure detection*, how
-/// the nodes notice a crash.
+/// The goals are either about dissemination, or about *failure detection*: how the nodes notice a
+/// crash.
 ///
-/// A *scenario*, the full description of a run, is built in layers. Each adds to the one before:
+/// A scenario is built in layers. Each adds to the one before:
 ///
 ///     base                 the defaults
 ///     baseline             the options with a single value
 ///     condition scenario   the values of one condition, such as `--node-count 100`
 ///     trial scenario       the settings that the search tries, such as `--gossip-nodes 4`
 struct AdviceQuestion {
-    /// The search among all settings of the protocol.
     let search: SettingSearch
     /// The scenario of each of the `conditions`, before the search changes any setting.
     let conditionScenarios: [Scenario]
@@ -35,14 +34,13 @@ struct AdviceQuestion {
     let isRateAssumed: Bool
     /// The settings of memberlist for which the user has given a single value.
     let givenValues: MemberlistProgram.SettingValues
-    /// True if the goals are about failure detection rather than dissemination.
     let isAboutFailureDetection: Bool
     /// The user's settings for each condition, including those that all conditions share.
     let conditions: [GivenSettings]
     /// The scenario that supplies the defaults.
     let base: Scenario
     /// The settings that the user has restricted to some values.
-    let restrictedAxes: [SearchSpace.Axis]
+    private let restrictedAxes: [SearchSpace.Axis]
 
     /// The minimum number of broadcast values per run for a meaningful quantile.
     private static let minValueCount = 200.0
@@ -114,7 +112,6 @@ struct AdviceQuestion {
         }
         let baselineSettings = space.axes.map { $0.withValue(baseline.text(of: $0.name)) }
         let defaultSeedCount = isAboutFailureDetection ? 60 : 10
-        // With `keepsCurrent`, the baseline wins if it meets the goals, even at a higher cost.
         search = SettingSearch(
             space, current: baselineSettings, keepsCurrent: baseline.usesMemberlist,
             goals: goals, cost: cost, seedCount: seedCount ?? defaultSeedCount,
@@ -244,8 +241,8 @@ struct AdviceQuestion {
         return values
     }
 
-    /// Returns true if the search may add a rejoin interval, at which nodes try to contact dead
-    /// nodes: the user has given none, and it would have an effect in all `scenarios`.
+    /// Returns true if the search may add a rejoin interval: the user has given none, and it would
+    /// have an effect in all `scenarios`.
     private static func isRejoinIntervalFree(axes: [SweepAxis], scenarios: [Scenario]) -> Bool {
         let name = "rejoin-interval"
         if axes.contains(where: { $0.name == name }) { return false }
@@ -253,5 +250,122 @@ struct AdviceQuestion {
             let reasonForNoEffect = Setting.named(name)?.inactiveReason(in: scenario)
             return reasonForNoEffect == nil
         }
+    }
+
+    // MARK: Programs that are built on memberlist
+
+    /// The programs that the question may apply to; empty unless the protocol is memberlist.
+    var programs: [MemberlistProgram] {
+        let firstScenario = conditionScenarios[0]
+        guard firstScenario.usesMemberlist else { return [] }
+        return MemberlistProgram.all(
+            for: conditionScenarios, isAboutFailureDetection: isAboutFailureDetection)
+    }
+
+    /// The names of the settings that the answer may change.
+    var changeableSettingNames: Set<String> {
+        let axesWithChoice = search.space.axes.filter { $0.values.count > 1 }
+        return Set((axesWithChoice + restrictedAxes).map(\.name))
+    }
+
+    /// True if all goals limit the latency of values, and bandwidth is unlimited. The search then
+    /// proposes no slower gossip than a program's default, unless the user lists the intervals.
+    private var wantsSpeed: Bool {
+        if isAboutFailureDetection { return false }
+        if conditionScenarios.contains(where: \.network.hasBandwidthLimit) { return false }
+        return search.goals.allSatisfy(\.metric.isTime)
+    }
+
+    /// Returns a search over the settings that `program` exposes. A program has its own defaults,
+    /// so it gets this smaller search, near the answer for memberlist itself.
+    ///
+    /// - Parameters:
+    ///   - answer: The best settings for memberlist itself; empty if there are none.
+    ///   - given: The user's settings. Those that the program exposes replace its defaults, and the
+    ///     values that the search chooses replace both.
+    func search(
+        for program: MemberlistProgram, near answer: [SearchSpace.SettingChoice],
+        given: MemberlistProgram.SettingValues
+    ) -> SettingSearch {
+        var space = search.space.replacingAxisValues { axis in
+            valuesToTry(on: axis, for: program, near: answer)
+        }
+
+        // If the cluster would stay split, the search may turn on rejoining. An interval of "0s"
+        // means that the program never tries to contact dead nodes.
+        let isRejoiningOff =
+            given["rejoin-interval"] == nil && program.defaults["rejoin-interval"] == "0s"
+        space.mayAddRejoinInterval =
+            !isAboutFailureDetection && program.exposes("rejoin-interval") && isRejoiningOff
+
+        // The search begins with each setting at its default, or else at the first value to try.
+        let baselineSettings = space.axes.map { axis in
+            let allowedDefault = axis.values.first { $0 == program.defaults[axis.name] }
+            return axis.withValue(allowedDefault ?? axis.values[0])
+        }
+
+        let scenariosForChoice: @Sendable ([SearchSpace.SettingChoice]) -> [Scenario]? = {
+            [conditions, conditionScenarios, base] choice in
+            let values = program.values(given: given, chosen: choice)
+            return try? zip(conditions, conditionScenarios).map { condition, scenario in
+                // In a small cluster, the fan-out may exceed the number of other nodes.
+                let clamped = MemberlistProgram.clampingFanout(
+                    values, nodeCount: scenario.nodeCount)
+                let pairs = clamped.map { (name: $0.key, value: $0.value) }
+                return try condition.scenario(adding: pairs, to: scenario, defaults: base)
+            }
+        }
+
+        return SettingSearch(
+            space, current: baselineSettings, keepsCurrent: true, goals: search.goals,
+            cost: search.cost, seedCount: search.seedCount, isBrief: true,
+            scenarios: scenariosForChoice)
+    }
+
+    /// Returns the values of `axis` to try for `program`; nil to leave the setting out of the
+    /// search. `axis` comes with the values that the search for memberlist itself tries.
+    private func valuesToTry(
+        on axis: SearchSpace.Axis, for program: MemberlistProgram,
+        near answer: [SearchSpace.SettingChoice]
+    ) -> [String]? {
+        // This is empty for a setting that memberlist lacks, such as the topology.
+        let onlyDefault = program.defaults[axis.name].map { [$0] } ?? []
+
+        // A setting that the program does not expose keeps its default. The period is the only axis
+        // that a search cannot do without.
+        let isPeriod = axis.name == search.space.period.name
+        guard program.exposes(axis.name) else { return isPeriod ? onlyDefault : nil }
+
+        let hasUsersValues = restrictedAxes.contains { $0.name == axis.name }
+        if hasUsersValues { return axis.values }
+
+        // All periods are tried, but for speed none above the default. They are in ascending order.
+        if isPeriod {
+            guard wantsSpeed, let defaultIndex = axis.values.firstIndex(where: onlyDefault.contains)
+            else { return axis.values }
+            return Array(axis.values[...defaultIndex])
+        }
+
+        // The push-pull interval is varied if it is varied for memberlist. It is also varied if the
+        // multiplier cannot be raised, since only push-pull can then deliver missed values sooner.
+        let isPushPullInterval = axis.name == "gossip-interval"
+        let isVariedForMemberlist = axis.values.count > 1
+        if isPushPullInterval && (isVariedForMemberlist || !program.exposes("retransmit-mult")) {
+            let others = SearchSpace.antiEntropyIntervals.filter { !onlyDefault.contains($0) }
+            return onlyDefault + others
+        }
+
+        // A setting that is fixed in the search for memberlist keeps the program's default.
+        let isFixedForMemberlist = axis.values.count == 1
+        if isFixedForMemberlist { return onlyDefault }
+
+        // Any other setting has at most three values: the default, the answer and the maximum.
+        let inAnswer = answer.filter { $0.name == axis.name }.map(\.text)
+        let maximum = axis.values.suffix(1)
+        var values = onlyDefault
+        for value in inAnswer + maximum where !values.contains(value) {
+            values.append(value)
+        }
+        return values
     }
 }

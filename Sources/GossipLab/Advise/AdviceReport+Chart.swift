@@ -11,10 +11,9 @@ import Text
 ///     ▶ 200ms                    830  ████████████████████    │         30.10  yes
 ///       300ms                   1076  ████████████████████████│▒        23.02  no
 ///
-/// Each row is a *trial*: a choice of settings with the results of its runs. A *goal* such as
-/// `p99 <= 1s` limits a *quantity*, here `p99`. The bars show the first goal on a time, or else the
-/// first goal, and the vertical line is its limit. The quantities of the other goals follow as
-/// numbers, and last the *cost* that the search minimizes. The arrow marks the answer.
+/// Each row is a trial. The bars show the first goal on a time, or else the first goal, and the
+/// vertical line is its limit. The quantities of the other goals follow as numbers, and last the
+/// cost that the search minimizes. The arrow marks the answer.
 extension AdviceReport {
     func chartLines(isUTF8: Bool) -> [String] {
         let goal = search.goals.first(where: \.metric.isTime) ?? search.goals[0]
@@ -30,7 +29,6 @@ extension AdviceReport {
         let bar = Bar(
             upTo: scaleEnd, width: columns.barWidth, limit: goal.upperLimit, isUTF8: isUTF8)
 
-        // The heading has the simulated library's name for the interval, such as `gossip_interval`.
         let intervalName = SearchSpace.libraryName(
             of: advice.trials[0].intervalSetting.name, for: baselineScenario)
         let goalName = goal.quantity.text + (goal.metric.isTime ? ", ms" : "")

@@ -3,9 +3,8 @@ import Formats
 import Maelstrom
 import Search
 
-/// The result of `advise` as JSON: the goals, a row for each *trial*, which is a choice of settings
-/// with its results, and the advice for each program that is built on the memberlist library, such
-/// as Consul.
+/// The result of `advise` as JSON: the goals, a row for each trial, and the advice for each
+/// program.
 extension AdviceReport {
     var json: JSONValue {
         let rows = advice.trials.enumerated().map { index, trial in

@@ -8,9 +8,6 @@ import Search
 ///                  (meets the goal in 31 of 40 runs)
 ///     Mimir, Loki  -memberlist.gossip-interval=150ms -memberlist.retransmit-factor=6
 ///
-/// `advice` is the result of the search for the memberlist library itself, and `programAdvice` has
-/// the result for each program. A *trial* is a choice of settings with the results of its runs. A
-/// `Fact` is a name with a text beside it, as above; an empty name continues the fact before it.
 /// Mimir and Loki share their settings, and count as one program.
 extension AdviceReport {
     /// The headline and a blank line: `Keep the defaults of Consul: they suffice in 31 of 40 runs.`
@@ -71,8 +68,6 @@ extension AdviceReport {
     func caveat(for result: ProgramAdvice) -> String? {
         guard result.isSimulated, let caveat = result.program.defaultsCaveat else { return nil }
 
-        // The assumption matters only from some cluster size on. The question has a scenario for
-        // each size that it asks about.
         let minNodeCount = caveat.nodeCount
         let isClusterLargeEnough = question.conditionScenarios.contains {
             $0.nodeCount >= minNodeCount
@@ -94,17 +89,15 @@ extension AdviceReport {
             measured = " (\(quantityText(search.goals[0].quantity, of: trial)))"
         }
 
-        // Case 1.
         let meetsGoals = result.recommendedTrial != nil
         if meetsGoals { return "keep the defaults\(measured)" }
 
-        // Case 2.
         guard result.isSimulated else {
             let maxBytes = result.program.maxGossipValueBytes
             return "not simulated: it sends a change of over \(maxBytes) bytes to all peers by TCP"
         }
 
-        // Cases 3 and 4 begin alike. `goalWords` is "the goal" or "all goals".
+        // Cases 3 and 4 begin alike.
         let failure =
             result.isTunable
             ? "none of its settings meet \(goalWords)"

@@ -5,10 +5,7 @@ import Text
 
 /// The measurements of a trial in words: `p99 830 ms (792 to 880), 30.10 msgs/op`.
 ///
-/// - A *trial* is a choice of settings that `advise` has tried. It has runs under each *condition*,
-///   such as each node count in a list. A condition is identified by its index.
-/// - A *quantity* is what a goal limits, such as `p99`, or the cost that the search minimizes. Its
-///   `metric` has its unit and its formatting.
+/// A condition is identified by its index.
 extension AdviceReport {
     /// The quantities of the goals, and last the cost.
     var quantities: [Quantity] {

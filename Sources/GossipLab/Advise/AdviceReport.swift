@@ -4,7 +4,7 @@ import Formats
 import Search
 import Text
 
-/// The result of `advise`, the search for the cheapest settings that meet some goals, as text.
+/// The result of `advise`, as text.
 ///
 ///     goal         99 % of the values are at all nodes within 1 s
 ///     cluster      30 nodes, links 20 ms, 20 requests/s (assumed: --rate)
@@ -13,21 +13,13 @@ import Text
 ///     ANSWER       gossip_interval 200ms, gossip_nodes 3, retransmit_mult 4, …
 ///                  p99 830 ms (792 to 880), 30.10 msgs/op, max 28.8 s, from 40 runs
 ///
-/// A chart of nearby intervals follows, then a line for each program that is built on memberlist,
-/// and last the command that repeats the runs.
-///
-/// - A *trial* is a choice of settings with the results of its runs under each *condition*, such as
-///   each node count in a list.
-/// - The *baseline* is the user's scenario, before the search has changed any setting.
-/// - A `Fact` is one line of the screen: a name such as `cluster`, and the text beside it. An empty
-///   name continues the fact before it.
-/// - A question *about failure detection* asks how fast nodes notice a crash, rather than how fast
-///   values spread. The nodes then only *probe* each other, at an interval and with a time-out.
+/// A chart of nearby intervals follows (`+Chart`), then a line for each program that is built on
+/// memberlist (`+Programs`), and last the command that repeats the runs. `+Quantities` words the
+/// measurements of a `Trial`. `AdviceQuestion` explains the conditions and the baseline.
 struct AdviceReport {
     /// The trials at intervals near the best one, and which of them is the answer, if any.
     let advice: Advice
     let question: AdviceQuestion
-    /// The advice for each program, such as Consul, that the question may apply to.
     let programAdvice: [ProgramAdvice]
 
     /// Runs the search. Throws a `CancellationError` if `runs` stops it.
@@ -87,12 +79,10 @@ struct AdviceReport {
         let nodeCounts = Set(question.conditionScenarios.map(\.nodeCount)).sorted()
         var parts = [nodeCounts.map(String.init).joined(separator: " and ") + " nodes"]
 
-        // Phrases for the faults, the network, the load and the seed, such as `links 20 ms, ideal`.
         let phrases = baselineScenario.nonProtocolPhrases(
             isBrief: !question.isAboutFailureDetection)
         parts += phrases.compactMap(clusterPhrase(for:))
 
-        // A scenario's `nemesis` injects random faults, of kinds such as `partition`.
         let faultKindsPerCondition = question.conditionScenarios.map(\.nemesis.families)
         if let faultKinds = faultKindsPerCondition.first(where: { !$0.isEmpty }) {
             parts.append("also with " + faultKinds.map(\.rawValue).joined(separator: ","))
@@ -113,8 +103,7 @@ struct AdviceReport {
         return isAssumedRate ? "\(text) (assumed: --rate)" : text
     }
 
-    /// The protocol's name with a remark. Its `rule` passes on new values. *Anti-entropy* is a
-    /// periodic exchange that repairs losses; the textbook's `push` and `pull` use nothing else.
+    /// The protocol's name with a remark.
     private var protocolText: String {
         let rule = baselineScenario.broadcastProtocol.rule
         if baselineScenario.usesMemberlist { return "\(rule.name); change it with --protocol" }

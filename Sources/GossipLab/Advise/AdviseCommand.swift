@@ -102,8 +102,6 @@ struct AdviseCommand: ParsableCommand {
     }
 
     mutating func validate() throws {
-        // Turn memberlist's names of settings into ours, such as `--gossip-nodes` into
-        // `--dissemination-fanout`. Messages get the user's names back.
         let translated = try TranslatedArguments(
             arguments,
             isAboutFailureDetection: goals.contains(where: \.isAboutFailureDetection))

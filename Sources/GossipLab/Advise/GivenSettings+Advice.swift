@@ -2,11 +2,7 @@ import ArgumentParser
 import Engine
 import Formats
 
-/// The steps by which `advise` turns options into *scenarios*, the full descriptions of its runs.
-///
-/// `GivenSettings` holds only what was given, such as `--node-count 100`. Every other setting of a
-/// scenario comes from a *base* scenario with the defaults. In *failure detection*, each node sends
-/// a periodic *probe* to a peer, and suspects the peer if no reply comes within a time-out.
+/// The steps by which `advise` turns options into scenarios.
 extension GivenSettings {
     /// Parses options such as `[["--node-count", "100"], ["--tcp"]]`.
     static func parsing(_ options: [[String]]) throws -> GivenSettings {

@@ -54,7 +54,6 @@ extension MemberlistProgram {
 
     /// Returns the number of packets that a node must be able to write at the same time.
     private static func neededWriterCount(in scenario: Scenario) -> Int {
-        // In each gossip interval, a node sends a packet to each of `fanout` peers.
         let packetsPerInterval = scenario.broadcastProtocol.rule.fanout ?? 0
         let intervalMilliseconds = scenario.broadcastProtocol.batching.interval?.inMilliseconds ?? 1
 

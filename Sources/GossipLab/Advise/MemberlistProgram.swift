@@ -2,8 +2,8 @@ import Engine
 import Formats
 import Search
 
-/// A program built on the gossip library memberlist: its defaults, the settings that it *exposes*
-/// for its users to change, and the way to write them.
+/// A program built on memberlist: its defaults, the settings that it *exposes* for its users to
+/// change, and the way to write them.
 ///
 /// For example, the setting that we call `batch-interval` is `gossip_interval` in Consul's
 /// configuration file, and the flag `-memberlist.gossip-interval` of Mimir.
@@ -35,13 +35,13 @@ struct MemberlistProgram: Sendable {
     /// A value for every setting of the protocol, so that none comes from the user's scenario.
     let defaults: SettingValues
     /// Our name and the program's name for each setting that it exposes, in output order.
-    var exposedSettings: [(name: String, nameInProgram: String)] = []
-    var syntax = Syntax.flags("")
+    private var exposedSettings: [(name: String, nameInProgram: String)] = []
+    private var syntax = Syntax.flags("")
     /// The size in bytes of the largest update that the program spreads by gossip.
-    var maxGossipValueBytes = Int.max
+    private(set) var maxGossipValueBytes = Int.max
     /// A caveat for clusters of at least `nodeCount` nodes, where the defaults hold only under a
     /// condition, such as `with up to 7 --cluster.peer options`.
-    var defaultsCaveat: (nodeCount: Int, words: String)?
+    private(set) var defaultsCaveat: (nodeCount: Int, words: String)?
 
     /// True if users can change the setting that we call `name`.
     func exposes(_ name: String) -> Bool { exposedSettings.contains { $0.name == name } }
@@ -49,8 +49,7 @@ struct MemberlistProgram: Sendable {
     /// Returns the defaults, overridden first by the exposed settings that the user has `given`,
     /// and then by the settings that a search has `chosen`.
     ///
-    /// Nodes probe each other to detect failures. Unless the user has given the probe time-out, it
-    /// is scaled with a chosen probe interval: half the interval gives half the time-out.
+    /// Unless the user has given the probe time-out, it is scaled with a chosen probe interval.
     func values(given: SettingValues, chosen: [SearchSpace.SettingChoice]) -> SettingValues {
         let exposedGiven = given.filter { exposes($0.key) }
         let baseline = defaults.merging(exposedGiven) { _, new in new }
@@ -79,7 +78,6 @@ struct MemberlistProgram: Sendable {
         return settings
     }
 
-    /// Reads the setting called `name`, whose value is a text such as `500ms`.
     private static func timeSpan(_ name: String, in values: SettingValues) -> TimeSpan? {
         let text = values[name] ?? ""
         return OptionText.timeSpan(text[...])
@@ -128,4 +126,105 @@ extension MembershipSettings {
         let ratio = Double(interval.microseconds) / Double(probeInterval.microseconds)
         return .microseconds(Int64((Double(probeTimeout.microseconds) * ratio).rounded()))
     }
+}
+
+// MARK: The programs
+
+// The defaults come from the sources of memberlist 1b4c746, Serf a24f620, dskit 0682988 and
+// Alertmanager 68fb2d5, Consul's `agent/config/default.go` and `nomad/config.go`.
+//
+// The keys are our names of the settings. Beware that our `batch-interval` is memberlist's gossip
+// interval, and our `gossip-interval` is its push-pull interval.
+
+extension MemberlistProgram {
+    /// Returns the programs that could run in clusters like those of `scenarios`.
+    static func all(for scenarios: [Scenario], isAboutFailureDetection: Bool) -> [MemberlistProgram]
+    {
+        // Only Mimir and Loki open a connection for each packet.
+        if scenarios.contains(where: \.network.opensConnections) { return [grafana] }
+
+        // Within a single Consul data centre, a round trip takes 50 ms at most: 25 ms each way.
+        let spansDataCentres = scenarios.contains { $0.maxLatencyMilliseconds > 25 }
+        return [
+            spansDataCentres ? consulWAN : consul, grafana,
+            alertmanager(isAboutFailureDetection: isAboutFailureDetection), nomad,
+        ]
+    }
+
+    /// The library's `DefaultLANConfig`.
+    static let lanDefaults: SettingValues = [
+        "batch-interval": "200ms", "dissemination-fanout": "3", "retransmit-mult": "4",
+        "gossip-interval": "30s", "dead-gossip-time": "30s", "rejoin-interval": "0s",
+        "probe-interval": "1s", "probe-timeout": "500ms", "suspicion-mult": "4",
+        "indirect-checks": "3", "tcp": "off",
+        // These are options of the simulation; the library has no such settings.
+        "probes": "on", "lifeguard": "all", "legacy-memberlist": "off", "send-empty-batches": "off",
+        "gossip-mode": "push-pull", "gossip-fanout": "1", "gossip-clock": "periodic",
+        "gossip-relay": "on",
+    ]
+
+    /// The differences of `DefaultWANConfig`.
+    private static let wan: SettingValues = [
+        "batch-interval": "500ms", "dissemination-fanout": "4", "gossip-interval": "60s",
+        "dead-gossip-time": "60s", "probe-interval": "5s", "probe-timeout": "3s",
+        "suspicion-mult": "6",
+    ]
+
+    /// Serf, on which Consul and Nomad are built, reconnects to failed members.
+    private static let serf: SettingValues = ["rejoin-interval": "30s"]
+
+    /// Returns the `lanDefaults` with `changes`, of which a later one overrides an earlier one.
+    private static func lan(with changes: SettingValues...) -> SettingValues {
+        var values = lanDefaults
+        for change in changes { values.merge(change) { _, new in new } }
+        return values
+    }
+
+    private static let consul = MemberlistProgram(
+        name: "Consul", defaults: lan(with: serf),
+        exposedSettings: [
+            ("batch-interval", "gossip_interval"), ("dissemination-fanout", "gossip_nodes"),
+            ("retransmit-mult", "retransmit_mult"), ("probe-interval", "probe_interval"),
+            ("probe-timeout", "probe_timeout"), ("suspicion-mult", "suspicion_mult"),
+        ], syntax: .block("gossip_lan"))
+
+    /// Consul takes `gossip_nodes` of its WAN pool from the defaults for a LAN.
+    private static let consulWAN = MemberlistProgram(
+        name: "Consul WAN", defaults: lan(with: wan, serf, ["dissemination-fanout": "3"]),
+        exposedSettings: consul.exposedSettings, syntax: .block("gossip_wan"))
+
+    /// Mimir and Loki share the dskit library and its flags.
+    private static let grafana = MemberlistProgram(
+        name: "Mimir, Loki",
+        defaults: lan(with: ["probe-interval": "5s", "probe-timeout": "2s", "tcp": "on"]),
+        exposedSettings: [
+            ("batch-interval", "gossip-interval"), ("dissemination-fanout", "gossip-nodes"),
+            ("retransmit-mult", "retransmit-factor"), ("gossip-interval", "pullpush-interval"),
+            ("dead-gossip-time", "gossip-to-dead-nodes-time"),
+            ("rejoin-interval", "rejoin-interval"),
+        ], syntax: .flags("-memberlist."))
+
+    /// Alertmanager's fan-out is half the number of `--cluster.peer` options, and at least 3. The
+    /// defaults here assume a fan-out of 3.
+    ///
+    /// Alertmanager's own updates have the fan-out as their retransmit multiplier. Membership
+    /// updates, on which failure detection depends, have the library's multiplier of 4.
+    private static func alertmanager(isAboutFailureDetection: Bool) -> MemberlistProgram {
+        MemberlistProgram(
+            name: "Alertmanager",
+            defaults: lan(with: [
+                "retransmit-mult": isAboutFailureDetection ? "4" : "3", "gossip-interval": "60s",
+                "rejoin-interval": "10s",
+            ]),
+            exposedSettings: [
+                ("batch-interval", "gossip-interval"), ("gossip-interval", "pushpull-interval"),
+                ("probe-interval", "probe-interval"), ("probe-timeout", "probe-timeout"),
+                ("rejoin-interval", "reconnect-interval"),
+            ], syntax: .flags("--cluster."), maxGossipValueBytes: 700,
+            defaultsCaveat: (
+                nodeCount: 8, words: "with up to 7 --cluster.peer options, such as one DNS name"
+            ))
+    }
+
+    private static let nomad = MemberlistProgram(name: "Nomad", defaults: lan(with: wan, serf))
 }

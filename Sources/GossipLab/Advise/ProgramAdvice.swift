@@ -1,14 +1,8 @@
 import Engine
 import Search
 
-/// The settings with which a program that is built on the gossip library memberlist meets the
-/// user's goals, such as `--cluster.pushpull-interval=1s` for Alertmanager.
-///
-/// - A program *exposes* only some of memberlist's settings for its users to change.
-/// - A *trial* is one choice of settings with the results of its runs.
-/// - A search has an *axis* for each setting, with the values to try. It starts from its `current`
-///   settings, which are the *baseline*.
-/// - *Push-pull* is a periodic exchange of the whole state, which repairs what gossip has missed.
+/// The settings with which a `MemberlistProgram` meets the user's goals, such as
+/// `--cluster.pushpull-interval=1s` for Alertmanager.
 ///
 /// A trial starts from the program's defaults (see `MemberlistProgram.values(given:chosen:)`).
 struct ProgramAdvice {
@@ -24,7 +18,6 @@ struct ProgramAdvice {
     /// True if the program misses the goals with the user's settings, but meets them with its
     /// defaults.
     private(set) var defaultsSuffice = false
-    /// The settings that the user has given.
     private let given: MemberlistProgram.SettingValues
 
     /// The best settings for memberlist itself are reused for the program only if they cost at most
@@ -72,7 +65,7 @@ struct ProgramAdvice {
     /// 1. The baseline.
     /// 2. The `best` settings for memberlist itself, unless they cost too much.
     /// 3. Another push-pull interval alone, if the program does not expose the retransmit
-    ///    multiplier, which decides how often a value is gossiped.
+    /// multiplier.
     /// 4. The result of a search among the program's settings.
     private func recommendation(
         in search: SettingSearch, best: [SearchSpace.SettingChoice], with runs: RunCache

@@ -2,14 +2,13 @@ import ArgumentParser
 import Engine
 import Formats
 
-/// The arguments of `advise`, with the names that the gossip library memberlist has for its
-/// settings translated to ours: `-memberlist.gossip-interval=200ms` becomes
-/// `--batch-interval=200ms`.
+/// The arguments of `advise`, with memberlist's names of settings translated to ours:
+/// `-memberlist.gossip-interval=200ms` becomes `--batch-interval=200ms`.
 ///
 /// In a question about memberlist, its names take precedence over ours, so that a setting copied
 /// from Consul's documentation works: `--gossip-interval` is the time between packets, not between
-/// *anti-entropy* exchanges, the periodic repairs of missed values, unless `--batch-interval` is
-/// given too. The other commands keep our meaning, because stored scenarios rely on it.
+/// anti-entropy exchanges, unless `--batch-interval` is given too. The other commands keep our
+/// meaning, because stored scenarios rely on it.
 struct TranslatedArguments {
     private(set) var arguments: [String]
     /// Each translated option, with the spelling that the user gave.
@@ -85,7 +84,6 @@ struct TranslatedArguments {
 
     // MARK: Messages
 
-    /// Returns the error with the names that the user gave.
     func restoringUserSpelling(_ error: ValidationError) -> ValidationError {
         ValidationError(restoringUserSpelling(error.message))
     }
@@ -139,7 +137,6 @@ struct TranslatedArguments {
         if isPath { return refusal(ofFile: word) }
 
         guard isFirst else { return nil }
-        // These are the names that may stand without an option, such as `heap`.
         if let name = word.closestMatch(among: BareWord.allNames) {
             return "'\(word)' names nothing; did you mean '\(name)'?"
         }
@@ -159,7 +156,6 @@ struct TranslatedArguments {
     /// Returns true for `--protocol memberlist`, `--protocol swim` or a preset such as
     /// `--preset memberlist-wan`, and if no option chooses a protocol.
     private static func isAboutMemberlist(_ arguments: [String]) -> Bool {
-        // `--dissemination` chooses a protocol too.
         let protocolName =
             value(of: "--protocol", in: arguments) ?? value(of: "--dissemination", in: arguments)
         if let protocolName { return ["memberlist", "swim"].contains(protocolName) }

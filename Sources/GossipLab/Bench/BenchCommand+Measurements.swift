@@ -3,11 +3,7 @@ import Formats
 import Maelstrom
 import Text
 
-/// The measurements of `gossip-lab bench`, which times the simulation engine, and their report.
-///
-/// In a *flood*, each node forwards a new value to its neighbours. Theory gives the exact number of
-/// messages that this takes, so each measurement also checks the engine. A *preset* is a built-in
-/// scenario with a name, such as `maelstrom-grid`.
+/// The measurements of `gossip-lab bench`, and their report.
 extension BenchCommand {
     /// A flood of a graph, timed from the first broadcast to the last delivery.
     struct FloodMeasurement {
@@ -102,7 +98,6 @@ extension BenchCommand {
         }
     }
 
-    /// All measurements.
     struct Report {
         let floods: [FloodMeasurement]
         /// Nil if only a single flood was requested.
@@ -164,8 +159,8 @@ extension BenchCommand {
             return lines
         }
 
-        /// The report as a JSON object, whose keys follow the style of Maelstrom, Jepsen's test
-        /// bench: `node-count`, `valid?`.
+        /// The report as a JSON object, whose keys follow Maelstrom's style: `node-count`,
+        /// `valid?`.
         var json: JSONValue {
             [
                 "version": .string(Release.version),

@@ -4,9 +4,8 @@ import Formats
 
 /// `gossip-lab bench`: measures the engine's speed on this machine, and checks its counts.
 ///
-/// In a *flood*, each node forwards a new value to its neighbours. Theory gives the exact number of
-/// messages that this takes, so a measurement also shows whether the engine is right. A *preset*
-/// is a built-in scenario with a name, such as `maelstrom-grid`.
+/// Theory gives the exact number of messages that a flood takes, so a measurement also shows
+/// whether the engine is right.
 struct BenchCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "bench",
@@ -86,7 +85,6 @@ struct BenchCommand: ParsableCommand {
 
     func run() throws {
         if let protocolFile {
-            // `typed` loads the file at a path that the user has typed.
             var file = try ProtocolFile.typed(protocolFile)
             file.hasLegacyCopying = legacyCopying
             let benchmark = try ProtocolBenchmark(file)

@@ -3,8 +3,8 @@ import Formats
 import Maelstrom
 import Text
 
-/// A measurement of `gossip-lab bench`: the built-in scenario `ethereum` with some number of nodes,
-/// timed from building its cluster until its report is ready.
+/// A measurement of `gossip-lab bench`: the preset `ethereum` with some number of nodes, timed from
+/// building its cluster until its report is ready.
 struct EthereumRun {
     let nodeCount: Int
     /// True if every value reached every node.
@@ -26,9 +26,8 @@ struct EthereumRun {
 
     var name: String { "\(NamedScenario.ethereum.name), \(nodeCount) nodes" }
 
-    /// Returns the line of a report, which compares the time with `preset`, the timed run of the
-    /// built-in scenario `maelstrom-grid`:
-    /// `ethereum, 1000 nodes   50.0 ms   12.5 times maelstrom-grid`.
+    /// Returns the line of a report, which compares the time with that of `preset`: `ethereum, 1000
+    /// nodes   50.0 ms   12.5 times maelstrom-grid`.
     func text(relativeTo preset: BenchCommand.PresetRun?) -> String {
         var text = "\(name)   \((1_000 * seconds).fixed(1)) ms"
         if let preset { text += "   \((seconds / preset.seconds).fixed(1)) times \(preset.name)" }

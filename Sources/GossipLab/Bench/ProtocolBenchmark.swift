@@ -5,8 +5,7 @@ import ProtocolFiles
 import Synchronization
 import Text
 
-/// The speed of a protocol that is written in a Python file, which `gossip-lab bench --protocol`
-/// prints.
+/// The speed of a protocol file, which `gossip-lab bench --protocol` prints.
 ///
 /// The file runs in a Python process, which gets the nodes' *events*, such as messages and timers,
 /// over a pipe. The *bare echo* sends that process empty requests, and so measures the pipes alone.
@@ -27,7 +26,7 @@ struct ProtocolBenchmark {
         let echoCount = 10_000
         let echoSeconds = try Self.seconds { try file.echo(count: echoCount) }
 
-        // Each cluster is given by command-line options. The defaults are 25 nodes at 100 op/s.
+        // The defaults are 25 nodes at 100 op/s.
         let defaultCluster = ""
         let largeCluster =
             "--topology random-regular:8 --node-count 10000 --until-converged --network ideal"
@@ -42,14 +41,12 @@ struct ProtocolBenchmark {
     private static func run(_ name: String, of file: ProtocolFile, with options: String) throws
         -> Part
     {
-        // A file's runner handles the nodes' events by calling the Python code.
         let counter = CountingRunner(file.runner)
         var countedFile = file
         countedFile.runner = counter
 
         var scenario = try GivenSettings(arguments: options.shellWords()).scenario()
-        let protocolInFile = DisseminationRule(countedFile)
-        scenario.broadcastProtocol.switchRule(protocolInFile)
+        scenario.broadcastProtocol.switchRule(DisseminationRule(countedFile))
 
         let seconds = seconds { _ = Experiment(scenario).run() }
         return Part(

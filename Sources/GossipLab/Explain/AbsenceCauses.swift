@@ -3,9 +3,7 @@ import Engine
 /// Explains why no message with a value was sent to a node that lacks the value. An example is
 /// `n2, which has a link to it, never had it`.
 ///
-/// The evidence is the topology and the `ValueJourney`, the record of how the value spread. In that
-/// record, an *absence* is a node that lacks the value, and a *learning* is the event in which a
-/// node got the value. The first learning is at the *origin*, which got the value from a client.
+/// The evidence is the topology and the `ValueJourney`.
 struct AbsenceCauses {
     private let journey: ValueJourney
     private let learningsOfNode: [NodeID: [ValueJourney.Learning]]
@@ -14,7 +12,6 @@ struct AbsenceCauses {
     private let linkSources: [[NodeID]]
     /// The nodes that receive values, but pass none on.
     private let silentNodes: NodeSet
-    /// True if the protocol is a flood: nodes forward a new value to their neighbours, once.
     private let floods: Bool
     /// The protocol's own words for why a node with the value did not send it to a neighbour.
     private let reasonForNotSending: String?

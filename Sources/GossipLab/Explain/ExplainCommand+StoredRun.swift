@@ -7,13 +7,9 @@ import Maelstrom
 import Text
 import Workloads
 
-/// The part of `gossip-lab explain` that explains a value of a run in a file. The file is either
-/// the *trace* of a simulated run, or the *log* of a test of real programs. Both have a first line
-/// that describes the run, followed by the run's events.
+/// Explaining a value of a run in a file: the trace of a simulated run, or the log of a test.
 ///
-/// Each event is added (`fold`) to a `ValueJourney`, the record of how the value spread, which an
-/// `Explanation` puts into words. If the user has chosen no value (`isValueAssumed`), value 0 is
-/// explained, and a remark points to another value that is missing.
+/// If the user has chosen no value, a remark points to another value that is missing.
 extension ExplainCommand {
     /// Reads a trace or a log. The first line tells which it is. For a log, `path` may be the
     /// test's folder.
@@ -44,7 +40,6 @@ extension ExplainCommand {
             from: explanation(of: value, inTestLog: log, showing: progressLine))
     }
 
-    /// Returns the explanation of a value in the trace of a simulated run.
     private func explanation(
         of value: ValueID, inTrace file: inout TraceFile, showing progressLine: ProgressLine
     ) throws -> Explanation {
@@ -68,7 +63,6 @@ extension ExplainCommand {
 
         do {
             if file.canBeRepeated {
-                // Run the scenario again, and check that its events are those in the file.
                 _ = try file.verify(while: showProgress, record)
                 addStateOfMissingValue(in: file.scenario)
             } else {
@@ -84,13 +78,11 @@ extension ExplainCommand {
             guard ProgressLine.isInterrupted else { throw error }
         }
 
-        var explanation = Explanation(
-            scenario: file.scenario, journey: journey, isInterrupted: ProgressLine.isInterrupted)
-        explanation.remarks = remarks(onMissing: measurements?.ledger.firstMissingValue)
-        return explanation
+        return Explanation(
+            scenario: file.scenario, journey: journey, isInterrupted: ProgressLine.isInterrupted,
+            remarks: remarks(onMissing: measurements?.ledger.firstMissingValue))
     }
 
-    /// Returns the explanation of a value that real nodes spread.
     private func explanation(
         of value: ValueID, inTestLog log: consuming TestLog, showing progressLine: ProgressLine
     ) throws -> Explanation {
@@ -114,18 +106,25 @@ extension ExplainCommand {
             reads.record(entry, clientMessage, in: plan)
         }
 
-        // The addresses are the names of the nodes and of the services.
         let names = usesServices ? plan.addresses : plan.nodeNames
         let hasDefaultNames = names == names.indices.map { "n\($0)" }
-        var explanation = Explanation(
-            scenario: Self.standInScenario(for: plan), journey: journey,
-            realRunSummary: plan.summary,
-            realNodeNames: hasDefaultNames ? [] : names, lastReads: reads)
-        explanation.isValueHidden = reader.mayHideValue(value)
-        explanation.controlMessageCount = controlMessageCount
-        explanation.remarks = reads.findings(of: log.record)
-        explanation.remarks += remarks(onMissing: log.record.firstMissingValue)
-        return explanation
+        let realRun = Explanation.RealRun(
+            summary: plan.summary, nodeNames: hasDefaultNames ? [] : names, lastReads: reads,
+            isValueHidden: reader.mayHideValue(value), controlMessageCount: controlMessageCount)
+
+        let findings = reads.findings(of: log.record)
+        return Explanation(
+            of: realRun, scenario: Self.standInScenario(for: plan), journey: journey,
+            remarks: findings + remarks(onMissing: log.record.firstMissingValue))
+    }
+
+    /// Returns the scenario with which a test of real nodes is explained. An `Explanation` needs a
+    /// protocol, but theirs is not known, so plain anti-entropy stands in.
+    private static func standInScenario(for plan: TestPlan) -> Scenario {
+        var scenario = plan.scenario
+        scenario.broadcastProtocol.rule = .antiEntropyOnly
+        scenario.broadcastProtocol.antiEntropy = AntiEntropy(.push, every: .seconds(5), fanout: 1)
+        return scenario
     }
 
     /// Returns the history of a key in a test of real nodes. In a workload with keys, the `17` of

@@ -12,9 +12,7 @@ import Text
 /// the trace of a simulated run, or the log of a test of real nodes. In each case, the run's events
 /// are collected in a `ValueJourney`, which an `Explanation` puts into words.
 ///
-/// With `--lost` or `--slowest`, the user asks for a *notable* value, which a first pass over the
-/// run must find. A *bare word* is an argument without an option, such as `17` or `heap`. A
-/// *session* is a run that was saved from the interactive dashboard.
+/// A `NotableValue`, such as `--lost`, must first be found in a pass of its own over the run.
 struct ExplainCommand: ParsableCommand {
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case text, csv
@@ -55,7 +53,6 @@ struct ExplainCommand: ParsableCommand {
             valueName: "value"))
     var first: String?
 
-    /// `--lost` or `--slowest`, which choose the value in place of a number.
     @Flag var notable: NotableValue?
 
     /// The value that was given by its number.
@@ -190,7 +187,6 @@ struct ExplainCommand: ParsableCommand {
         defer { progressLine.clear() }
         guard let trace else { return try simulatedAnswer(showing: progressLine) }
 
-        // The run is in a file.
         var value = number ?? ValueID(0)
         if let notable {
             let found = try notable.findValue(inFileAt: trace, showing: progressLine)
@@ -208,7 +204,6 @@ struct ExplainCommand: ParsableCommand {
         switch format {
         case .text: return Answer(text: explanation.text, isPartial: explanation.isPartial)
         case .csv:
-            // A value is hidden if it could not be found in the messages of real nodes.
             if explanation.isValueHidden {
                 return emptyAnswer(noting: Explanation.hiddenValueFact.line)
             }
@@ -239,7 +234,6 @@ extension ExplainCommand {
         QuickBuild.relaunchOptimized(ifLarge: [request.scenario])
         request.printWarnings()
         let experiment = Experiment(request.scenario)
-        // `update` shows the progress, and returns false after Ctrl-C.
         let shouldContinue = { (progress: RunProgress) in progressLine.update { progress.text } }
 
         var value = number ?? ValueID(0)
@@ -255,17 +249,21 @@ extension ExplainCommand {
         }
 
         let journey = experiment.journey(of: value, while: shouldContinue)
-        var explanation = Explanation(
-            scenario: request.scenario, journey: journey, isInterrupted: ProgressLine.isInterrupted)
+        let isInterrupted = ProgressLine.isInterrupted
         progressLine.clear()
         request.printResultWarnings(
             journey.scriptResult, digests: journey.digest.map { [$0] } ?? [])
 
         // If value 0 is only the default and has reached every node, others may still be missing.
+        var remarks: [Fact] = []
         if isValueAssumed, journey.state == .complete, journey.valueCount > 1 {
             let report = experiment.run(while: shouldContinue)
-            explanation.remarks = Self.remarks(onMissingValuesIn: report)
+            remarks = Self.remarks(onMissingValuesIn: report)
         }
+
+        let explanation = Explanation(
+            scenario: request.scenario, journey: journey, isInterrupted: isInterrupted,
+            remarks: remarks)
         return try formattedAnswer(from: explanation)
     }
 
@@ -277,18 +275,5 @@ extension ExplainCommand {
         let values = count.groupedWithNoun("other value is", plural: "other values are")
         let missing = report.endsEarly ? "missing so far" : "missing"
         return [Fact("caution", "\(values) \(missing): add '--lost' to explain one")]
-    }
-}
-
-// MARK: - A test of real nodes
-
-extension ExplainCommand {
-    /// Returns the scenario with which `ExplainCommand+StoredRun` explains a test of real nodes. An
-    /// `Explanation` needs a protocol, but theirs is not known, so plain anti-entropy stands in.
-    static func standInScenario(for plan: TestPlan) -> Scenario {
-        var scenario = plan.scenario
-        scenario.broadcastProtocol.rule = .antiEntropyOnly
-        scenario.broadcastProtocol.antiEntropy = AntiEntropy(.push, every: .seconds(5), fanout: 1)
-        return scenario
     }
 }

@@ -9,30 +9,19 @@ import Text
 ///
 ///     missing      2 nodes (n2 n3) lack value 0 in the end. A message was lost, and no
 ///                  node sends the value again.
-///
-/// Each paragraph is a `Fact`. All come from `journey`, the record of how the value spread:
-///
-/// - A *learning* is the event in which a node got the value, and a *carrier* is a message with it.
-/// - The *completion* is the moment when every live node first had the value, and the *propagation*
-///   is the time that this took.
-/// - An *absence* is a node that lacks the value, and its *mishaps* are the dropped messages that
-///   would have brought the value there.
 extension Explanation {
     var answerFacts: [Fact] {
-        // In a run that is judged by its live nodes, those that are down in the end are excused.
         let excused = excusedNodes
         let absences = journey.absences.filter { !excused.contains($0.node) }
 
         // A real node may fail to show a value although a message has brought it there.
-        let readFailures = lastReads?.failureFacts(in: journey) ?? []
+        let readFailures = realRun?.lastReads.failureFacts(in: journey) ?? []
         if absences.isEmpty && readFailures.isEmpty { return arrivalFacts }
         if absences.isEmpty { return readFailures }
 
         var facts = readFailures
         facts.append(missingFact(for: absences))
         facts += adviceFacts
-        // A value is hidden if some message of a real node may have carried it unnoticed. Its times
-        // and its path are then unknown.
         if !isValueHidden { facts += reasonFacts(for: absences) }
         return facts
     }
@@ -64,7 +53,6 @@ extension Explanation {
         guard let hop = hops.first(where: { $0.totalTime * 2 > total }) else { return nil }
 
         var causes = delayNotes(on: hop)
-        // An exchange is a repair such as anti-entropy. Plain forwarding belongs to none.
         if hop.waitAtSender > hop.transitTime, let exchange = exchangeName(of: hop.carrier) {
             causes.append("the value waited for \(exchange)")
         }
@@ -86,8 +74,7 @@ extension Explanation {
             case journey.nodeCount: "all \(journey.nodeCount) nodes lack"
             default: "\(absences.count) \(live)nodes (\(names)) lack"
             }
-        let wasRunEndedEarly = isPartial
-        let when = wasRunEndedEarly ? "so far" : "in the end"
+        let when = isPartial ? "so far" : "in the end"
 
         let sentences = ["\(nodesLack) value \(journey.value) \(when)"] + causes(of: absences)
         return Fact("missing", sentences.map { "\($0)." }.joined(separator: " "))
@@ -109,8 +96,8 @@ extension Explanation {
         let scenario = journey.scenarioAtBroadcast ?? scenario
 
         // The topology is blamed only if the value spreads no further, and the protocol sends along
-        // links that do not connect all nodes. `unreachableNodesWarning` then has a text such as
-        // "… has 2 parts that are not connected".
+        // links that do not connect all nodes. The warning is like "… has 2 parts that are not
+        // connected".
         guard journey.state.hasStopped, let disconnection = scenario.unreachableNodesWarning,
             let origin = journey.learnings.first?.node
         else { return causesInState(of: absences) }
@@ -132,17 +119,13 @@ extension Explanation {
         switch journey.state {
         case .complete: return []
         case .unknown: return observedDrops(before: absences)
-        // The state `.lost` means that nobody will send the value again. Its payload is the fault
-        // to blame: `.cut` for a cut link, `.lost` for a message that the network lost, and `.down`
-        // for a node that was down. `heldCount` is the number of nodes that have the value now.
+        // The payload of `.lost` is the fault to blame.
         case .lost where journey.heldCount == 0: return ["Every node that had it has crashed"]
         case .lost(.cut):
             return ["A cut stopped it\(cutText(for: absences))\(lackOfRepair)"]
         case .lost(.lost): return ["A message was lost\(lackOfRepair)"]
         case .lost(.down): return ["A crash erased or stopped it\(lackOfRepair)"]
-        // Nobody will send the value again, and no dropped message or crash is to blame.
         case .diedOut: return [generalSentence + lackOfRepair]
-        // The nodes with the value and those without have declared each other dead.
         case .splitBrain: return ["\(generalSentence); '--rejoin-interval' would reunite them"]
         case .inFlight where scenario.network.hasBandwidthLimit:
             return ["\(generalSentence), because the uplinks had not sent all copies"]

@@ -4,13 +4,6 @@ import Text
 /// A single hop on the path of the value, and the words for what delayed it:
 ///
 ///     n1>n2        170 ms; the link was clogged by 70 ms; one of its two copies
-///
-/// The source is `journey`, the record of how the value spread. In it, a *carrier* is a message
-/// with the value, and a *learning* is the event in which a node got the value. A *clog* is a fault
-/// that slows a link, and a *cut* is one that blocks it.
-///
-/// A message either *disseminates* a new value, or belongs to an *exchange* that repairs losses,
-/// such as anti-entropy.
 extension Explanation {
     /// One message of the path, from the time when its sender learned the value until its receiver
     /// learned it.
@@ -18,7 +11,6 @@ extension Explanation {
     ///     senderLearnedAt     carrier.sentAt       end.at
     ///            ├── waitAtSender ──┼── transitTime ──┤
     struct Hop {
-        /// The message. Its `departure` describes the sending, such as the time in the uplink.
         let carrier: Carrier
         /// The sender's learning.
         let start: ValueJourney.Learning
@@ -35,8 +27,7 @@ extension Explanation {
         var totalTime: TimeSpan { end.at - senderLearnedAt }
         var isRepair: Bool { carrier.isRepair }
 
-        /// The `totalTime`, split into validation, waiting, queue, upload, flight and pause.
-        /// *Validation* is the time for which the sender checks a value before it forwards it.
+        /// The `totalTime`, split into its parts.
         var times: HopTimes {
             // A node does not validate a value that it has from a client.
             let isFromOrigin = start.carrier == nil
@@ -49,7 +40,6 @@ extension Explanation {
         }
     }
 
-    /// Returns the hops between the consecutive learnings of `path`.
     func hops(along path: [ValueJourney.Learning]) -> [Hop] {
         zip(path, path.dropFirst()).compactMap { start, end in
             guard let carrier = end.carrier else { return nil }
@@ -63,7 +53,6 @@ extension Explanation {
         }
     }
 
-    /// Returns true if `node` resumed from a pause at exactly this `instant`.
     private func isEndOfPause(of node: NodeID, at instant: Instant) -> Bool {
         endOfPauseText(of: node, at: instant) != nil
     }
@@ -158,13 +147,12 @@ extension Explanation {
             from: carrier.source, to: carrier.destination, during: wait, isolation: .fromAll)
 
         guard let fault, fault.period.obstacle == .cut else { return nil }
-        let isolatedNode = fault.node
-        return fault.period.clause(about: isolatedNode, or: "the link")
+        return fault.period.clause(about: fault.node, or: "the link")
     }
 
     /// Returns the time that the message waited in its receiver's queue: `150 ms of it in n1's
-    /// queue behind a message from n0`. Such queues exist only in the network that imitates the
-    /// test tool Maelstrom, where a slow message holds up all later ones to the same node.
+    /// queue behind a message from n0`. Such queues exist only in the network that imitates
+    /// Maelstrom, where a slow message holds up all later ones to the same node.
     ///
     /// The wait is the flight minus the link's longest latency and its `clog`: 150 ms for a flight
     /// of 250 ms with a latency of 100 ms. The result is nil for a wait of up to 5 ms, since
@@ -205,7 +193,6 @@ extension Carrier {
     /// The link of the message, such as `n3>n8`.
     var linkText: String { "\(source)>\(destination)" }
 
-    /// True if the message belongs to anti-entropy, or to another exchange that repairs losses.
     var isRepair: Bool { kind != .dissemination }
 
     /// True if it was sent under a bandwidth limit or with a validation time.

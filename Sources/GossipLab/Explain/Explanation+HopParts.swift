@@ -1,14 +1,9 @@
 import Engine
 import Text
 
-/// The table that splits each hop of a path into its parts, for a run with a bandwidth limit or a
-/// validation time. A *hop* is one message (its `carrier`) on the path of a value. `HopTimes` has
-/// its parts: the sender validates the value, may wait for its turn to send, queues the message and
-/// uploads it; the message is in flight, and may then wait for a paused receiver.
-///
-/// Each line is a `Fact`: a name, such as the link `n1>n0`, and a text with the numbers. A fact
-/// pads a short name to `Fact.nameWidth` columns. The parts `waiting` and `pause` get a column only
-/// if the path has spent time in them.
+/// The table that splits each hop of a path into its `HopTimes`, for a run with a bandwidth limit
+/// or a validation time. The parts `waiting` and `pause` get a column only if the path has spent
+/// time in them.
 ///
 ///     in ms        validation  queue  upload  flight  total
 ///     n1>n0               0.0    0.0   100.1   100.0  200.1
@@ -50,8 +45,7 @@ extension Explanation {
         }
         facts.append(Fact("sum", table.row(of: sum)))
 
-        // Explain the column `waiting` if the protocol sends new values only with its next `round`
-        // or `batch` (the `awaitedEventName`). A hop by an exchange does not count here.
+        // Explain the column `waiting`. A hop by an exchange does not count here.
         let hasScheduledWait = hops.contains { !$0.isRepair && $0.times[.waiting] > .zero }
         if hasScheduledWait, let awaitedEventName {
             facts.append(Fact("waiting", "for the sender's next \(awaitedEventName)"))
@@ -77,12 +71,10 @@ extension Explanation {
     /// Returns the notes on why a hop took its time, such as `by IHAVE and IWANT`.
     private func causes(of hop: Hop) -> [String] {
         var causes: [String] = []
-        // Name the exchange, such as anti-entropy, if the message belongs to one.
         if let repairName = exchangeName(of: hop.carrier) { causes.append("by \(repairName)") }
         if let outages = receiverOutagesText(of: hop) { causes.append(outages) }
         if let queue = queueCause(of: hop) { causes.append(queue) }
 
-        // `delayNotes` has the other causes, such as a cut link or a paused sender.
         return causes + delayNotes(on: hop)
     }
 
@@ -135,7 +127,6 @@ private struct HopTable {
         fractionDigits = sum.total < .seconds(10) ? 1 : 0
         nameColumnWidth = nameWidths.reduce(Fact.nameWidth, max)
 
-        // Each column is as wide as its title or its widest cell.
         columnWidths = titles.map(\.count)
         for row in times + [sum] {
             for (column, cell) in cells(of: row).enumerated() {

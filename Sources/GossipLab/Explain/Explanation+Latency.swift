@@ -1,14 +1,11 @@
 import Engine
 import Text
 
-/// The lines of an explanation about a value's latency: the true latency, and the estimate that the
-/// test tool Maelstrom would make from the clients' reads.
+/// The facts about a value's propagation latency, and about Maelstrom's estimate of it.
 ///
-/// The true latency, or *propagation*, is the time from accepting the value until every live node
-/// has it. Maelstrom's checker sees only the clients' operations. For it, a value is *known* once
-/// its broadcast is acknowledged or a read shows it, and its *stable latency* is the time from then
-/// until the last read that lacks it. Both come from `journey`, the record of the value's spread,
-/// which may be incomplete if the run was ended early (`isPartial`).
+/// Maelstrom's checker sees only the clients' operations. For it, a value is *known* once its
+/// broadcast is acknowledged or a read shows it, and its stable latency is the time from then until
+/// the last read that lacks it.
 ///
 ///     LOST         known at 1.578 s, when n24 acknowledged it; the last read that
 ///                  showed it was asked at 30.000 s, of n24; a later one lacked it,
@@ -18,7 +15,6 @@ extension Explanation {
 
     /// A text such as `300 ms from accepting it until every node had it, at 0.312 s`.
     var propagationText: String {
-        // The completion is the moment when every live node first had the value.
         guard let completion = journey.completion, let propagation = journey.propagation else {
             return isPartial
                 ? "not at every node yet" : "never at every node: some live node always lacked it"
@@ -26,7 +22,6 @@ extension Explanation {
         let latency = propagation.adaptiveUnitText
         let time = completion.at.text
 
-        // Either the last node learned the value then, or the last nodes without it crashed.
         let wasCompletedByCrash = completion.learning == nil
         if wasCompletedByCrash {
             return "\(latency) until every live node had it: those that lacked it crashed "
@@ -102,7 +97,6 @@ extension Explanation {
     /// A further sentence on why Maelstrom does not call the value lost although some node lacks it
     /// in the end; empty if no node lacks it.
     private var notLostText: String {
-        // A run that is judged by its live nodes excuses the nodes that are down at its end.
         let isMissing = journey.heldCount + excusedNodes.count < journey.nodeCount
         guard !isPartial, isMissing, let lastReadWithValue = journey.reads.lastPresent else {
             return ""
@@ -151,8 +145,6 @@ extension Explanation {
     /// Returns the first that applies: the node learned the value only after the read, had
     /// forgotten it in a crash, or never had it.
     private func reasonForLack(in read: ValueReads.Read) -> String {
-        // A learning is an event in which the node got the value. Its `text` is like `at 0.312 s
-        // from n2`, and its `carrier` is the message.
         let learnings = journey.learnings.filter { $0.node == read.node }
 
         if let next = learnings.first(where: { $0.at >= read.completedAt }) {

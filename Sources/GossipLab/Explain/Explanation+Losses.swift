@@ -6,14 +6,6 @@ import Text
 ///     messages     2 carried it: 1 useful, 1 cut
 ///     forgotten    n3 forgot it when it crashed at 2.000 s
 ///     n19          no message that carried it arrived: n24>n19 cut at 1.657 s
-///
-/// They come from `journey`, the record of how the value spread. In it:
-///
-/// - A *carrier* is a message with the value, and a *learning* is a node getting the value.
-/// - An *absence* is a node that lacks the value, and a *mishap* is a dropped carrier to such a
-///   node: stopped by a *cut* link, *lost* by the network, or delivered to a node that was *down*.
-/// - An *exchange* is a repair such as anti-entropy, as opposed to the *dissemination* of new
-///   values.
 extension Explanation {
     /// The most dropped messages that a line lists for all nodes, and for one node.
     private static let maxListedDrops = 4
@@ -34,8 +26,8 @@ extension Explanation {
         let counts = journey.carriers
         guard counts.sentCount > 0 else { return "none carried it" }
 
-        // A message is useful if its receiver lacked the value. Control messages that list the
-        // value, such as acknowledgements, are among the redundant ones, but are shown apart.
+        // Control messages that list the value are among the redundant ones, but are shown apart.
+        let controlMessageCount = realRun?.controlMessageCount ?? 0
         let fates: [(count: Int, name: String)] = [
             (counts.usefulCount, "useful"),
             (counts.redundantCount - controlMessageCount, "redundant"),
@@ -176,9 +168,7 @@ extension Explanation {
     /// The nodes that need not have the value: those that are down at the end of a simulated run,
     /// if that run is judged only by its live nodes.
     var excusedNodes: NodeSet {
-        // Only runs of real nodes record their last reads.
-        let isSimulated = lastReads == nil
-        return scenario.convergesOnLiveNodes && isSimulated ? journey.outages.downNodes : NodeSet()
+        scenario.convergesOnLiveNodes && isSimulated ? journey.outages.downNodes : NodeSet()
     }
 
     /// The line that names the `excusedNodes`: `2 nodes do not count: n3 n7`.
@@ -196,7 +186,6 @@ extension Explanation {
         let causes = AbsenceCauses(scenario: scenario, journey: journey)
         var groups = absences.grouped { fullReason(for: $0, causes) }
 
-        // Each group has a reason as its `key`, and the absences with that reason as `elements`.
         // Of many reasons, only a few are given in full, preferably those with dropped messages.
         // The other nodes are grouped by their brief reasons.
         if groups.count > Self.maxReasons {

@@ -1,11 +1,7 @@
 import Engine
 import Text
 
-/// The lines of an explanation about the path on which a value reached the last node.
-///
-/// The path comes from `journey`, the record of how the value spread. It is a chain of *learnings*,
-/// the events in which a node got the value. A *hop* leads from one learning to the next, by a
-/// message that is called its `carrier`.
+/// The facts about the path on which a value reached the last node.
 ///
 /// The path is shown in the first of three forms that applies:
 ///
@@ -75,7 +71,6 @@ extension Explanation {
         guard let shortest = times.min(), let longest = times.max(), longest - shortest <= tolerance
         else { return nil }
 
-        // A plain hop was sent at once, not by a repair such as anti-entropy, and met no fault.
         let areAllPlain = hops.allSatisfy { hop in
             hop.waitAtSender == .zero && !hop.isRepair && delayNotes(on: hop).isEmpty
         }

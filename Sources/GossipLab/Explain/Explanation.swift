@@ -10,34 +10,58 @@ import Text
 ///     last         n3, via n1 n2: 3 hops of 100 ms
 ///     messages     3 carried it: 3 useful
 ///
-/// It begins with the answer (`Explanation+Answer`). The details are the broadcast and the hops (in
-/// this file), the path to the last node (`Explanation+Path`), the messages and crashes
-/// (`Explanation+Losses`), and the latencies with Maelstrom's verdict (`Explanation+Latency`).
+/// It begins with the answer (`+Answer`). The details are the broadcast and the hops (in this
+/// file), the path to the last node (`+Path`, `+Hop`, `+HopParts`), the messages and crashes
+/// (`+Losses`), and the latencies with Maelstrom's verdict (`+Latency`).
 ///
-/// All are read from `journey`, the record of how the value spread. In it, a *learning* is the
-/// event in which a node got the value, and a *carrier* is a message with the value. In the first
-/// learning, a node *accepts* the value from a client.
-///
-/// The run was either simulated, or a test of *real* nodes: programs that ran as processes.
+/// All are read from the `ValueJourney`, and use its terms, such as learning, carrier, absence and
+/// mishap. In the first learning, a node *accepts* the value from a client. A message either
+/// disseminates a new value, or belongs to an *exchange* that repairs losses, such as anti-entropy.
 struct Explanation {
+    /// The evidence that only a test of real nodes has.
+    struct RealRun {
+        /// The test in one line.
+        let summary: String
+        /// The names of the nodes, and of the services that they call; empty if they are n0, n1 ….
+        let nodeNames: [String]
+        let lastReads: LastReads
+        /// True if some message may have carried the value unnoticed, so that its times and its
+        /// path are unknown.
+        let isValueHidden: Bool
+        /// The number of control messages, such as acknowledgements, that listed the value.
+        let controlMessageCount: Int
+    }
+
     let scenario: Scenario
     let journey: ValueJourney
-    /// A test of real nodes in one line; nil for a simulated run of `scenario`.
-    var realRunSummary: String?
-    /// The names of real nodes, and of the services that they call, such as a key-value store. It
-    /// is empty if the names are n0, n1 ….
-    var realNodeNames: [String] = []
-    /// The last reads of real nodes; nil for a simulated run.
-    var lastReads: LastReads?
-    /// True if some message may have carried the value unnoticed, so that its times and its path
-    /// are unknown.
-    var isValueHidden = false
-    /// The number of control messages, such as acknowledgements, that listed the value.
-    var controlMessageCount = 0
+    /// Nil for a simulated run of `scenario`.
+    let realRun: RealRun?
     /// True if Ctrl-C ended the run.
-    var isInterrupted = false
+    private let isInterrupted: Bool
     /// The remarks on other values and on the whole run, which follow the answer.
-    var remarks: [Fact] = []
+    private let remarks: [Fact]
+
+    init(
+        scenario: Scenario, journey: ValueJourney, isInterrupted: Bool = false, remarks: [Fact] = []
+    ) {
+        self.scenario = scenario
+        self.journey = journey
+        realRun = nil
+        self.isInterrupted = isInterrupted
+        self.remarks = remarks
+    }
+
+    init(of realRun: RealRun, scenario: Scenario, journey: ValueJourney, remarks: [Fact]) {
+        self.scenario = scenario
+        self.journey = journey
+        self.realRun = realRun
+        isInterrupted = false
+        self.remarks = remarks
+    }
+
+    var isSimulated: Bool { realRun == nil }
+
+    var isValueHidden: Bool { realRun?.isValueHidden ?? false }
 
     /// True if the run was ended early, so that missing values may still have been in flight.
     var isPartial: Bool { journey.phase != .finished }
@@ -61,17 +85,15 @@ struct Explanation {
 
     /// The explanation, 80 columns wide.
     var text: String {
-        let isSimulated = realRunSummary == nil
-        let names = isSimulated ? scenario.overlay.nodeNames : NodeNames(realNodeNames)
+        let names = realRun.map { NodeNames($0.nodeNames) } ?? scenario.overlay.nodeNames
         func wrap(_ facts: [Fact]) -> [String] { facts.flatMap { $0.withNodeNames(names).lines() } }
 
         var lines = wrap(headFacts)
-        // The notice warns if the run uses the protocol model of an earlier release.
         if isSimulated { lines += LegacyNotice(on: [scenario]).lines() }
         lines += wrap(detailFacts)
         let tableOfRounds = journey.curve?.lines ?? []
         lines += tableOfRounds
-        lines += Fact("scenario", realRunSummary ?? scenario.summary).lines()
+        lines += Fact("scenario", realRun?.summary ?? scenario.summary).lines()
         return lines.joined(separator: "\n")
     }
 
@@ -95,8 +117,7 @@ struct Explanation {
     private var detailFacts: [Fact] {
         guard journey.broadcast != nil else { return [] }
 
-        // Real nodes get a summary of their last reads, and simulated ones the checker's verdict.
-        let readsOrVerdict = lastReads.map { [$0.summary] } ?? verdictFacts
+        let readsOrVerdict = realRun.map { [$0.lastReads.summary] } ?? verdictFacts
         let sections: [[Fact]] =
             if journey.acceptedAt == nil {
                 [remarks, readsOrVerdict]
@@ -116,13 +137,11 @@ struct Explanation {
     private var partialFacts: [Fact] {
         guard isPartial else { return [] }
 
-        // A script (the user's timed commands) or Ctrl-C ended the run, or a test stopped early.
         var text: String
         if !isInterrupted, let scriptEnd = scenario.script?.end {
             text = scenario.earlyEndText(after: scriptEnd.sinceStart)
         } else {
-            let hasRealNodes = lastReads != nil
-            let unit = hasRealNodes ? "s" : "simulated seconds"
+            let unit = isSimulated ? "simulated seconds" : "s"
             text = "ended after \(journey.now.sinceStart.inSeconds.fixed(3)) \(unit)"
         }
 
@@ -161,7 +180,6 @@ struct Explanation {
         let wait = acceptance.at - broadcast.invokedAt
         if wait == .zero { return "\(request) and accepted at once" }
 
-        // The node was paused, or the request was `behind` a slow message in the node's queue.
         let pause = endOfPauseText(of: node, at: acceptance.at)
         let queue = acceptance.behind.map { earlierMessage in
             "the request waited in \(node)'s queue \(Self.text(of: earlierMessage))"
@@ -193,7 +211,6 @@ struct Explanation {
     /// The nodes that first learned the value at each hop, and the time since the value was
     /// accepted. If there are many hops, several share a line.
     private var hopFacts: [Fact] {
-        // Hop 0 is the node that accepted the value.
         let arrivals = firstArrivalIndices.map { journey.learnings[$0] }.filter { $0.hop > 0 }
         guard let hopCount = arrivals.map(\.hop).max() else { return [] }
 

@@ -5,7 +5,6 @@ import Text
 import Workloads
 
 /// The last read of each node in a test of real programs, and whether it contained a given value.
-/// A *read* is a client's request for all the values that a node has.
 ///
 /// A node may drop a value that it was sent, so only reads show what it holds. `explain` uses them
 /// for facts such as this:
@@ -32,7 +31,6 @@ struct LastReads {
     /// The invocation times of the pending reads, by operation number.
     private var pendingReads: [Int: Instant] = [:]
 
-    /// Creates the reads of a run at its start.
     init(of value: ValueID, nodeCount: Int) {
         self.value = value
         reads = Array(repeating: nil, count: nodeCount)
@@ -95,8 +93,8 @@ struct LastReads {
     /// Returns the facts about nodes that were sent the value but did not show it. Either the node
     /// had stopped answering, or the value came too late for the read, or the node did not keep it.
     ///
-    /// `journey` is the record of the messages with the value. It counts a node as holding the
-    /// value (`isHeld`) once the value has reached the node, whatever the program did with it.
+    /// `journey` counts a node as holding the value once the value has reached the node, whatever
+    /// the program did with it.
     func failureFacts(in journey: ValueJourney) -> [Fact] {
         let lacking = nodes(showingValue: false)
         let afterRead = lacking.filter { cameTooLate(to: $0, in: journey) }
@@ -142,11 +140,10 @@ struct LastReads {
     private func cameTooLate(to node: NodeID, in journey: ValueJourney) -> Bool {
         guard let read = reads[node.index], journey.phase == .finished else { return false }
         guard journey.isHeld(by: node) else {
-            // An absence describes a node without the value, and counts the messages on their way.
             return journey.absences.contains { $0.node == node && $0.underWayCount > 0 }
         }
 
-        // A learning is an arrival of the value. A node that crashes in between may have several.
+        // A node that crashes in between may have several learnings.
         guard let arrival = journey.learnings.last(where: { $0.node == node }) else { return false }
         return arrival.at >= read.askedAt
     }

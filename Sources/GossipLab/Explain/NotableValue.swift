@@ -8,10 +8,6 @@ import Workloads
 
 /// The flags `--lost` and `--slowest` of `gossip-lab explain`, which choose a broadcast value
 /// without its number. A first pass over the run finds the value.
-///
-/// The run is simulated, or read from a file: the *trace* of a simulated run, or the *log* of a
-/// test of real programs. The events of a file are added (`fold`) to `Measurements`, whose `ledger`
-/// knows which nodes hold each value, and how long each took to spread.
 enum NotableValue: String, EnumerableFlag {
     case lost
     case slowest
@@ -65,7 +61,6 @@ enum NotableValue: String, EnumerableFlag {
                 "'--\(rawValue)' reads the trace twice: give a regular file, or a value's number.")
         }
 
-        // `opened` is nil if the file is not a log.
         if var log = try TestLog.opened(at: path) {
             return try value(in: &log, showing: progressLine)
         }
@@ -101,7 +96,6 @@ enum NotableValue: String, EnumerableFlag {
     /// Returns the value in a test of real nodes; nil if the run has none.
     private func value(in log: inout TestLog, showing progressLine: ProgressLine) throws -> ValueID?
     {
-        // The clients of a key-value store, for example, use keys and broadcast no values.
         guard !log.record.plan.workload.hasKeys else {
             throw InputFailure("this workload has keys, not values: give the number of a key.")
         }

@@ -7,8 +7,7 @@ import Text
 ///
 ///     after round     informed  of the live     messages
 ///
-/// Each of the curve's `points` is a row. It has the number of *informed* nodes, which have the
-/// value, the number of *live* nodes, which are not down, and the messages so far.
+/// Each of the curve's `points` is a row.
 extension SpreadCurve {
     static let csvHeader = ["round", "milliseconds", "informed", "live", "messages"].csvRow
 
@@ -33,7 +32,6 @@ extension SpreadCurve {
         let runsInRounds = last.round != nil
         guard runsInRounds else { return [] }
 
-        // Take every `step`-th point, and always the last.
         let step = (points.count + Self.maxRowCount - 1) / Self.maxRowCount
         let shown = stride(from: 0, to: points.count - 1, by: step).map { points[$0] } + [last]
 
@@ -49,7 +47,6 @@ extension SpreadCurve {
         return [heading] + rows
     }
 
-    /// Returns a row. `Fact` pads the `title` to the width of the report's first column.
     private static func line(_ title: String, _ cells: [String]) -> String {
         Fact(title, cells.map { $0.rightAligned(to: 11) }.joined(separator: "  ")).line
     }

@@ -8,8 +8,7 @@ import Text
 /// `gossip-lab topology`: describes a graph, or writes it as DOT.
 ///
 /// For example, `gossip-lab topology heap --node-count 100` prints a `TopologyReport`. The options
-/// are read as those of a simulated run, into a `Scenario`, whose `overlay` is the topology. So the
-/// graph is the same that a run with these options would use.
+/// are read as those of a run, so the graph is the same that such a run would use.
 struct TopologyCommand: ParsableCommand {
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case text, json, ndjson, dot
@@ -109,7 +108,6 @@ struct TopologyCommand: ParsableCommand {
     /// Returns the graph with a position for every node. Unless the graph has positions of its own,
     /// they are in Graphviz's points, with links about 100 long.
     private static func laidOut(_ graph: TopologyGraph) -> TopologyGraph {
-        // `positions` is empty, or has an entry for each node, which is nil if it has no position.
         let givenPoints = graph.positions.map { position in
             position.map { LayoutPoint(x: $0.x, y: $0.y) }
         }

@@ -10,8 +10,7 @@ import Text
 ///     cut vertices none
 ///     flood        56 messages per value, of which 32 redundant
 ///
-/// A *cut vertex* is a node, and a *bridge* is a link, whose loss would split the graph. A *flood*
-/// spreads a value by having each node forward it to all neighbours but its sender.
+/// A *cut vertex* is a node, and a *bridge* is a link, whose loss would split the graph.
 struct TopologyReport {
     /// The most items that a list in the text names.
     private static let maxListedCount = 8
@@ -21,8 +20,8 @@ struct TopologyReport {
     private let statistics: GraphStatistics
     /// The lengths of the shortest paths; nil if the graph is not connected.
     private let hops: HopStatistics?
-    /// The settings that the graph was made from. They tell the format of the graph's file (in
-    /// `overlay`) and the latencies of its links (in `network`).
+    /// The settings that the graph was made from, which tell the format of its file and the
+    /// latencies of its links.
     var scenario = Scenario()
 
     /// Measures `graph`. If all its shortest paths would take more than `stepLimit` steps to find,
@@ -93,7 +92,6 @@ struct TopologyReport {
             ]
         }
 
-        // The radius is the fewest hops in which some node, the `center`, reaches all others.
         let diameter = hops.diameter.groupedWithNoun("hop")
         let radius = "\(hops.radius.groupedWithNoun("hop")), from \(labeledName(of: hops.center))"
         if hops.isExact {
@@ -230,7 +228,6 @@ struct TopologyReport {
 
     private func id(of node: NodeID) -> JSONValue { .string(name(of: node)) }
 
-    /// Returns `count`, or JSON's null if it is nil.
     private func number(_ count: Int?) -> JSONValue { count.map { JSONValue($0) } ?? .null }
 
     /// Returns `mean` with at most four decimals.

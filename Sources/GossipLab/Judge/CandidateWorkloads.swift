@@ -4,9 +4,6 @@ import Workloads
 /// The workloads that are consistent with a history's operations, for the advice after a missing
 /// or wrong `-w`.
 ///
-/// A *history* lists the operations that clients made in a test. A *workload*, such as `lin-kv`, is
-/// a kind of test of the tool Maelstrom, and the option `-w` of `gossip-lab judge` names it.
-///
 /// All workloads are candidates at first. Each operation rules out those that do not recognize it.
 struct CandidateWorkloads {
     private var workloads = Workloads.all

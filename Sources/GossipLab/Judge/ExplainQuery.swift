@@ -3,10 +3,10 @@ import Harness
 import Maelstrom
 
 /// The question of `gossip-lab judge --explain NAME`: what happened to a key or a value in a
-/// recorded history of clients' operations?
+/// history?
 ///
 /// The workload's checker can tell the story of a key. For a value, such as the `7` of
-/// `broadcast 7`, this type collects the operations itself. Each step of a story is an `Evidence`.
+/// `broadcast 7`, this type collects the operations itself.
 struct ExplainQuery {
     /// An operation whose result is, or contains, the value.
     private struct Sighting {

@@ -6,8 +6,8 @@ import Maelstrom
 ///
 ///     {"valid":true,"stable":4,"lost":0,…}
 ///
-/// The full findings are in `results`, under the names that the test tool Maelstrom gives them.
-/// Each kind of checker fills in only some of these names.
+/// The full findings are in `results`, under Maelstrom's names. Each kind of checker fills in only
+/// some of them.
 extension Findings {
     /// The results that `briefJSON` copies: Maelstrom's name for each, and the name of its copy.
     private static let briefNamesByResult: KeyValuePairs<String, String> = [

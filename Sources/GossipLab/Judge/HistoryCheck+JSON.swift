@@ -3,11 +3,9 @@ import Harness
 import Maelstrom
 import Workloads
 
-/// The JSON that `gossip-lab judge` prints about a recorded history of clients' operations: a full
-/// report for a single history, or one line for each history in a file of many.
-///
-/// Transactions are judged by *consistency models*, such as `serializable`. Most names in the JSON
-/// are those of the test tool Maelstrom, where `f` is an operation's function, such as `read`.
+/// The JSON that `gossip-lab judge` prints: a full report for a single history, or one line for
+/// each history in a file of many. Most names are Maelstrom's, where `f` is an operation's
+/// function.
 extension HistoryCheck {
     /// The full report: the results, the anomalies with their evidence, and the clients' errors.
     var json: JSONValue {
@@ -30,8 +28,8 @@ extension HistoryCheck {
     ///     {"id":"a","verdict":{"valid":true}}
     ///     {"id":"b","verdict":{"read-committed":{"valid":true},"serializable":{"valid":true}}}
     ///
-    /// A history is *unjudged* if Maelstrom finds it valid only because it checks no reply. The
-    /// line then keeps "valid" and adds the reason, but the returned validity is unknown.
+    /// The line of an unjudged history keeps "valid" and adds the reason, but the returned validity
+    /// is unknown.
     func verdictLine(id: JSONValue) -> (json: JSONValue, validity: Validity) {
         let (verdictJSON, validity) = maelstromVerdict()
         var line: JSONObject = ["id": id, "verdict": verdictJSON]
@@ -47,8 +45,7 @@ extension HistoryCheck {
     private func maelstromVerdict() -> (json: JSONValue, validity: Validity) {
         let models = options.consistencyModels
 
-        // An `obstacle`, such as an empty history, prevents all findings. Only the checker of
-        // transactions has findings for each model; the other checkers return nil.
+        // Only the checker of transactions has findings for each model.
         if obstacle == nil, let findingsByModel = judge.checker.findings(underEach: models) {
             let members = zip(models, findingsByModel).map { model, findings in
                 (model.name, findings.briefJSON)

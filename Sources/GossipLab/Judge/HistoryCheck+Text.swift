@@ -4,11 +4,7 @@ import Maelstrom
 import Text
 import Workloads
 
-/// The report for people that `gossip-lab judge` prints about a recorded history of clients'
-/// operations.
-///
-/// An *anomaly* is a violation that the checker has found, such as a lost value. An *error* is what
-/// a client got in place of a valid reply. A `Fact` is a text with a label in front.
+/// The report for people that `gossip-lab judge` prints.
 extension HistoryCheck {
     /// Returns the verdict, the evidence of the worst anomaly and advice. `source` says where the
     /// consistency models came from, such as `the default`; nil if the user has named them.
@@ -29,7 +25,6 @@ extension HistoryCheck {
         }
 
         var notes = findings.notes
-        // A register that had a value before any write calls for the option `--initial-value`.
         if let advice = judge.checker.initialValueAdvice { notes.append(advice) }
         for note in notes { lines += Fact("note", note).lines() }
         return lines.joined(separator: "\n")
@@ -69,8 +64,8 @@ extension HistoryCheck {
             + " A history has no messages: 'gossip-lab test' looks for the reason in them."
     }
 
-    /// Returns what our own check finds wrong with a reply that the test tool Maelstrom has refused
-    /// as malformed; nil if `error` quotes no refused reply, or if our check finds nothing.
+    /// Returns what our own check finds wrong with a reply that Maelstrom has refused as malformed;
+    /// nil if `error` quotes no refused reply, or if our check finds nothing.
     private func mistakeInRejectedReply(of error: RecordedError) -> ReplyMistake? {
         guard let (request, reply) = error.rejectedExchange else { return nil }
         let isKnownRequest = workload.replyFieldsByType[request.type] != nil

@@ -3,16 +3,16 @@ import Harness
 import Maelstrom
 import Workloads
 
-/// The check of a recorded *history*: the operations of clients in a test, with their outcomes.
-/// The operations are added as they are read, and the checker keeps what it needs of them.
+/// The check of a recorded history. The operations are added as they are read, and the checker
+/// keeps what it needs of them.
 ///
-/// A `Judge` applies the rules of the *workload* (the kind of test, such as `-w lin-kv`) as the
-/// test tool Maelstrom does. This class adds two cases, in both of which the verdict is unknown:
+/// A `Judge` applies the rules of the workload as Maelstrom does. This class adds two cases, in
+/// both of which the verdict is unknown:
 ///
 /// - An *obstacle*: the history is empty, or has operations of another workload.
 /// - An *unjudged* history: Maelstrom finds it valid, but only because it checks no reply.
 ///
-/// Add all operations, and then ask for the `verdict`, or for a report in text or JSON.
+/// Add all operations, and then ask for the `verdict`, or for a report (`+Text`, `+JSON`).
 final class HistoryCheck {
     /// The operations that are not part of the workload, such as a `txn` under `-w lin-kv`.
     private struct ForeignOperations {
@@ -41,10 +41,8 @@ final class HistoryCheck {
     /// True once a successful operation has revealed the state of a key, as a read or a
     /// compare-and-set does.
     private var hasObservedKey = false
-    /// True once a read has succeeded.
     private var hasRead = false
-    /// True once a *final read* has succeeded: a read that is marked as part of the test's last
-    /// phase.
+    /// True once a read that is marked as final has succeeded.
     private var hasFinalRead = false
 
     /// Nil unless the user has asked about a key or value with `--explain`.

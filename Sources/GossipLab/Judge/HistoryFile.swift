@@ -4,8 +4,7 @@ import Formats
 import Harness
 import Text
 
-/// The input of `gossip-lab judge`: a file with one history, or with a history on each line. A
-/// *history* lists the requests of clients in a test (the *invocations*) and their outcomes.
+/// The input of `gossip-lab judge`: a file with one history, or with a history on each line.
 ///
 /// Call `detectHistoryPerLine` first. If it returns true, `next` returns the histories one by one.
 /// Otherwise `readOperations` streams the operations of the single history.

@@ -6,12 +6,9 @@ import Harness
 import Maelstrom
 import Workloads
 
-/// `gossip-lab judge`: judges histories that were recorded earlier, by the test tools Maelstrom and
-/// Jepsen or by `gossip-lab test`.
+/// `gossip-lab judge`: judges histories that Maelstrom, Jepsen or `gossip-lab test` has recorded.
 ///
-/// A *history* lists the operations of clients with their outcomes, and its *workload*, such as
-/// `lin-kv`, decides which rules apply. Transactions are judged by consistency *models*, such as
-/// `serializable`. The path leads to one of three inputs, tried in this order:
+/// The path leads to one of three inputs, tried in this order:
 ///
 /// 1. The log of a run of `gossip-lab test`: `judgeTestLog`.
 /// 2. A file with a history in each line: `judgeEachLine`.
@@ -131,7 +128,7 @@ struct JudgeCommand: ParsableCommand {
         if asksForOtherWorkload || asksAboutValue { return nil }
         try checkOptions(for: tested)
 
-        // A progress line catches Ctrl-C, but here Ctrl-C may end the program at once.
+        // There is nothing to finish, so Ctrl-C may end the program at once.
         progress.stopCatchingInterrupts()
         try log.read(showing: progress)
         progress.clear()
@@ -175,7 +172,6 @@ struct JudgeCommand: ParsableCommand {
 
             let line = check.verdictLine(id: history.id)
             try StandardOutput.writeJSON(line.json.description)
-            // The order is invalid < unknown < valid.
             worst = min(worst, line.validity)
         }
         return worst
@@ -199,7 +195,6 @@ struct JudgeCommand: ParsableCommand {
         let isFinished = isHistoryFinished && !file.hasUnfinishedLog
 
         if let explain {
-            // An unfinished history can be explained, although it gets no verdict.
             guard let keyHistory = check.keyHistoryText else { throw unusedKeyError(explain) }
             try StandardOutput.writeLine(keyHistory)
             if !isFinished { throw Self.noVerdict }

@@ -2,12 +2,11 @@ import Files
 import Formats
 import Text
 
-/// The command line of a run of the test tool Maelstrom, from the log beside its history file.
+/// The command line of a run of Maelstrom, from the log beside its history file.
 ///
 /// It tells `gossip-lab judge` the workload and the consistency models, so that the user need not
 /// repeat them.
 struct RecordedCommand {
-    /// The name of the log.
     static let logFileName = "jepsen.log"
     /// The number of lines at the start of the log that are searched for "Command line:". A line
     /// about the version may come first.
@@ -57,7 +56,6 @@ struct RecordedCommand {
         let wordsIgnoringQuotes = line.split(whereSeparator: \.isWhitespace).map { String($0) }
         var words = ((try? line.shellWords()) ?? wordsIgnoringQuotes)[...]
         while let word = words.popFirst(), word != "--" {
-            // The value is joined, as in '--workload=echo', or it is the next word.
             let parts = word.split(separator: "=", maxSplits: 1).map { String($0) }
             let value = parts.count == 2 ? parts[1] : words.first
             switch parts.first {

@@ -5,9 +5,8 @@ import Lessons
 
 /// The options of `gossip-lab lesson` that go with `--grade`, and the grading itself.
 ///
-/// `gossip-lab lesson lesson.md --grade class.csv` prints a `GradeTable`, with a row for each
-/// *submission*: a student's solution of one of the lesson's puzzles. With `--per-student`, it
-/// prints a `StudentTable` instead, with a row for each student.
+/// `gossip-lab lesson lesson.md --grade class.csv` prints a `GradeTable`. With `--per-student`, it
+/// prints a `StudentTable` instead.
 struct GradeOptions: ParsableArguments {
     @Flag(help: "Print a row for each student, with the best solution of each puzzle.")
     var perStudent = false

@@ -80,7 +80,6 @@ struct GradeTable {
     /// The lines of the table for people.
     var lines: [String] {
         // Two students may share a name, and differ only in their ID, such as an e-mail address.
-        // `studentKey` is a name or ID without differences in case and spacing.
         let submissionsByName = Dictionary(
             grouping: rows.map(\.submission), by: \.student.studentKey)
         let idCountsByName = submissionsByName.mapValues { Set($0.map(\.id.studentKey)).count }

@@ -8,12 +8,8 @@ import Text
 /// Grades students' submissions, by running their moves in the puzzles of a lesson. Each becomes a
 /// row of a `GradeTable`, with a verdict such as `solved` and a remark such as `best known`.
 ///
-/// A *move* is a change to a simulated network, such as `link n0 n24`. A chapter of the lesson has
-/// at most one puzzle. Running moves in it gives a `Grade`: whether they meet the puzzle's goal,
-/// and their score if the puzzle ranks solutions.
-///
-/// The scores are compared with that of the lesson's own *sample solution*. Equal solutions are run
-/// only once, and so is the sample solution of each puzzle.
+/// The scores are compared with that of the lesson's sample solution. Equal solutions are run only
+/// once, and so is the sample solution of each puzzle.
 struct Grader {
     private let lesson: Lesson
     private var resultsByChapterIndex: [Int: ChapterResult] = [:]
@@ -122,7 +118,6 @@ extension GradeTable.Row {
         guard grade.isSolved else { return grade.shortfall }
         guard let sample else { return "" }
 
-        // The lesson's author may give a proof that no solution is better than the sample.
         let isSampleCalledOptimal = puzzle.proof != nil
         if grade.beats(sample, in: puzzle) {
             return "beats the sample solution"

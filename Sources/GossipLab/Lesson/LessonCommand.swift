@@ -7,10 +7,6 @@ import Text
 
 /// `gossip-lab lesson`: checks a lesson, writes its copy for students, or grades their solutions.
 ///
-/// A *lesson* is a Markdown file whose chapters each run a simulation. A chapter may ask a
-/// question, whose right answer the author marks, or set a puzzle, for which the author gives a
-/// *sample solution*. A *claim* is a statement of a chapter that a run can confirm or refute.
-///
 /// The command does one of four things:
 ///
 ///     gossip-lab lesson mine.md                    runs each chapter, and reports the mistakes
@@ -192,13 +188,11 @@ struct LessonCommand: ParsableCommand {
         if let question = chapter.question, let answerIndex = question.correctChoiceIndex,
             result.confirms(question)
         {
-            // The readings are the run's measurements, which fill placeholders in the text.
             let answer = question.choices[answerIndex].text.singleLineText(result.readings)
             return "answer: \(answer)"
         }
 
         guard let puzzle = chapter.puzzle, let sample = result.solutionGrade else { return "" }
-        // A puzzle may rank its solutions by a quantity: `puzzle: diameter 4, optimal`.
         guard let quantity = puzzle.score?.quantity else { return "puzzle" }
         let score = "\(quantity.text) \(quantity.metric.text(of: sample.score))"
         let isProvenOptimal = puzzle.proof != nil

@@ -6,14 +6,11 @@ import Text
 
 /// The table of `gossip-lab lesson --runs`: a row for each claim of a lesson.
 ///
-/// Each chapter of a lesson runs a simulation, whose random choices follow from a *seed*. A *claim*
-/// is a statement that a run confirms or refutes, such as the answer that the author has marked as
-/// right. Its row says with how many seeds it holds, so that the author finds the claims that are
-/// true only by chance. Such a claim is allowed if its text says "in this run".
+/// A *claim* is a statement that a run confirms or refutes, such as the answer that the author has
+/// marked as right. Its row says with how many seeds it holds, so that the author finds the claims
+/// that are true only by chance. Such a claim is allowed if its text says "in this run".
 ///
-/// A claim may be about a *quantity*, which is something that a run measures, such as the number
-/// of `unreached` nodes. A placeholder for one in a text, `{unreached}`, is a claim of the kind
-/// `.number`.
+/// A placeholder in a text, such as `{unreached}`, is a claim of the kind `.number`.
 struct SeedSensitivityTable {
     let lesson: Lesson
     let seedCount: Int
@@ -98,7 +95,6 @@ struct SeedSensitivityTable {
         guard let metric = claim.quantity?.metric else { return ("", "") }
         let low = claim.valueRange?.lowerBound
         let high = claim.valueRange?.upperBound
-        // The metric formats a value, with more digits if the two would otherwise look equal.
         return (metric.text(of: low, distinctFrom: high), metric.text(of: high, distinctFrom: low))
     }
 

@@ -12,9 +12,7 @@ import Text
 ///     Bob      not solved  3      line 3: diameter 6, needs <= 4
 ///
 /// It groups the rows of a `GradeTable` by the student's ID (such as an e-mail address) or name.
-/// Each of those rows has a *submission*, which is a line of the class's homework, and a verdict.
-/// From the worst to the best, the verdicts are `.absent` (the line has no solution), `.invalid`,
-/// `.unsolved` and `.solved`. A puzzle is represented by the lesson's chapter that has it.
+/// A puzzle is represented by the lesson's chapter that has it.
 struct StudentTable {
     private struct Student {
         /// The student's submissions; at least one.
@@ -41,11 +39,9 @@ struct StudentTable {
         /// decide if both submissions have one, and otherwise verdicts do.
         func best(at chapter: Chapter) -> GradeTable.Row? {
             func isWorse(_ row: GradeTable.Row, than other: GradeTable.Row) -> Bool {
-                // `own` is the student's score, as opposed to that of the sample solution.
                 guard let score = row.scores?.own, let otherScore = other.scores?.own else {
                     return row.verdict < other.verdict
                 }
-                // The puzzle says whether its score is to be minimized or maximized.
                 guard let objective = chapter.puzzle?.score else { return false }
                 return objective.isBetter(otherScore, than: score)
             }
@@ -58,8 +54,7 @@ struct StudentTable {
     private var students: [Student] = []
     /// The chapters that have a puzzle.
     private let puzzles: [Chapter]
-    /// The places of the lines with neither a name nor a solution, such as `Homework 3`. Their
-    /// submissions are marked with `isRemark`.
+    /// The places of the lines with neither a name nor a solution, such as `Homework 3`.
     private let ignoredLocations: [String]
 
     /// Groups the rows by their ID, or else by their name, or else by their line.
@@ -86,8 +81,7 @@ struct StudentTable {
         }
     }
 
-    /// Returns a text that is equal for the submissions of one student. `studentKey` removes
-    /// differences in case and spacing.
+    /// Returns a text that is equal for the submissions of one student.
     private static func groupingKey(of submission: Submission) -> String {
         let id = submission.id.studentKey
         if !id.isEmpty { return "id \(id)" }

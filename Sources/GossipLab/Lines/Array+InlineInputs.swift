@@ -1,8 +1,7 @@
 import Engine
 import Formats
 
-/// The arguments of a sweep, in a form that another command can repeat. A sweep's options have
-/// lists of values, and it runs each *combination* of them as a scenario.
+/// The arguments of a sweep, in a form that another command can repeat.
 ///
 /// An input that cannot be read again, such as a pipe, is written *inline*: its contents take the
 /// place of its name. For example, `--topology ring,/dev/fd/63` becomes `--topology ring,graph:…`.

@@ -4,8 +4,7 @@ import Formats
 
 /// A line in a file of runs that a sweep or a report cannot use.
 ///
-/// Such a file has a line of JSON for each run. A *sweep*, which runs every combination of some
-/// options, writes the file, and can resume it. The error gives the place, a reason and advice:
+/// The error gives the place, a reason and advice:
 ///
 ///     'a.ndjson', line 7: it is cut off, without a line break at its end: make the run again.
 struct InvalidLine: Error, Equatable {
@@ -82,8 +81,8 @@ struct InvalidLine: Error, Equatable {
         case .otherSweep, .unusable(.invalidScenario):
             "repeat the command that wrote the file, or name another file"
         case .unusable(let failure) where lineNumber == 1 || failure.isSyntactic:
-            // If even the first line is not a run, or a line is not even JSON (`isSyntactic`), the
-            // user has probably named the wrong file.
+            // If even the first line is not a run, or a line is not even JSON, the user has
+            // probably named the wrong file.
             "name a file of lines that a sweep or 'gossip-lab run --format ndjson' wrote"
         case .zeroFilled:
             "if it belongs to a sweep, delete the file and make its runs again"

@@ -4,10 +4,7 @@ import Text
 
 /// The reading of a file of runs, which has a `RunLine` of JSON for each run.
 ///
-/// The lines are read in batches. Each batch is parsed on all cores, and then handed over in order.
-///
-/// A killed job may leave a line without its end, to which the next run is then appended. So one
-/// line can yield both whole runs and a failure.
+/// A torn line can yield both whole runs and a failure; see `RunLine.parseAll`.
 extension LineFile {
     private struct NumberedLine {
         let line: LineReader.Line
@@ -25,7 +22,7 @@ extension LineFile {
     ///
     /// A whole run in the last line needs no line break. Throws an `InvalidLine` about the first
     /// line that cannot be skipped or for which `take` throws, or if the file is of the wrong kind.
-    /// Throws a `SystemFailure` if it cannot be read. `scenarios` is a cache of parsed scenarios.
+    /// Throws a `SystemFailure` if it cannot be read.
     mutating func readRuns(
         with scenarios: ScenarioReader,
         _ take: (_ run: RunLine, _ number: Int) throws(InvalidLine.Flaw) -> Void

@@ -6,7 +6,6 @@ struct RangeList: Hashable, CustomStringConvertible {
     /// Creates the list of `numbers`, which must differ and cannot be empty.
     init(_ numbers: [UInt64]) {
         for number in numbers.sorted() {
-            // A number that directly follows the last range extends it.
             if let last = ranges.last, last.upperBound == number - 1 {
                 ranges[ranges.count - 1] = last.lowerBound...number
             } else {
@@ -36,7 +35,6 @@ struct RangeList: Hashable, CustomStringConvertible {
         return first...last
     }
 
-    /// The number of numbers in all ranges.
     var count: Int { ranges.reduce(0) { $0 + $1.count } }
 
     func contains(_ number: UInt64) -> Bool { ranges.contains { $0.contains(number) } }

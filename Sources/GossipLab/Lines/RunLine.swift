@@ -1,4 +1,5 @@
 import Engine
+import Files
 import Formats
 import Maelstrom
 import Text
@@ -9,7 +10,7 @@ import Text
 ///
 /// It contains the measurements and everything needed to repeat the run, including any latency map.
 /// Results from several machines can therefore be joined with `cat`, and need only one reader. A
-/// *sweep*, which runs every combination of some options, adds the run's place in it as a `job`.
+/// sweep adds the run's place in it as a `job`.
 struct RunLine {
     /// A reason why this program cannot use a line.
     enum Failure: Error, Equatable, CustomStringConvertible {
@@ -18,7 +19,7 @@ struct RunLine {
         case missingMember(String)
         /// The run was interrupted.
         case partial
-        /// The line is the first of a trace, a file with every event of a single run.
+        /// The line is the first of a trace.
         case traceHeader
         /// The line is the first of a report that is spread over several lines.
         case prettyPrinted
@@ -53,8 +54,7 @@ struct RunLine {
     /// The program that made the run.
     let origin: Provenance
     let scenario: Scenario
-    /// The scenario and the user's timed commands, as in `run --do 'kill n3@2 end@9'`; nil unless
-    /// the line has the member `commands`.
+    /// Nil unless the line has the member `commands`, as after `run --do 'kill n3@2 end@9'`.
     let session: Session?
     private(set) var outcome: RunOutcome
     /// Metrics that the line lacks, but that follow from its message counts, by names such as
@@ -81,7 +81,7 @@ struct RunLine {
 
         // A *partial* run was stopped before its regular end. It is usable in two cases:
         // - It is a session, which records its own end.
-        // - Its scenario has a *script* of timed commands, whose `end@9` stopped it, as in a sweep.
+        // - Its script has stopped it with `end@9`, as in a sweep.
         // Any other partial run was interrupted.
         let isSession = json.value(at: "commands") != nil
         let isPartial = json.value(at: "partial") != nil
@@ -99,7 +99,6 @@ struct RunLine {
         }
 
         // Versions 0.9 and 0.10 gave a verdict even to a run that its script had ended early.
-        // `hidesEarlyEnd` recognizes those lines.
         let endsEarly = isPartial || ReportCorrection.hidesEarlyEnd(json, of: scenario)
         outcome = try Self.outcome(in: json, seed: scenario.seed, endsEarly: endsEarly)
         outcome.protocolMetrics = Self.metrics(of: scenario.broadcastProtocol.rule, in: json)
@@ -147,7 +146,7 @@ struct RunLine {
         return try stored.adoptingModels(impliedBy: json)
     }
 
-    /// Reads the digest (the hash of the run), the verdict `"valid?":true` and the metrics.
+    /// Reads the digest, the verdict `"valid?":true` and the metrics.
     private static func outcome(in json: JSONValue, seed: UInt64, endsEarly: Bool) throws(Failure)
         -> RunOutcome
     {
@@ -212,8 +211,8 @@ struct RunLine {
         }
     }
 
-    /// Returns the messages per client operation for each `MessageOutcome`, which says what became
-    /// of a message. The keys are names such as `empty/op`.
+    /// Returns the messages per client operation for each `MessageOutcome`, by names such as
+    /// `empty/op`.
     private static func messageOutcomesPerOperation(in json: JSONValue) -> [String: Double?] {
         guard let total = Metric.messages.value(inReport: json),
             let perOperation = Metric.messagesPerOperation.value(inReport: json)
@@ -230,6 +229,50 @@ struct RunLine {
             readings[Metric.perOperation(outcome).name] = Double(count) / operationCount
         }
         return readings
+    }
+
+    // MARK: Torn lines
+
+    /// The two ways in which a line can begin, with `%` for each number. Early versions wrote no
+    /// `engine`.
+    static let linePrefixPatterns = [
+        #"{"version":"%","engine":%,"scenario":{"#,
+        #"{"version":"%","scenario":{"#,
+    ]
+
+    /// Returns true if `bytes` are the start of a line of any version. They may end anywhere.
+    static func isStartOfRunLine(_ bytes: [UInt8]) -> Bool {
+        linePrefixPatterns.contains {
+            FileKind(prefix: $0).matchesPrefix(bytes, isUnfinished: true)
+        }
+    }
+
+    /// Returns the whole runs in a line of a file. `failure` is nil if the line has nothing else.
+    ///
+    /// A killed job may leave a *torn* line, which lacks its end. `cat` and `>>` then put the next
+    /// run into the same line: `{"version":"0.9.0","eng{"version":"0.9.0",…}`. That gives one run,
+    /// and a failure for the torn part.
+    static func parseAll(in text: String, with scenarioReader: ScenarioReader)
+        -> (runs: [RunLine], failure: Failure?)
+    {
+        do {
+            return ([try RunLine(parsing: text, with: scenarioReader)], nil)
+        } catch {
+            // A line that is valid JSON is not torn, so there is nothing to salvage.
+            guard error.isSyntactic else { return ([], error) }
+
+            // Split the line wherever a run may start, and keep the parts that are whole runs.
+            let runStart = #"{"version":""#
+            let parts = text.split(separator: runStart, omittingEmptySubsequences: false)
+            let candidates = parts.dropFirst()
+            let runs = candidates.compactMap {
+                try? RunLine(parsing: runStart + $0, with: scenarioReader)
+            }
+
+            let startsWithRun = parts[0].isEmpty
+            let hasOnlyRuns = startsWithRun && runs.count == candidates.count
+            return (runs, hasOnlyRuns ? nil : error)
+        }
     }
 }
 

@@ -4,9 +4,9 @@ import Text
 
 /// Runs as rows of a CSV file (RFC 4180, but with plain line feeds); a row is always one line.
 ///
-/// A row has the version, the options of a run's scenario, and its *metrics*, the numbers that were
-/// measured. A new version must not move the columns of an earlier one, so options and metrics
-/// alternate. `header` and `row(of:_:by:)` list the groups of columns in the same order.
+/// A row has the version, the options of a run's scenario, and its metrics. A new version must not
+/// move the columns of an earlier one, so options and metrics alternate. `header` and
+/// `row(of:_:by:)` list the groups of columns in the same order.
 ///
 /// A scenario's `csvColumns` are its options in three lists: the oldest, the later and the newest.
 /// A few metrics have their columns in the middle of the last two lists:
@@ -16,8 +16,7 @@ import Text
 struct RunTable {
     /// The statistics of the numbers that a user's protocol records, such as `estimate.mean`.
     private let recordedMetrics: [Metric]
-    /// The user's further measurements that have no other column. A *quantity* is a metric,
-    /// possibly at a given time, such as `reached at 1.5`.
+    /// The user's further quantities that have no other column, such as `reached at 1.5`.
     private let extraQuantities: [Quantity]
 
     /// The share of the nodes that values have reached, and the number of rounds of gossip.
@@ -33,7 +32,6 @@ struct RunTable {
             Metric.allCoverageMetrics,
         ]
 
-        // A quantity's `readingKey` is the name of its metric, followed by its time if it has one.
         var keysWithColumn = Set(usualMetrics.joined().map(\.name))
         var extra: [Quantity] = []
         for quantity in quantities {
@@ -46,7 +44,6 @@ struct RunTable {
         extraQuantities = extra
     }
 
-    /// The names of the columns. A metric's `exportKey` is a name such as `servers.msgs-per-op`.
     var header: String {
         let (oldestOptions, laterOptions, newestOptions) = Scenario().csvColumns
         let groups: [[String]] = [

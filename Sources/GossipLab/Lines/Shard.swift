@@ -1,8 +1,8 @@
 import ArgumentParser
 import Engine
 
-/// One of several parts of a sweep, which together have each run once: `--shard 3/20` is the
-/// third of 20 parts. A sweep runs each *combination* of its options with each of its seeds.
+/// One of several parts of a sweep, which together have each run once: `--shard 3/20` is the third
+/// of 20 parts.
 ///
 /// The runs are put into a *pile*, the most expensive combination first, and dealt to the shards
 /// like cards. Each machine computes the same deal, so no coordinator is needed.
@@ -35,7 +35,6 @@ struct Shard: Hashable, CustomStringConvertible {
             return one < other
         }
 
-        // Convert each position in the pile into an index in the sweep.
         let positions = dealtPositions(among: combinations.count * seedCount)
         let indices = positions.map { position in
             let (combinationRank, seedIndex) = position.quotientAndRemainder(dividingBy: seedCount)

@@ -5,7 +5,7 @@ import Text
 ///
 /// They are the messages of other programs, the half-written lines of killed jobs, and the zero
 /// bytes that a crash of the machine leaves. A report skips and counts them, and so does a sweep
-/// that resumes a file with runs. (A *sweep* makes runs for many combinations of settings.)
+/// that resumes a file with runs.
 struct SkippedLines {
     private(set) var count = 0
     /// The error about the first skipped line; nil if there is none.
@@ -26,7 +26,6 @@ struct SkippedLines {
     mutating func skip(
         _ line: LineReader.Line, number: Int, because failure: RunLine.Failure, hasRuns: Bool
     ) throws(InvalidLine) {
-        // Case 1. A failure `isSyntactic` if it is `.notJSON`, or the lone `{`.
         let lacksLineBreak = line.end == .endOfFile
         let isUnfinishedLastLine =
             lacksLineBreak && !hasRuns && failure.isSyntactic

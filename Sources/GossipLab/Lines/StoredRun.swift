@@ -10,11 +10,10 @@ import Formats
 /// asked for, such as `reached at 1.5`. Two lines with the same run may have different readings.
 struct StoredRun {
     private(set) var outcome: RunOutcome
-    /// The version of the program and of its engine (the simulator) that made the run.
     let origin: Provenance
-    /// The number of the run in its sweep, the set of runs that one command made; nil if unknown.
+    /// The number of the run in its sweep; nil if unknown.
     let runNumber: Int?
-    /// The sweep's goals, such as `p99 <= 700ms`, and the axes of its chart; nil if unknown.
+    /// The sweep's goals and axes; nil if unknown.
     let criteria: SweepCriteriaText?
     private let line: Int
     private let path: String?
@@ -32,7 +31,7 @@ struct StoredRun {
     /// Adds the readings of another line with the same scenario, so that a duplicate run counts
     /// once. Throws if its results differ.
     mutating func merge(_ other: StoredRun) throws(InvalidLine.Flaw) {
-        // Engines may compute digests (the hashes of runs) in different ways.
+        // Engines may compute digests in different ways.
         let areDigestsComparable = origin.engine.hasSameDigests(as: other.origin.engine)
         let isSame =
             areDigestsComparable

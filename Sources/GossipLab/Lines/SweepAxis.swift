@@ -98,8 +98,7 @@ struct SweepAxis: Equatable {
     /// Parses the `text` after `option`: `grid,heap`, `none;kill n12 at 5s` for `--fault`, or
     /// `fanout=2,4` for `--set`.
     private static func axis(of option: String, in text: String) throws -> SweepAxis {
-        // `--set` sets a parameter of a user's protocol. Each of its values repeats the parameter's
-        // name: `fanout=2`, `fanout=4`.
+        // Each value of `--set` repeats the parameter's name: `fanout=2`, `fanout=4`.
         if option == "--set", let equals = text.firstIndex(of: "=") {
             let nameAndEquals = String(text[...equals])
             let values = try values(of: option, inList: String(text[equals...].dropFirst()))

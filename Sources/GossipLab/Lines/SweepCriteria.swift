@@ -3,9 +3,6 @@ import Formats
 
 /// The goals of a sweep and the axes of its chart, as they were typed, such as
 /// `--goal 'p99 <= 700ms' --x-axis d --y-axis bytes`. `SweepCriteria` is the parsed form.
-///
-/// A *sweep* runs every combination of some options. A *goal* is a condition that a combination
-/// should meet. Goals and axes are about *quantities*: a metric such as `p99`, or a setting.
 struct SweepCriteriaText: Hashable {
     var goals: [String] = []
     var xAxis: String?

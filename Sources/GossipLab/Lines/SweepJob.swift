@@ -1,24 +1,23 @@
+import ArgumentParser
 import Engine
 import Formats
 import Maelstrom
 
 /// The place of a run in its sweep.
 ///
-/// A *sweep* runs every combination of some options with every seed, and stores each run as one
-/// *line* of JSON. The job is the member `sweep` of that line, so that a report on the sweep can be
-/// made from the lines alone:
+/// The job is the member `sweep` of the run's line, so that a report on the sweep can be made from
+/// the lines alone:
 ///
 ///     "sweep":{"id":"9f2c…","combinations":2,"seeds":"42..61","arguments":[…],"run":5}
 ///
-/// Every line repeats the *outline*, the facts about the whole sweep. A single header or manifest
-/// could be lost: the task that writes it may fail, and `split` or `sort` would displace it.
+/// Every line repeats the `outline`. A single header or manifest could be lost: the task that
+/// writes it may fail, and `split` or `sort` would displace it.
 ///
 /// The member also holds two results that would otherwise take another simulation:
 ///
-/// * `readings`: the values that were measured for the axes of the sweep's chart, and for the
-///   user's *goals*, which are conditions such as `p99 <= 700ms`.
-/// * `disturbances`: the changes of settings and the faults in the run. They decide whether it can
-///   be judged in a *challenge*, a standard test from Gossip Glomers.
+/// - `readings`: the values that were measured for the goals and the axes.
+/// - `disturbances`: the changes of settings and the faults in the run. They decide whether it can
+///   be judged in a challenge.
 struct SweepJob: Hashable {
     /// The name of the member.
     static let jsonKey = "sweep"
@@ -28,14 +27,14 @@ struct SweepJob: Hashable {
     let outline: SweepOutline
     /// The number of the run in the order of the sweep, from 1.
     let runNumber: Int
-    /// The preset (a built-in scenario) and the challenge that the user named for the combination.
+    /// The preset and the challenge that the user named for the combination.
     var preset: String?
     var challenge: BroadcastChallenge?
-    /// The part of a split sweep (`--shard`) that makes the run; nil if it is not split.
+    /// The shard that makes the run; nil if the sweep is not split.
     var shard: Shard?
 
     /// The members of the outline and of the job, without those that have no value.
-    var members: [(key: String, value: JSONValue)] {
+    private var members: [(key: String, value: JSONValue)] {
         let ownMembers: [(String, JSONValue?)] = [
             ("run", JSONValue(runNumber)),
             ("shard", shard.map { .string("\($0)") }),
@@ -85,6 +84,62 @@ extension SweepJob {
     }
 }
 
+// MARK: The job as an argument
+
+extension SweepJob {
+    /// The job as one word, the value of `--job`. `gossip-lab sweep --list-jobs` prints one for
+    /// each run:
+    ///
+    ///     id=9f2c…:combinations=2:seeds=42..61:arguments=+--topology+grid,heap:run=5
+    ///
+    /// The fields are the job's JSON members, and `+` begins each element of a list. Special
+    /// characters are percent-encoded, so the word needs no shell quotes. `xargs` would strip such
+    /// quotes, and `$(sed -n 5p jobs)` would leave them in the word.
+    var argument: String {
+        let withoutEmptyLists = members.filter { $0.value != [] }
+        let fields = withoutEmptyLists.map { "\($0.key)=\(Self.fieldText(of: $0.value))" }
+        return fields.joined(separator: ":")
+    }
+
+    private static func fieldText(of value: JSONValue) -> String {
+        switch value {
+        case .array(let elements): elements.map { "+" + fieldText(of: $0) }.joined()
+        case .string(let string): string.percentEncoded(keeping: "-,/")
+        default: value.description
+        }
+    }
+
+    /// Parses a `word` in the form of `argument`. Throws a `ValidationError` if it is none.
+    init(argument word: String) throws {
+        let members = word.split(separator: ":").map(Self.member(inField:))
+        guard let job = SweepJob(JSONValue(members: members)) else {
+            throw ValidationError("it must be as 'gossip-lab sweep --list-jobs' has printed it")
+        }
+
+        // The job has the sweep's goals and chart axes as text. Parse them only to report mistakes.
+        _ = try SweepCriteria(parsing: job.outline.criteria)
+        self = job
+    }
+
+    /// Parses a number (`run=5`), a text (`seeds=42..61`) or a list (`arguments=+--rate+1,2`).
+    private static func member(inField field: Substring) -> (String, JSONValue) {
+        let key = String(field.prefix { $0 != "=" })
+        let text = field.dropFirst(key.count + 1)
+        let isNumber = ["combinations", "run"].contains(key)
+        if isNumber {
+            // A null makes the whole job invalid.
+            guard let number = Int(text) else { return (key, .null) }
+            return (key, JSONValue(number))
+        }
+
+        // A list begins with `+`, so its first piece is empty, and is dropped.
+        let pieces = text.split(separator: "+", omittingEmptySubsequences: false)
+            .map { JSONValue.string($0.percentDecoded) }
+        let isList = pieces.count > 1
+        return (key, isList ? .array(Array(pieces.dropFirst())) : pieces[0])
+    }
+}
+
 // MARK: Results that only the line of a sweep has
 
 extension RunOutcome {
@@ -94,7 +149,6 @@ extension RunOutcome {
 
     /// The readings as an object, with null for nothing to measure; nil if there are none.
     fileprivate var readingsJSON: JSONValue? {
-        // `.none` is the empty optional, whereas `nil` could also be JSON's null.
         guard !readings.isEmpty else { return .none }
         let sortedReadings = readings.sorted { $0.key < $1.key }
         return JSONValue(
@@ -126,8 +180,7 @@ extension JSONValue {
 }
 
 extension Disturbances {
-    /// The disturbances as JSON; nil if there were none. `longestSeparation` is the longest time
-    /// for which a partition kept nodes apart.
+    /// The disturbances as JSON; nil if there were none.
     fileprivate var json: JSONValue? {
         guard hasChanges || hasFaults else { return .none }
         return [

@@ -5,9 +5,8 @@ import Text
 
 /// The facts about a sweep that each of its stored runs repeats.
 ///
-/// A sweep runs each *combination* of its options with each seed: `--topology grid,heap --runs 20`
-/// has 2 combinations and 40 runs. A single stored line thus tells a report how many runs to
-/// expect, and which command makes them.
+/// `--topology grid,heap --runs 20` has 2 combinations and 40 runs. A single stored line thus tells
+/// a report how many runs to expect, and which command makes them.
 struct SweepOutline: Hashable {
     /// A hash of the sweep's combinations.
     let id: String
@@ -16,7 +15,6 @@ struct SweepOutline: Hashable {
     let seeds: RangeList
     /// The options that describe the runs.
     let arguments: [String]
-    /// The sweep's goals, such as `p99 <= 700ms`, and the axes of its chart, as they were typed.
     let criteria: SweepCriteriaText
 
     /// A text that is equal for sweeps with the same runs.
@@ -47,9 +45,7 @@ struct SweepOutline: Hashable {
     /// always last among the `arguments`.
     var argumentsOfDoOption: ArraySlice<String> { arguments.drop { $0 != "--do" } }
 
-    /// The options that make the combinations, each with its list of values, sorted by name; nil if
-    /// they cannot be parsed. For `--topology grid,heap`, the `argumentsPerValue` are
-    /// `--topology grid` and `--topology heap`.
+    /// The options that make the combinations, sorted by name; nil if they cannot be parsed.
     private var optionLists: [SweepAxis]? {
         let options = Array(arguments.dropLast(argumentsOfDoOption.count))
         guard let allLists = try? SweepAxis.axes(of: options) else { return nil }
@@ -65,7 +61,6 @@ struct SweepOutline: Hashable {
 }
 
 extension SweepOutline {
-    /// The largest number of runs in a sweep.
     static let maxRunCount = 1_000_000
 
     /// The members of a JSON object; those with nil are left out.

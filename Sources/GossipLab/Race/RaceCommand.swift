@@ -7,8 +7,8 @@ import Search
 
 /// `gossip-lab race`: runs two to four scenarios with the same seeds, and says which is better.
 ///
-/// In `gossip-lab race grid heap --loss 0.01`, `grid` and `heap` are the *contenders*. A `RacePlan`
-/// runs them, and returns a `RaceReport` on each pair of contenders.
+/// In `gossip-lab race grid heap --loss 0.01`, `grid` and `heap` are the contenders. A `RacePlan`
+/// runs them, and returns a `RaceReport` on each pair.
 struct RaceCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "race",
@@ -74,8 +74,6 @@ struct RaceCommand: ParsableCommand {
         QuickBuild.relaunchOptimized(ifLarge: scenarios, seedCount: race.seeds.count)
         printWarnings(about: race, with: scenarios)
 
-        // A user's protocol in Python may print lines. Make each of them begin with the options and
-        // the seed of its run.
         CombinationNames.labelProtocolOutput(of: scenarios)
 
         let runCount = scenarios.count * race.seeds.count
@@ -85,7 +83,6 @@ struct RaceCommand: ParsableCommand {
         }
         progressLine.clear()
 
-        // Commands change a cluster while it runs. They come from `--do`, or from a saved run.
         Scenario.warnAboutUnusedCommands(in: pairs.flatMap(\.series).flatMap(\.outcomes))
         if let ignoredCommandsNote = race.ignoredCommandsNote {
             StandardError.writeLine("gossip-lab: \(ignoredCommandsNote)")
@@ -109,8 +106,7 @@ struct RaceCommand: ParsableCommand {
         if namesTopology { Scenario.warnAboutUnusedTopology(in: scenarios) }
         Scenario.warnAboutSettingsAndCost(of: scenarios)
         Scenario.printWarnings(race.warnings)
-        // The notice says that a run reproduces a flaw of an earlier release. A text report has it
-        // among its own lines.
+        // A text report has the notice among its own lines.
         if format != .text { LegacyNotice(on: scenarios).printWarnings() }
     }
 }

@@ -2,7 +2,7 @@ import Engine
 import Formats
 import Search
 
-/// Two to four scenarios, the *contenders* of a race, to be run with the same seeds.
+/// The two to four contenders of a race, to be run with the same seeds.
 ///
 /// Each contender runs once per seed, but they are compared in pairs: `grid heap tree4` gives
 /// reports on grid and heap, grid and tree4, and heap and tree4.
@@ -11,7 +11,7 @@ struct RacePlan: Equatable {
 
     let contenders: [RaceReport.Contender]
     let warnings: [String]
-    /// The Gossip Glomers challenge by which the user wants the runs judged; nil for none.
+    /// The challenge by which the user wants the runs judged; nil for none.
     private let challenge: BroadcastChallenge?
     /// Consecutive seeds, starting with the scenarios' own.
     let seeds: [UInt64]
@@ -74,7 +74,6 @@ struct RacePlan: Equatable {
     /// all contenders with the first seed, then those with the second seed, and so on.
     private func report(comparing a: Int, with b: Int, in outcomes: [RunOutcome]) -> RaceReport {
         let finishedSeedCount = outcomes.count / contenders.count
-        // A heat is the runs of both contenders with one seed.
         let heats = (0..<finishedSeedCount).map { seedIndex in
             let start = seedIndex * contenders.count
             return RaceReport.Heat(a: outcomes[start + a], b: outcomes[start + b])

@@ -5,9 +5,6 @@ import Maelstrom
 /// The report on a race of two contenders as JSON, for `--format json`:
 ///
 ///     {"version":…,"names":{"a":"grid","b":"heap"},…,"seeds":[42,43,44],…,"winner":"b"}
-///
-/// The two contenders are the *sides* `a` and `b`. A *heat* is the runs of both with one seed, and
-/// a *digest* is a hash of the events of a run.
 extension RaceReport {
     /// The report as a JSON object. Latencies are in milliseconds. Unmeasured metrics are null, and
     /// so is the winner if there is none.
@@ -28,12 +25,10 @@ extension RaceReport {
         var json = JSONValue.report(
             by: Provenance.current.jsonMembers, members, isPartial: isPartial)
 
-        // A scenario's script of commands may end a run before it can be judged.
         if endsEarly {
             json = json.appendingMember("ended-early-seeds", perSide(endedEarlySeedsJSON))
         }
 
-        // With `--challenge`, each side has a result in that challenge.
         if chosenChallenge != nil {
             let verdicts = perSide { side in
                 let challengeResults = self.results(of: side)

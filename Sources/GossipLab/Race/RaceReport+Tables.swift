@@ -14,9 +14,6 @@ import Text
 ///     valid runs                     3         3         0                   -
 ///
 /// With more than two contenders, there is only a table of metrics, with the mean of each.
-///
-/// The two contenders are the *sides* `a` and `b`. A *heat* is the runs of both with one seed.
-/// A run *ends early* if its script of commands stops it, and is then neither valid nor invalid.
 extension RaceReport {
     /// The width of the first column in the tables of two contenders.
     fileprivate static var titleWidth: Int { 22 }
@@ -79,8 +76,8 @@ extension RaceReport {
         metrics += [0.5, 0.95, 0.99, 1].map { .latency($0) }
         metrics += [.meanDeliveryLatency, .deliveryLatency(0.95), .duplicatesPerNode]
 
-        // The Gossip Glomers challenges limit the *stable* latency, which is estimated from the
-        // clients' reads. Show it too if a contender has the cluster and the load of a challenge.
+        // The challenges limit the stable latency. Show it too if a contender has the cluster and
+        // the load of a challenge.
         let resemblesChallenge = Side.allCases.contains { side in
             ChallengeLimits.areMeant(for: self[side].scenario)
         }
@@ -147,7 +144,6 @@ extension RaceReport {
 
     private func row(of metric: Metric) -> String {
         let title = metric.shortHeading.replacing("delivery latency", with: "delivery")
-        // `displayFactor` turns a share into a percentage, and is 1 for any other metric.
         let cells = comparison(by: metric).cells(scale: metric.displayFactor)
         return Self.row(title, cells, better: columnName(of: betterSide(in: metric)))
     }
@@ -192,13 +188,10 @@ extension RaceReport {
 
     // MARK: Metrics of more contenders
 
-    /// The width of a cell in `SeriesReport.row`, which lays out a title and any number of cells.
+    /// The width of a cell in `SeriesReport.row`.
     private static var seriesCellWidth: Int { 11 }
 
     /// Returns the table with a column for each contender, and the metrics of all `pairs`.
-    ///
-    /// A race of more than two contenders is reported as `pairs`, each a race of two. An *entrant*
-    /// is a contender with its runs.
     static func tableLines(ofPairs pairs: [RaceReport]) -> [String] {
         let entrants = entrants(ofPairs: pairs)
         let names = entrants.map(\.contender.name)

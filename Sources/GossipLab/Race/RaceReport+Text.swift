@@ -2,18 +2,14 @@ import Engine
 import Formats
 import Text
 
-/// The report on a race as text. Most lines are `Fact`s, a name with a text beside it:
+/// The report on a race as text:
 ///
 ///     verdict      heap wins: it needs 36 % fewer msgs/op and is faster, by …
 ///     seeds        3, from 42 to 44, the same for both
 ///     repeat B     gossip-lab run --runs 3 --topology heap --seed 42
 ///
-/// A `RaceReport` compares two contenders, the *sides* `a` and `b`. A *heat* is the runs of both
-/// with one seed. A race of three or four has a report on each *pair*: A and B first, then A and C,
-/// and so on. Functions for all races take a list of `pairs`, which has one element in a race of
-/// two.
-///
-/// An optional fact is nil if there is nothing to say.
+/// A race of three or four has a report on each *pair*: A and B first, then A and C, and so on.
+/// Functions for all races take a list of `pairs`, which has one element in a race of two.
 extension RaceReport {
     /// A contender with its runs.
     struct Entrant {
@@ -145,8 +141,8 @@ extension RaceReport {
         return lines
     }
 
-    /// Returns each contender's result in each Gossip Glomers challenge that applies to it, such as
-    /// `heap: in 3 of 3 runs, passed`.
+    /// Returns each contender's result in each challenge that applies to it, such as `heap: in 3 of
+    /// 3 runs, passed`.
     private static func challengeLines(ofPairs pairs: [RaceReport]) -> [String] {
         let first = pairs[0]
         guard !first.heats.isEmpty else { return [] }
@@ -193,7 +189,6 @@ extension RaceReport {
         for (letter, entrant) in zip(contenderLetters, entrants(ofPairs: pairs)) {
             let scenario = entrant.contender.scenario
             let name = entrant.contender.name
-            // A *preset* is a built-in scenario, which a command can give by its name.
             let isPreset = NamedScenario.named(name) != nil
             let preset = isPreset ? name : nil
 

@@ -8,20 +8,15 @@ import Text
 ///
 /// `RaceVerdict` decides between two contenders; this file supplies the numbers and the caveats.
 ///
-/// - The two contenders are the *sides* `a` and `b`. A *heat* is the runs of both with one seed.
-/// - A run is *invalid* if it lost a broadcast value or left it missing at a node. A protocol may
-///   have a *goal* of its own instead, and its run is then invalid if it misses the goal.
-/// - A run *ends early* if its script of commands stops it before it can be judged.
-/// - The *reach* is the share of the nodes that get a value. A side may save time and messages
-///   merely by leaving nodes out, so a lower reach can make cost and speed incomparable.
+/// The *reach* is the share of the nodes that get a value. A side may save time and messages merely
+/// by leaving nodes out, so a lower reach can make cost and speed incomparable.
 extension RaceReport {
     /// Returns a sentence on a race of more than two contenders, which has a report on each pair.
     /// It names the contender that wins all its pairs, or else those that lose none.
     static func winnerText(ofPairs pairs: [RaceReport]) -> String {
         let firstPair = pairs[0]
 
-        // Without a finished seed, or without clients that broadcast, there is nothing to judge.
-        // The verdict on the first pair then says so.
+        // With nothing to judge, the verdict on the first pair says why.
         let canBeJudged = !firstPair.heats.isEmpty && firstPair.a.scenario.hasClients
         guard canBeJudged else { return firstPair.verdictText }
         if pairs.allSatisfy({ $0.verdict.validSideCount == 0 }) {
@@ -115,7 +110,6 @@ extension RaceReport {
 
     /// Returns the clause that says what is wrong in an invalid run of `scenario`.
     private static func failureText(in scenario: Scenario) -> String {
-        // The goal's `condition` is a clause that says what must hold in the end.
         if let goal = scenario.broadcastProtocol.traits.goal { return "not \(goal.condition)" }
 
         // A run until convergence does not wait for the nodes that faults have crashed.
@@ -141,7 +135,6 @@ extension RaceReport {
     /// nil if neither side is either. With `declaresWinner`, it begins "heap wins: it needs …"
     /// instead of "heap needs …", unless each side has an advantage.
     private func advantagesText(in verdict: RaceVerdict, declaresWinner: Bool) -> String? {
-        // The deciding metrics are usually msgs/op for the cost, and max latency for the speed.
         let costName = decidingMetrics.cost.name
         let cheaper = comparison(by: decidingMetrics.cost).advantage { low, high in
             let savedPercentage = 100 * (1 - low / high)
@@ -160,26 +153,22 @@ extension RaceReport {
             ? "no significant difference in \(speedName)"
             : "no run of both has a latency to compare"
 
-        // The verdict knows which side is better, and joins the phrases that apply.
         let advantages = verdict.text(
             names: [a.name, b.name], verb: declaresWinner ? "wins" : nil,
             cost: (better: cheaper, equal: sameCost),
             speed: (better: faster, equal: sameSpeed))
         guard let advantages else { return nil }
 
-        // `meansText` is `mean of 3 runs`; nil for a single seed.
         guard let meansText else { return "\(advantages)." }
         return "\(advantages) (\(meansText))."
     }
 
     /// The sentence for a race in which neither side is cheaper or faster.
     private var tieText: String {
-        // A digest is a hash of all events of a run.
         if heats.allSatisfy({ $0.a.digest == $0.b.digest }) {
             return "all runs were identical: the difference has no effect here."
         }
         if heats.count == 1 {
-            // A race is partial if it was stopped before all its seeds had run.
             return isPartial
                 ? "the one seed that both finished shows no difference."
                 : "one seed shows no difference: take '--runs 2' or more."
@@ -229,7 +218,6 @@ extension RaceReport.Comparison {
     /// Returns the phrase that `text` makes of the two sides' means; empty if their difference is
     /// not significant.
     fileprivate func advantage(_ text: (_ low: Double, _ high: Double) -> String) -> String {
-        // `lower` is the side with the significantly lower mean.
         guard let lower, let low = self[lower].mean, let high = self[lower.other].mean else {
             return ""
         }

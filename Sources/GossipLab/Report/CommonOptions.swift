@@ -1,8 +1,8 @@
 import Engine
 import Formats
 
-/// The options that all *combinations* (the scenarios of a sweep) share, for the head of the
-/// sweep's report and the subtitle of its chart: `node-count 25, rate 100`.
+/// The options that all combinations of a sweep share, for the head of its report and the subtitle
+/// of its chart: `node-count 25, rate 100`.
 ///
 /// A few *basic* options, such as `node-count`, are listed with any value. The others are listed
 /// only if they differ from the `Baseline`.
@@ -33,8 +33,7 @@ struct CommonOptions {
 
         let baseline = Self.baseline(for: report, beginningWith: first)
         // The shared options have the same value everywhere, so the first scenario stands for all.
-        // It may have *extra* options beyond the built-in ones, such as those of a protocol file.
-        // Both lists get these too, so that they have the same options in the same order.
+        // Both lists get its extra options, so that they have the same options in the same order.
         let extraNames = [first].extraOptionNames
         let actualOptions = first.reportedOptions(adding: extraNames)
         let defaultOptions = baseline.scenario.reportedOptions(adding: extraNames)
@@ -80,9 +79,8 @@ struct CommonOptions {
             }
         }
 
-        // A *dissemination rule*, by which nodes forward values, may bring its own defaults:
-        // GossipSub turns anti-entropy off. A report on the latency and cost per delivery lists the
-        // rule in place of these defaults.
+        // A rule may bring its own defaults: GossipSub turns anti-entropy off. A report on
+        // deliveries lists the rule in place of these defaults.
         let ruleName = first.broadcastProtocol.rule.name
         let hasOwnDefaults = first.broadcastProtocol.traits.tuning.hasOwnDefaults
         if report.comparesDeliveryLatency, hasOwnDefaults,
@@ -113,13 +111,5 @@ struct CommonOptions {
             return option.value + unit
         }
         return phrases.joined(separator: ", ")
-    }
-}
-
-extension SweepReport {
-    /// True if all combinations are variants of the preset `epidemic`: their runs end at
-    /// convergence, and nodes forward nothing, so that values spread by gossip alone.
-    var isEpidemic: Bool {
-        endsAtConvergence && combinations.allSatisfy(\.scenario.broadcastProtocol.rule.sendsNothing)
     }
 }

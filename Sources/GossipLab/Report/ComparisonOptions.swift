@@ -5,7 +5,6 @@ import Formats
 /// The options that choose the metrics of a sweep's chart, and its goals, such as
 /// `--x-axis d --y-axis bytes --goal 'p99 <= 1s'`.
 ///
-/// A *metric* is a number measured in a run, and a *goal* is a condition that a metric should meet.
 /// The values are checked at once, but kept as text, which a sweep stores with its runs.
 struct ComparisonOptions: ParsableArguments {
     @Option(

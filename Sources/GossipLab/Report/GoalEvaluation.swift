@@ -4,15 +4,13 @@ import Text
 
 /// The evaluation of goals against the results of a sweep.
 ///
-/// A *goal* is a condition on a *quantity*: a measured metric such as `delivery-mean`, or an
-/// expression of metrics such as `max / median`. A *combination* is one scenario of the sweep with
-/// the `outcomes` of its runs. The answer consists of `Fact`s, which are labelled lines. For the
-/// goal `delivery-mean <= 200ms`, it may give a combination's options, its result and its cost:
+/// For the goal `delivery-mean <= 200ms`, the answer may give a combination's options, its result
+/// and its cost:
 ///
 ///     cheapest     2kB, d 4, idontwant: delivery-mean 152, 3 MB
 ///
-/// A *task* is a group of combinations that compete with each other, such as all those with values
-/// of 2 kB. A combination's *reach* is the share of the nodes that its values get to.
+/// A combination's *reach* is the share of the nodes that its values get to. `CombinationNames`
+/// divides the combinations into tasks and series.
 struct GoalEvaluation {
     let goals: [Goal]
     let report: SweepReport
@@ -81,7 +79,6 @@ struct GoalEvaluation {
             let successful = indices.filter { isMet(by: report.combinations[$0]) }
             if let best = report.cheapest(among: successful, by: cost) {
                 facts.append(Fact("cheapest", description(of: best, cost: cost)))
-                // A single answer is followed by the command that repeats its runs.
                 if tasks.count == 1, let command = report.repeatCommand(of: best) {
                     facts.append(Fact("repeat", command))
                 }
@@ -151,8 +148,7 @@ struct GoalEvaluation {
 
         // The reach is rounded down to a tenth of a percent, so that 99.99 % is not taken for all.
         let reachPercent = (1_000 * reach(of: combination)).rounded(.down) / 10
-        // The *residue* is the share of the nodes that is not reached. If a goal has shown it
-        // above, the reach would add nothing.
+        // If a goal has shown the residue above, the reach would add nothing.
         let isResidueShown = quantities.contains { $0.metric == .residue }
         if reachPercent != 100, !isResidueShown {
             phrases.append("reaches \(reachPercent.compactText) % of the nodes")
@@ -170,8 +166,7 @@ struct GoalEvaluation {
 
     // MARK: Cluster sizes
 
-    /// The cluster sizes that meet the goals, for each series of a sweep over the node count. A
-    /// *series* has the combinations that differ only in their size.
+    /// The cluster sizes that meet the goals, for each series of a sweep over the node count.
     private var clusterSizeFacts: [Fact] {
         names.combinationsBySeries(of: report).map { seriesName, clusters in
             let met = clusters.filter(isMet).map(\.scenario.nodeCount)

@@ -10,7 +10,7 @@ import Text
 ///        16       600 █████████                  33.00 ████
 ///        64      1400 ████████████████████      161.00 ████████████████████
 ///
-/// Clusters that differ only in their size form a *series*, whose name stands above its rows.
+/// The name of a series stands above its rows.
 ///
 /// If the runs gossip in rounds until they converge, the chart `countsRounds`. A point's `latency`
 /// then holds the number of rounds, and its `messagesPerBroadcast` the messages per node.

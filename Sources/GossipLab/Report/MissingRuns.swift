@@ -5,10 +5,7 @@ import Text
 
 /// The notices of a report on runs that its files lack, or may lack.
 ///
-/// A *sweep* runs several scenarios, its *combinations*, each with several seeds, and stores a line
-/// for each run. The line has the sweep's *outline*, which tells how many runs to expect and which
-/// command makes them. A sweep may have been split into *shards*, parts that run separately. The
-/// notices are `Fact`s, which are labelled lines:
+/// The `SweepOutline` in the lines tells how many runs to expect, and which command makes them:
 ///
 ///     PARTIAL      600 of 12,000 runs are missing, so the results may change
 ///     shards       7 of 20 is incomplete: run it again, or use this command
@@ -58,7 +55,6 @@ struct MissingRuns {
 
         let missingCount = partialSweeps.reduce(0) { $0 + $1.missingCount }
         let plannedCount = partialSweeps.reduce(0) { $0 + $1.outline.runCount }
-        // A count is not exact if the files have further runs that may belong to the sweep.
         let upTo = partialSweeps.allSatisfy(\.isCountExact) ? "" : "up to "
         let subject = "\(upTo)\(missingCount.grouped) of \(plannedCount.groupedWithNoun("run"))"
         let verb = missingCount == 1 ? "is" : "are"
@@ -113,7 +109,6 @@ struct MissingRuns {
         let outline = sweep.outline
         let shards = sweep.incompleteShards
 
-        // The `id` of an outline is a hash of the sweep's combinations.
         let hasCommandMadeOtherRuns = outlines.contains {
             $0.arguments == outline.arguments && $0.id != outline.id
         }
@@ -152,7 +147,6 @@ struct MissingRuns {
     /// runs, and the file is new or already has runs of `sweep`. Otherwise, the name also gets a
     /// hash of the sweep.
     private func outputPath(for sweep: StoredSweep) -> String {
-        // The stem is the start that all paths share, such as `shard-`.
         let start = (paths.isPiped ? "" : paths.stem) + "missing"
         let plainPath = "\(start).ndjson"
 
@@ -171,7 +165,6 @@ struct MissingRuns {
     private func text(ofIncomplete shards: [Shard], in sweep: StoredSweep) -> String {
         let ranges = RangeList(shards.map { UInt64($0.number) })
         let numbers = "\(ranges)".replacing("..", with: "-")
-        // Each shard knows into how many shards the sweep was split.
         let totalCount = shards[0].count
 
         let verb = shards.count == 1 ? "is" : "are"
@@ -182,9 +175,9 @@ struct MissingRuns {
 
     /// Returns false if running a shard again, without its stored runs, would begin another sweep.
     ///
-    /// That happens if the *script*, the timed commands in `--do`, has a percentage of the nodes
-    /// such as `kill 30%`, but the stored scripts name fixed nodes. Up to version 0.11.0, the first
-    /// seed chose these nodes for all runs; today each seed chooses its own.
+    /// That happens if the script has a percentage of the nodes such as `kill 30%`, but the stored
+    /// scripts name fixed nodes. Up to version 0.11.0, the first seed chose these nodes for all
+    /// runs; today each seed chooses its own.
     private func canRepeatShards(of sweep: StoredSweep) -> Bool {
         let hasPercentage = sweep.outline.argumentsOfDoOption.contains { $0.contains("%") }
         guard hasPercentage else { return true }

@@ -11,7 +11,6 @@ import Formats
 ///                                grid       100
 ///                                heap       50
 struct OptionColumns {
-    /// The names of all options.
     private(set) var optionNames: [String] = []
     /// `columns[i]` has the value of option i in each scenario; it is empty if they are all equal.
     private(set) var columns: [[SettingValue]] = []
@@ -37,7 +36,6 @@ struct OptionColumns {
         }
     }
 
-    /// The indices of the options that differ.
     var differingIndices: [Int] { columns.indices.filter { !columns[$0].isEmpty } }
 
     /// Returns the number of different rows, looking only at the options at `indices`. In the table

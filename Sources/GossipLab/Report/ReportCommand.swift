@@ -8,14 +8,11 @@ import Text
 
 /// `gossip-lab report`: compares finished runs from files, as a sweep does with its own.
 ///
-/// A *sweep* simulates many combinations of options, and stores a line of JSON for each run. For a
-/// sweep that ran in parts, `gossip-lab report shard-*.ndjson` prints the table, the chart and the
-/// best combination. Given the folder of a `gossip-lab test`, which runs real programs, it prints
-/// the results of that test instead.
+/// For a sweep that ran in parts, `gossip-lab report shard-*.ndjson` prints the table, the chart
+/// and the best combination. Given the folder of a `gossip-lab test`, it prints the results of that
+/// test instead.
 ///
-/// The *criteria* of a report are its goals, such as `p99 <= 1s`, which choose the best
-/// combination, and the two axes of its chart. Each line of a sweep stores them, and the user's
-/// options replace them. A *quantity* is a measurement that a goal or an axis needs, such as `p99`.
+/// Each line of a sweep stores its `SweepCriteria`, and the user's options replace them.
 ///
 /// The report never plans a sweep again from the stored options, because that would read the files
 /// that they name, and run their code. So a quantity that lines do not usually have or imply, such
@@ -41,7 +38,6 @@ struct ReportCommand: ParsableCommand {
             or a file is wrong; 70 when the program failed.
             """)
 
-    /// An output format of the report.
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case text
         case csv
@@ -78,7 +74,6 @@ struct ReportCommand: ParsableCommand {
     }
 
     func run() throws {
-        // The files are either the logs of tests, or else lines of simulated runs.
         guard let texts = try textsOfTests else {
             try reportOnSimulatedRuns()
             return
@@ -98,8 +93,7 @@ struct ReportCommand: ParsableCommand {
         get throws {
             let progress = ProgressLine()
             defer { progress.clear() }
-            // A progress line catches Ctrl-C so that work can be finished. Reading leaves nothing
-            // to finish, so Ctrl-C may end the program at once.
+            // Reading leaves nothing to finish, so Ctrl-C may end the program at once.
             progress.stopCatchingInterrupts()
 
             var texts: [String] = []
@@ -174,8 +168,7 @@ struct ReportCommand: ParsableCommand {
     private func criteria(for sweeps: [StoredSweep]) throws -> SweepCriteria {
         let given = axes.criteriaText
 
-        // The lines of one sweep differ in their criteria if it was resumed with another goal, for
-        // example. Its `outline` has the criteria of its last line.
+        // The lines of one sweep differ in their criteria if it was resumed with another goal.
         let latestCriteria = Set(sweeps.map(\.outline.criteria))
         let agreed = latestCriteria.count == 1 ? latestCriteria.first : nil
 

@@ -4,13 +4,10 @@ import Formats
 
 /// The runs in any number of files, each counted once.
 ///
-/// `gossip-lab report` and `gossip-lab sweep --skip` read such files. Each line has one run as
-/// JSON, and may name the sweep that made it. A run is identified by its seed and its
-/// *combination*, which is its scenario apart from the seed. For example, the lines of
-/// `sweep --topology grid,heap --runs 20` give 2 `combinations`, 40 `runKeys` and one of the
-/// `namedSweeps`, in however many files they are.
+/// Each line is a `RunLine`, and may name the sweep that made it. A run is identified by its
+/// combination and its seed. For example, the lines of `sweep --topology grid,heap --runs 20` give
+/// 2 `combinations`, 40 `runKeys` and one of the `namedSweeps`, in however many files they are.
 struct RunCollection {
-    /// The identity of a run.
     struct RunKey: Hashable {
         /// The index of the run's scenario among the `combinations`.
         let combinationIndex: Int
@@ -37,16 +34,14 @@ struct RunCollection {
 
     private var results: [RunKey: StoredRun] = [:]
     /// The index in `combinations` for each scenario with seed 0. Scenarios share an index if their
-    /// *scripts*, the timed commands of `--do`, say the same in other words.
+    /// scripts say the same in other words.
     private var combinationIndices: [Scenario: Int] = [:]
-    /// The index in `namedSweeps` for each `runSetKey`, which is equal for sweeps with the same
-    /// runs.
+    /// The index in `namedSweeps` for each `runSetKey`.
     private var sweepIndices: [String: Int] = [:]
-    /// The names of built-in scenarios, from `--preset`, by the indices of their combinations.
+    /// The names of presets, by the indices of their combinations.
     private var presets: [Int: String] = [:]
     /// The challenges whose limits the runs were judged by, with the same keys.
     private var challenges: [Int: BroadcastChallenge] = [:]
-    /// The versions of the program and of the simulator that made the runs.
     private var origins: Set<Provenance> = []
     private let scenarioReader = ScenarioReader()
 
@@ -77,7 +72,6 @@ struct RunCollection {
         var skipped = try lines.readRuns(with: scenarioReader) {
             run, lineNumber throws(InvalidLine.Flaw) in
             var stored = StoredRun(run, line: lineNumber, of: path)
-            // Keep the measurements that follow from the line's message counts, such as `empty/op`.
             stored.add(run.derivedReadings)
             try add(run, as: stored, fromFileAt: fileIndex)
         }
@@ -105,8 +99,6 @@ struct RunCollection {
         scannedFiles[fileIndex].combinationIndices.insert(combinationIndex)
         if let challenge = run.challenge { challenges[combinationIndex] = challenge }
 
-        // Only a line that names its sweep has a *job*: the run's place in that sweep, with an
-        // *outline* of the sweep's options and seeds.
         guard let job = run.job else { return }
         if let preset = job.preset { presets[combinationIndex] = preset }
         let sweepIndex = register(sweep: job.outline)
@@ -204,7 +196,7 @@ struct RunCollection {
         }
     }
 
-    /// The names under which the user's protocol files have recorded numbers, such as `delay`.
+    /// The names under which protocol files have recorded numbers, such as `delay`.
     private var recordedNames: [String] {
         let metrics = Array(outcomes).protocolMetrics
         // Each name gives metrics with the unit `real`, of which one is the mean: `delay.mean`.

@@ -6,9 +6,9 @@ import Formats
 /// The *usual options* are the built-in `Setting`s, such as `topology`. Besides them, there are
 /// three kinds of *extra option*:
 ///
-///     children        a setting of a user's protocol file, from `--set children=2`
+///     children        a setting of a protocol file, from `--set children=2`
 ///     topology-hash   a hash of an input file, if its contents differ between the scenarios
-///     --do            the *script*: timed commands such as `kill n3@2`
+///     --do            the script, such as `kill n3@2`
 extension Scenario {
     /// The name under which a script counts as an option.
     fileprivate static let scriptOptionName = "--do"
@@ -26,8 +26,7 @@ extension Scenario {
         for (name, value) in settingValues {
             if name == "seed" || name == setOptionName { continue }
 
-            // `recovery` is the wait before a run's final reads. Its default follows from the other
-            // options, so the default counts as absent.
+            // The default recovery follows from the other options, so it counts as absent.
             let isDefaultRecovery = name == "recovery" && recovery == defaultRecovery
             options.append((name, isDefaultRecovery ? .absent : value))
         }
@@ -41,18 +40,15 @@ extension Scenario {
     func reportedValue(of option: String) -> SettingValue? {
         if let setting = Setting.named(option) { return setting.value(self) }
 
-        // An option such as `topology-hash`.
         if let file = inputFiles.first(where: { $0.hashColumnName == option }) {
             return .text(String(file.hash().prefix(Self.shownHashLength)))
         }
 
-        // The option `--do`.
         if option == Self.scriptOptionName {
             guard let script else { return nil }
             return .text(script.lines.joined(separator: " "))
         }
 
-        // An option such as `children`.
         let fileSetting = protocolFile?.settings.first { $0.optionName == option }
         guard let text = fileSetting?.value else { return nil }
         if let number = Double(text) { return .number(number) }

@@ -1,9 +1,8 @@
 import Engine
 import Formats
 
-/// A file from which a scenario, the settings of a run, was made: a protocol file, a graph, a table
-/// of latencies between nodes (a latency map), or the latencies that a graph's file gives its
-/// links.
+/// A file from which a scenario was made: a protocol file, a graph, a latency map, or the latencies
+/// that a graph's file gives its links.
 ///
 /// If the user edits `p.py` between two batches of runs, the stored runs have two *versions* of the
 /// file under one name. A report then gives each version its own rows, and prints a caution.
@@ -31,7 +30,6 @@ extension Scenario {
                     option: "protocol", name: protocolFile.path, contents: protocolFile.hash,
                     hash: { protocolFile.hash }))
         }
-        // `overlay` is the topology, and its `base` the topology without the user's edits.
         if let given = overlay.givenGraph {
             files.append(
                 ScenarioInputFile(

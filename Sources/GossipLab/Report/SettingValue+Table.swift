@@ -15,8 +15,8 @@ extension SettingValue {
         }
     }
 
-    /// Returns the value of the option `name` on one line. For `value-size`, a number of bytes,
-    /// whole kilobytes or megabytes get a unit: 128000 becomes `128kB`.
+    /// Returns the value of the option `name` on one line. For `value-size`, whole kilobytes or
+    /// megabytes get a unit: 128000 becomes `128kB`.
     func text(of name: String) -> String {
         if name == "value-size", case .integer(let bytes) = self, bytes > 0 {
             if bytes.isMultiple(of: 1_000_000) { return "\(bytes / 1_000_000)MB" }

@@ -2,23 +2,19 @@ import Engine
 
 /// A sweep as its stored runs describe it, from which a report learns how many runs are missing.
 ///
-/// A sweep runs each *combination* of its options with each seed, and stores a line for each run.
-/// The line names the sweep by an `outline`. If that says `--topology grid,heap --runs 20`, and the
-/// files have 37 of these runs, then 3 are missing. `RunCollection` calls `add` for each line that
-/// names the sweep, and `RunCollection.sweeps()` then counts the runs.
+/// Each line names its sweep by an `outline`. If that says `--topology grid,heap --runs 20`, and
+/// the files have 37 of these runs, then 3 are missing.
 ///
 /// A sweep may have *continued* a file: `--topology grid,heap` finds the runs of an earlier
 /// `--topology grid` there, keeps them, and runs only `heap`. The lines for `grid` still name the
 /// earlier sweep, or no sweep at all if an old release wrote them. So a run counts for this sweep
 /// if it has one of the sweep's seeds and one of its combinations, whatever its line says.
 struct StoredSweep {
-    /// The outline in the sweep's last line, which has the latest *criteria*: the user's goals, and
-    /// the axes on which combinations are compared.
+    /// The outline in the sweep's last line, which has the latest criteria.
     private(set) var outline: SweepOutline
     /// True if an earlier line has other criteria.
     private(set) var hasChangedCriteria = false
-    /// The runs whose lines name the sweep, each with the shard that made it, if any. A *shard* is
-    /// a part of a sweep that runs separately, as with `--shard 3/20`.
+    /// The runs whose lines name the sweep, each with the shard that made it, if any.
     private var ownRuns: [RunCollection.RunKey: Shard?] = [:]
     /// The files with those lines, as indices in `RunCollection.scannedFiles`.
     private(set) var scannedFileIndices: Set<Int> = []
@@ -33,7 +29,7 @@ struct StoredSweep {
 
     init(_ outline: SweepOutline) { self.outline = outline }
 
-    /// Adds a line that names the sweep. `job` is the part of the line with the outline and shard.
+    /// Adds a line that names the sweep.
     mutating func add(_ job: SweepJob, for run: RunCollection.RunKey, from fileIndex: Int) {
         if job.outline.criteria != outline.criteria { hasChangedCriteria = true }
         outline = job.outline
@@ -62,7 +58,6 @@ struct StoredSweep {
         let isOneSplit = storedCounts.keys.allSatisfy { $0.count == anyShard.count }
         guard isOneSplit else { return [] }
 
-        // The siblings of `1/3` are `1/3`, `2/3` and `3/3`.
         return anyShard.siblings.filter { shard in
             let expectedCount = shard.dealtPositions(among: outline.runCount).count
             return storedCounts[shard, default: 0] < expectedCount
@@ -85,7 +80,6 @@ struct StoredSweep {
     /// outline does not list the combinations: it has only their number, and an `id` that is the
     /// hash of them all. So `grid` is found by trying which stored combinations give that hash.
     fileprivate mutating func countRuns(in collection: RunCollection) {
-        // The combinations in the files that have a line of this sweep.
         let inOwnFiles = Set(
             scannedFileIndices.flatMap { collection.scannedFiles[$0].combinationIndices })
 
@@ -108,8 +102,7 @@ struct StoredSweep {
         isCountExact = areAllCombinationsKnown || inOwnFiles.isSubset(of: combinationIndices)
     }
 
-    /// Returns true if the combinations at `indices` are exactly those of the sweep, whose `id` is
-    /// their hash.
+    /// Returns true if the combinations at `indices` are exactly those of the sweep.
     private func matchesID(_ indices: Set<Int>, in collection: RunCollection) -> Bool {
         guard indices.count == outline.combinationCount else { return false }
         return SweepOutline.id(of: indices.map { collection.combinations[$0] }) == outline.id

@@ -3,9 +3,6 @@ import Formats
 import Text
 
 /// A column of a `SweepTable`: a heading on two lines, and a cell for each row.
-///
-/// A *metric* is a number that each run yields, such as `messages`. A *quantity* is a metric with
-/// an optional time at which it is read, such as `estimate.variance at 5`.
 struct SweepColumn {
     let upperHeading: String
     let lowerHeading: String
@@ -21,7 +18,6 @@ struct SweepColumn {
         return texts.map(\.displayWidth).max() ?? 0
     }
 
-    /// Returns the same column, marked as optional if `condition` is true.
     fileprivate func optional(if condition: Bool = true) -> SweepColumn {
         var column = self
         column.isOptional = condition
@@ -36,17 +32,12 @@ struct SweepColumn {
 
 /// The choice of the columns for a sweep's table, and the text of their cells.
 ///
-/// Each row is a *combination* of options, with one run per seed. From left to right, the columns
-/// show the options, how far the clients' broadcast values got, the cost and the latency, the
-/// user's goals such as `p99 <= 1s`, and the verdicts on the runs:
+/// Each row is a combination. From left to right, the columns show the options, how far the values
+/// got, the cost and the latency, the goals, and the verdicts on the runs:
 ///
 ///                               stable    stable      true  within  within
 ///     topology       msgs/op   p50, ms   max, ms   max, ms      3d      3e
 ///     grid      28.97 ± 2.39  445 ± 32  800 ± 32   807 ± 7     0/2     0/2
-///
-/// Here, 3d and 3e are *challenges*, exercises with limits on messages and on the *stable* latency,
-/// which is estimated from the clients' reads. The *true* latency is the time until all live nodes
-/// have a value.
 struct SweepColumns {
     private typealias Combination = SweepReport.Combination
 
@@ -58,9 +49,8 @@ struct SweepColumns {
     private let names: CombinationNames
     private let evaluation: GoalEvaluation
     private let plusMinus: String
-    /// True if the sweep compares *deliveries*, the first arrivals of a value at each node: their
-    /// latency, and their cost in duplicates and bytes. Otherwise latency is the time until all
-    /// nodes have a value.
+    /// True if the sweep compares deliveries. Otherwise latency is the time until all nodes have a
+    /// value.
     private let isAboutDeliveries: Bool
 
     /// Creates the columns for `rows`, which are some or all of the combinations in `report`.
@@ -104,13 +94,10 @@ struct SweepColumns {
             columns.append(down)
         }
 
-        // Some protocols gossip in rounds, at a fixed interval.
         if report.hasRounds {
             columns.append(oneDecimalColumn("", "rounds") { $0.outcomes.mean(of: .rounds) })
         }
 
-        // The reach is always shown for rounds, and for a goal on the *residue*, the share of the
-        // nodes that a value has not reached. Otherwise it is shown only if it is below 100 %.
         let isReachWanted = report.hasRounds || evaluation.goals.contains { $0.metric == .residue }
         let reachedShares = rows.compactMap { $0.plainMean(of: .reachedShare) }
         let hasMissedNodes = reachedShares.contains { $0 < 1 }
@@ -133,8 +120,7 @@ struct SweepColumns {
 
     /// The columns for the cost and the latency, and for the metrics of a protocol file.
     ///
-    /// The user may choose two *axes*, the quantities by which to compare the rows, as in
-    /// `--x-axis bytes`. Their columns then *lead*: they stand before the standard ones, y first.
+    /// The columns of chosen axes *lead*: they stand before the standard ones, y first.
     private var metricColumns: [SweepColumn] {
         let standard = costAndLatencyColumns + protocolFileColumns
         guard let axes = report.chosenAxes else { return standard }
@@ -148,10 +134,8 @@ struct SweepColumns {
         var leadingAxes = [axes.y, axes.x]
         if !report.hasClients { leadingAxes.removeAll { standardColumn(for: $0) != nil } }
 
-        // Move the standard column of each leading axis to the front, or make a column for it.
         var leading: [SweepColumn] = []
         for axis in leadingAxes {
-            // An axis such as `--fanout` is not repeated if the option has a column already.
             if isAmongOptionColumns(axis.metric) { continue }
             var column = standardColumn(for: axis) ?? quantityColumn(axis)
             column.isOptional = false
@@ -183,8 +167,8 @@ struct SweepColumns {
     }
 
     private var messageColumn: SweepColumn {
-        // A run that ends at *convergence* spreads a single value, and ends when all nodes have it.
-        // Other runs have many client operations, among which the messages are divided.
+        // A run that ends at convergence spreads a single value, and has no other operations among
+        // which to divide the messages.
         if report.endsAtConvergence {
             return oneDecimalColumn("messages", "per node", estimate: \.messagesPerNode)
         }
@@ -196,7 +180,6 @@ struct SweepColumns {
         // For runs that gossip in rounds until convergence, the column `rounds` replaces these.
         if report.isMeasuredInRounds { return [] }
 
-        // The argument of a latency is its quantile: 0.5 is the median, and 1 the maximum.
         let doChallengeLimitsApply = report.isChallenge
         if doChallengeLimitsApply {
             return [
@@ -227,8 +210,8 @@ struct SweepColumns {
         return columns.map { $0.optional() }
     }
 
-    /// The columns for the metrics that a user's protocol file defines. `estimate.mean` is the
-    /// statistic `mean` of the nodes' record `estimate`. Means are never left out.
+    /// The columns for the metrics that a protocol file defines. `estimate.mean` is the statistic
+    /// `mean` of the nodes' record `estimate`. Means are never left out.
     private var protocolFileColumns: [SweepColumn] {
         func isExtreme(_ metric: Metric) -> Bool {
             metric.name.hasSuffix(".min") || metric.name.hasSuffix(".max")
@@ -294,7 +277,6 @@ struct SweepColumns {
             let passed = column("within", challenge.name) { row in
                 guard report.takesPart(row, in: challenge) else { return "-" }
                 let result = row.result(in: challenge)
-                // `gaps` are the reasons why the runs cannot be judged, such as too short a run.
                 let isJudged = result.overallVerdict.gaps.isEmpty
                 return isJudged ? "\(result.passedCount)/\(row.outcomes.count)" : "?"
             }

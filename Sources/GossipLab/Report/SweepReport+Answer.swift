@@ -2,11 +2,9 @@ import Engine
 import Formats
 import Text
 
-/// The last lines of a sweep's report if the user has set no goals: which combination of options
-/// is the best. A sweep runs each *combination* with several seeds; each run has an outcome.
+/// The last lines of a sweep's report if the user has set no goals: which combination is the best.
 ///
-/// In a *challenge*, a Gossip Glomers exercise such as 3d, the best is the cheapest combination
-/// that passes. 3d and 3e share a cluster and a load, and have limits on messages and latency:
+/// In a challenge, the best is the cheapest combination that passes:
 ///
 ///     fewest messages per operation among the combinations that pass:
 ///     challenge 3d tree4: 12.41 msgs/op, stable 357 / 502 ms (median / max)
@@ -15,8 +13,7 @@ import Text
 ///     both         tree4: 12.41 msgs/op, stable 357 / 502 ms (median / max)
 ///     repeat       gossip-lab run --runs 2 --topology tree4 --seed 42
 ///
-/// Otherwise the answer is the two ends of the *Pareto front*, the combinations that no other beats
-/// in both latency and cost. Each line is a `Fact`: a name, and a text beside it.
+/// Otherwise the answer is the two ends of the Pareto front.
 extension SweepReport {
     /// Returns the answer, in lines of about `columns` characters. For example:
     ///
@@ -33,7 +30,6 @@ extension SweepReport {
         if !areWinnersWholeAnswer { lines = paretoExtremeFacts(names).map(\.line) }
 
         lines.append("fewest messages per operation among the combinations that pass:")
-        // A set is one challenge or, at the end, 3d and 3e together.
         for set in challengeSets {
             lines += winnerLines(titled: set.name, in: set.challenges, names, columns: columns)
         }
@@ -59,7 +55,6 @@ extension SweepReport {
         }
         guard areConsecutive else { return nil }
 
-        // The user's `--preset` and `--challenge` are stored under the scenario with the seed 0.
         let unseeded = combination.scenario.seeded(0)
         return combination.scenario.command(
             extraOptions: ["--runs", "\(seeds.count)"], preset: chosenPresets[unseeded],
@@ -68,7 +63,6 @@ extension SweepReport {
 
     /// Returns the ends of the Pareto front: the fastest and the cheapest combination.
     private func paretoExtremeFacts(_ names: CombinationNames) -> [Fact] {
-        // `chosenAxes` replace latency and cost by other quantities, as with `--y-axis bytes`.
         if chosenAxes != nil { return lowestOnAxesFacts(names) }
 
         // The cluster size is a given, not a setting to optimize.
@@ -77,7 +71,6 @@ extension SweepReport {
         // latency and messages per operation.
         if endsAtConvergence { return [] }
 
-        // `front` has indices of combinations, by ascending latency.
         guard let fastest = front.first, let cheapest = front.last else {
             let reason =
                 combinations.contains(where: \.isValid)
@@ -97,7 +90,6 @@ extension SweepReport {
             combination.outcomes.mean(of: metric).mean.map(metric.tableCellText) ?? "-"
         }
 
-        // The challenges limit the *stable* latency, which is estimated from the clients' reads.
         let isStable = doChallengeLimitsApply
         let median = meanText(of: isStable ? .stableLatency(0.5) : .latency(0.5))
         let maximum = meanText(of: isStable ? .stableLatency(1) : .latency(1))
@@ -109,12 +101,23 @@ extension SweepReport {
 
     // MARK: Challenges
 
+    /// The sets of challenges for which the report names the best combination: each challenge
+    /// alone, with a name such as `challenge 3d`. If they are 3d and 3e, a last set named `both`
+    /// has them together.
+    var challengeSets: [(name: String, challenges: [BroadcastChallenge])] {
+        var sets = challenges.map { (name: "challenge \($0.name)", challenges: [$0]) }
+        let are3dAnd3e = challenges == BroadcastChallenge.withLimits
+        if are3dAnd3e {
+            sets.append((name: "both", challenges: challenges))
+        }
+        return sets
+    }
+
     /// True if no combination has passed a challenge, and some could not be judged.
     private var areChallengesUndecided: Bool {
         let verdicts = combinations.flatMap { combination in
             challenges.map { combination.result(in: $0).overallVerdict }
         }
-        // `gaps` are the reasons why runs cannot be judged, such as too short a time limit.
         let isAnyNotJudged = verdicts.contains { !$0.gaps.isEmpty }
         return !verdicts.contains(.passed) && isAnyNotJudged
     }
@@ -159,7 +162,7 @@ extension SweepReport {
             return notJudged.verdictText
         }
 
-        // Rules 2 and 3. Find the entrant with the most runs that pass all the challenges.
+        // Rules 2 and 3.
         var nearest: Combination?
         var mostPassedRuns = 0
         for (entrant, results) in zip(entrants, resultsByEntrant) {

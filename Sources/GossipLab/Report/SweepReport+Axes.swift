@@ -1,22 +1,15 @@
 import Engine
 import Formats
 
-/// The choice of the two *axes* on which a sweep compares its combinations of options, and the best
-/// combinations on them. An axis is a `Quantity`: a metric of the runs, or a numeric option.
+/// The kinds of sweeps, the axes on which each is compared, and the best combinations on them.
 ///
-/// The property `axes` has the axes in effect. They are the *standard axes*, the maximum latency
-/// (x) and the messages per operation (y), unless `chosenAxes` replaces them. `choosingAxes` sets
-/// `chosenAxes` in three cases:
+/// `choosingAxes` replaces the standard axes in three cases:
 ///
 /// 1. The user names an axis, as in `--y-axis bytes`.
 /// 2. The runs have no clients, and so no operations: `axesWithoutClients`.
-/// 3. The runs are about *deliveries*, the first arrivals of a broadcast value at each node:
-///    `deliveryAxes`.
+/// 3. The runs are about deliveries: `deliveryAxes`.
 ///
-/// On chosen axes, only combinations with the same conditions, such as the same value size, compete
-/// with each other. Such a group is a *task*.
-///
-/// `CombinationNames` knows in which options the combinations differ, and names them by those.
+/// On chosen axes, a combination competes only within its task; see `CombinationNames.tasks(of:)`.
 extension SweepReport {
     private static let deliveryAxes = Axes(
         x: Quantity(.duplicatesPerNode), y: Quantity(.meanDeliveryLatency))
@@ -25,6 +18,26 @@ extension SweepReport {
     static let maxAnsweredTasks = 8
 
     // MARK: Kinds of sweeps
+
+    /// True if some combination spreads values only in rounds, that is, at a fixed interval.
+    var hasRounds: Bool {
+        combinations.contains { $0.scenario.broadcastProtocol.intervalIfOnlyRounds != nil }
+    }
+
+    /// True if every run is meant to end when it *converges*: when its single value has reached
+    /// every live node, or its protocol has met its own goal, such as an estimate of a mean.
+    var endsAtConvergence: Bool {
+        !combinations.isEmpty && combinations.allSatisfy(\.scenario.endsAtConvergence)
+    }
+
+    /// True if the number of rounds until convergence takes the place of the latency.
+    var isMeasuredInRounds: Bool { endsAtConvergence && hasRounds }
+
+    /// True if all combinations are variants of the preset `epidemic`: their runs end at
+    /// convergence, and nodes forward nothing, so that values spread by gossip alone.
+    var isEpidemic: Bool {
+        endsAtConvergence && combinations.allSatisfy(\.scenario.broadcastProtocol.rule.sendsNothing)
+    }
 
     /// True if the runs are about deliveries: their latency, and their cost in duplicates and
     /// bytes.
@@ -44,8 +57,7 @@ extension SweepReport {
         combinations.isEmpty || combinations.contains(where: \.scenario.hasClients)
     }
 
-    /// The metrics that the user's *protocol files* (protocols in Python) define in any run, such
-    /// as `estimate.mean`.
+    /// The metrics that protocol files define in any run, such as `estimate.mean`.
     var fileMetrics: [Metric] {
         // A number that a protocol file records has the unit `real`.
         combinations.flatMap(\.outcomes).protocolMetrics.filter { $0.unit == .real }
@@ -118,13 +130,11 @@ extension SweepReport {
 
     // MARK: The best combinations
 
-    /// Returns the Pareto front of each task: the indices of the combinations that no other beats
-    /// on both axes, by ascending x.
+    /// Returns the Pareto front of each task, as indices of combinations by ascending x.
     ///
     /// On chosen axes, there are no fronts if the runs have no clients, if less is not better on
     /// an axis, or if each task has only one combination.
     func paretoFronts(_ names: CombinationNames) -> [[Int]] {
-        // On the standard axes, all combinations compete. `front` is the front of them all.
         guard let chosenAxes else { return [front] }
         guard hasClients, chosenAxes.x.metric.isCost, chosenAxes.y.metric.isCost else { return [] }
 
@@ -166,6 +176,19 @@ extension SweepReport {
 }
 
 extension SweepReport.Combination {
+    /// The mean number of messages per live node. Runs without live nodes are left out.
+    var messagesPerNode: MeanEstimate {
+        let sample = outcomes.compactMap { outcome -> Double? in
+            let downCount = Metric.down.value(in: outcome) ?? 0
+            let liveCount = Double(scenario.nodeCount) - downCount
+            guard liveCount > 0, let messages = Metric.messages.value(in: outcome) else {
+                return nil
+            }
+            return messages / liveCount
+        }
+        return MeanEstimate(of: sample)
+    }
+
     /// Returns the name of `quantity` with its mean: `max 508 ms`.
     fileprivate func meanText(of quantity: Quantity) -> String {
         "\(quantity.text) \(quantity.metric.text(of: mean(of: quantity).mean))"
@@ -180,8 +203,8 @@ extension Scenario {
     /// bytes and a message of 100 kB would count alike.
     fileprivate var callsForDeliveryMetrics: Bool {
         if workload.valueInterval != nil { return true }
-        // The exception is the cluster of a *challenge*, an exercise that limits the messages per
-        // operation. It is still compared by messages, unless its values have a size.
+        // The exception is the cluster of a challenge that limits the messages per operation. It is
+        // still compared by messages, unless its values have a size.
         let isChallenge = ChallengeLimits.areMeant(for: self) && workload.valueSize == 0
         return network.hasBandwidthLimit && !isChallenge
     }

@@ -2,11 +2,8 @@ import Charts
 import Engine
 import Files
 
-/// The picture of a sweep, a batch of runs with varied options, as `--svg chart.svg` writes it.
-///
-/// A sweep over the number of nodes gets a `GrowthChart`, which shows how latency and cost grow,
-/// unless it has chosen axes. For any other sweep, `GrowthChart.init` returns nil, and it gets a
-/// `TradeOffChart`, a scatter plot.
+/// The picture of a sweep, as `--svg chart.svg` writes it: a `GrowthChart` for a sweep over the
+/// node count without chosen axes, and otherwise a `TradeOffChart`.
 extension SweepReport {
     /// Throws an `InputFailure` if no chart can be written to the file at `path`.
     static func checkChartIsWritable(at path: String) throws { try write(nil, to: path) }
@@ -23,7 +20,6 @@ extension SweepReport {
     /// is nil, only checks that the file could be written.
     private static func write(_ svg: String?, to path: String) throws {
         do {
-            // A file is recognized as a chart by the text with which it begins.
             let chartKind = FileKind(prefix: TradeOffChart.svgStart)
             var file = try AtomicFile(path: path, mayReplaceKinds: [chartKind])
             guard let svg else { return }

@@ -3,8 +3,6 @@ import Formats
 
 /// Reports whose rows are sorted by their options, whatever the order of the runs: `grid, 50ms`
 /// comes before `grid, 1s`, and both come before `tree4, 0ms`.
-///
-/// A row is a *combination*: a scenario (the options of a run), with the outcome for each seed.
 extension SweepReport {
     /// Creates the report on `runs`. Runs that differ only in their seeds form one combination.
     init(of runs: some Sequence<(scenario: Scenario, outcome: RunOutcome)>) {
@@ -19,7 +17,6 @@ extension SweepReport {
     /// Creates the report on `combinations`. The first option in which two of them differ decides
     /// their order, and numbers are sorted by size.
     init(sorting combinations: [Combination]) {
-        // The table has a column for each option; `column[i]` is its value in combination `i`.
         let table = combinations.lazy.map(\.scenario).optionColumns
         let differingColumns = table.differingIndices.map { table.columns[$0] }
 

@@ -4,20 +4,13 @@ import Files
 import Formats
 import Text
 
-/// The report of a sweep as text. A sweep runs each *combination* of its options with each seed.
+/// The report of a sweep as text.
 ///
 /// The report has up to four sections: the facts about all runs, a `SweepTable`, a chart, and the
 /// best combination. This file writes the first section, and joins all four:
 ///
 ///     common       node-count 25, rate 100, time-limit 20, latency 100
 ///     seeds        2 for each, from 42 to 43
-///
-/// Each line is a `Fact`, a name with a text. Cautions follow these two lines.
-///
-/// Combinations are compared on two `axes`. The *standard axes* are the latency and the messages
-/// per operation; `chosenAxes` is nil for them, and otherwise has the axes that replace them, as
-/// after `--y-axis bytes`. The *front* is the Pareto front: the combinations that no other beats on
-/// both axes. A run that *ends at convergence* spreads one value until all nodes have it.
 extension SweepReport {
     /// The width of a report on standard output, in characters.
     static var outputColumnCount: Int {
@@ -32,8 +25,6 @@ extension SweepReport {
         let names = CombinationNames(self)
         let evaluation = GoalEvaluation(goals: goals, report: self, names: names)
 
-        // The user's goals, such as `p99 <= 1s`, decide which combination is the best. Without
-        // goals, `answerLines` names the fastest, the cheapest, or the winners of exercises.
         let sections: [[String]] = [
             openingLines(names, columns: columns),
             SweepTable(self, names, evaluation, isUTF8: isUTF8).lines(columns: columns),
@@ -48,7 +39,6 @@ extension SweepReport {
 
     /// Returns the text of the chart as a single element; empty if the report has no chart.
     private func chartSection(_ names: CombinationNames, columns: Int, isUTF8: Bool) -> [String] {
-        // Only a sweep over the node count has a `GrowthChart`.
         if let growth = GrowthChart(self, names) { return [growth.text(isUTF8: isUTF8)] }
         guard hasTradeOffChart else { return [] }
         return [TradeOffChart(self, names).text(columns: columns, isUTF8: isUTF8)]
@@ -86,7 +76,6 @@ extension SweepReport {
         var facts = [Fact("common", names.commonText), Fact("seeds", seedsText)]
         facts.removeAll(where: \.text.isEmpty)
         facts += inputCautions(names)
-        // A script of timed commands may end a run before it can be judged.
         if let earlyEnds = Fact(earlyEndsIn: series) { facts.append(earlyEnds) }
 
         // Runs until convergence get facts on down nodes and convergence, in place of the front's.
@@ -124,9 +113,8 @@ extension SweepReport {
     private func exclusionsFromFront(among runs: [RunOutcome]) -> [Fact] {
         var facts: [Fact] = []
 
-        // A value has *stopped* if a run ended early while some node lacked it, and no node spread
-        // it any more. This fact has no name, because in the report it continues the fact about
-        // early ends, whose last words are like "but in 2, a value had stopped spreading".
+        // This fact has no name, because it continues the fact about early ends, whose last words
+        // are like "but in 2, a value had stopped spreading".
         if runs.contains(where: \.hasStoppedValues) {
             facts.append(Fact("", "combinations with such a value are not on the front"))
         }
@@ -139,7 +127,6 @@ extension SweepReport {
             facts.append(Fact("invalid", text))
         }
 
-        // A run is *measured* if it has a value on both axes.
         let axes = axes
         let measuredCount = combinations.reduce(0) { $0 + $1.measuredCount(by: axes) }
         let unmeasuredCount = runs.count - measuredCount
@@ -161,7 +148,6 @@ extension SweepReport {
         // A sweep over the node count has no front.
         guard !names.isNodeCountSweep else { return nil }
 
-        // *Conditions* are the varied options that make the task harder or easier.
         let conditions = names.conditionOptions
         guard !conditions.isEmpty else { return nil }
 
@@ -174,11 +160,55 @@ extension SweepReport {
         for combination in combinations {
             guard let failedRun = combination.outcomes.first(where: \.hasFailed) else { continue }
 
-            // The user's `--preset` is stored under the combination's scenario with the seed 0.
             let preset = chosenPresets[combination.scenario.seeded(0)]
             return Fact(explaining: combination.scenario.seeded(failedRun.seed), preset: preset)
         }
         return nil
+    }
+
+    // MARK: Runs that did not converge
+
+    /// The number of runs that did not converge, with the possible reasons; nil if all did.
+    ///
+    ///     unconverged  5 runs died out before all nodes had the value, or reached the
+    ///                  limit of 50000 rounds
+    private var unconvergedFact: Fact? {
+        // A run that is meant to converge is invalid if it does not.
+        let failing = combinations.filter { !$0.isValid }
+        guard let firstFailing = failing.first else { return nil }
+
+        let runCount = failing.flatMap(\.outcomes).count { !$0.isValid }
+        let reasons = Self.reasonsNotToConverge(in: failing.map(\.scenario)).joined(separator: ", ")
+        let limit = Self.timeLimitText(of: firstFailing.scenario)
+        return Fact(
+            "unconverged",
+            "\(runCount.withNoun("run")) \(reasons), or reached the limit of \(limit)")
+    }
+
+    /// Returns what may keep the runs of `scenarios` from converging, apart from the time limit.
+    private static func reasonsNotToConverge(in scenarios: [Scenario]) -> [String] {
+        // A protocol either has a goal of its own, or spreads a value. A sweep may have both kinds.
+        let hasOwnGoal = scenarios.contains { $0.broadcastProtocol.traits.goal != nil }
+        let spreadsValue = scenarios.contains { $0.broadcastProtocol.traits.goal == nil }
+        let hasFaults = scenarios.contains(where: \.hasFaults)
+
+        var reasons: [String] = []
+        if hasOwnGoal { reasons.append("settled on a wrong value") }
+        if spreadsValue {
+            let nodes = hasFaults ? "live nodes" : "nodes"
+            reasons.append("died out before all \(nodes) had the value")
+        }
+        if hasFaults { reasons.append("had nodes cut off by faults") }
+        return reasons
+    }
+
+    /// Returns the time limit, as a number of rounds if the protocol has rounds.
+    private static func timeLimitText(of scenario: Scenario) -> String {
+        let limit = scenario.workload.timeLimit ?? .zero
+        guard let roundLength = scenario.broadcastProtocol.intervalIfOnlyRounds else {
+            return limit.spaced
+        }
+        return "\(limit.microseconds / roundLength.microseconds) rounds"
     }
 
     // MARK: Seeds

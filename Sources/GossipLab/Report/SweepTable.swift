@@ -13,13 +13,7 @@ import Text
 ///     means over seeds, with 95 % confidence intervals
 ///
 /// This type chooses the rows, lays them out, and writes the notes; `SweepColumns` fills the cells.
-/// A *series* is the rows that are one line in the sweep's chart. They differ only in one numeric
-/// option: `--topology grid,heap --batch-interval 0ms..500ms/50ms` has a series for each topology.
-///
-/// The *Pareto front* is the rows that no other row beats on both of two axes. The *standard axes*
-/// are the latency and the messages per operation; `report.chosenAxes` is nil for them. *Chosen
-/// axes* replace them if the user asks, as with `--y-axis bytes`, or if the runs need other axes,
-/// as runs without clients do.
+/// `CombinationNames` divides the rows into series.
 struct SweepTable {
     /// The maximum number of rows. A longer table shows only the Pareto front, or its first rows if
     /// there is no front.
@@ -28,9 +22,7 @@ struct SweepTable {
     private static let gap = "  "
 
     private let report: SweepReport
-    /// The names of the rows, by the options in which they differ.
     private let names: CombinationNames
-    /// The rows' results for the user's goals, such as `p99 <= 1s`.
     private let evaluation: GoalEvaluation
     private let isUTF8: Bool
     /// The indices of the combinations on a Pareto front; empty if there is no front.
@@ -88,7 +80,6 @@ struct SweepTable {
         let candidates = showsOnlyFront ? front.sorted() : Array(report.combinations.indices)
         let indices = Array(candidates.prefix(Self.maxRows))
 
-        // On chosen axes, the rows of each series are brought together.
         guard report.chosenAxes != nil else { return indices }
         let series = indices.grouped { names.seriesName(of: report.combinations[$0]) }
         return series.flatMap(\.elements)
@@ -97,7 +88,6 @@ struct SweepTable {
     /// Returns the positions in `rows` after which another series begins; none if the table is
     /// shortened, or if the rows of some series are not together.
     private func rowsBeforeBlankLines(among rows: [SweepReport.Combination]) -> [Int] {
-        // There are series only if a numeric option varies along the lines of the chart.
         let hasSeries = names.optionAlongChartLines != nil
         guard hasSeries, !isShortened else { return [] }
 
@@ -169,8 +159,7 @@ struct SweepTable {
     private var frontDefinition: String {
         guard report.chosenAxes != nil else { return "nothing else is both cheaper and faster" }
 
-        // On chosen axes, a row competes only with those under the same *conditions*: the options
-        // that make the task harder or easier, such as the value size.
+        // On chosen axes, a row competes only with those under the same conditions.
         let conditions = names.conditionOptions.joined(separator: ", ")
         if conditions.isEmpty { return "nothing else is lower on both axes" }
         return "nothing with this \(conditions) is lower on both axes"
@@ -187,8 +176,7 @@ struct SweepTable {
             return hasUnconvergedRuns ? "did not converge" : nil
         }
 
-        // A run is *measured* if it has a finite value on both axes. A time is infinite if the
-        // run never got to the event that it measures.
+        // A time is infinite if the run never got to the event that it measures.
         let axes = report.axes
         let hasPartialMeans = report.combinations.contains { combination in
             let measuredCount = combination.measuredCount(by: axes)
@@ -202,8 +190,7 @@ struct SweepTable {
         return hasInfiniteValues ? "never got that far" : "had nothing to measure"
     }
 
-    /// The notes on columns such as `within 3d`, which count the runs that pass a *challenge*, one
-    /// of the Gossip Glomers exercises.
+    /// The notes on columns such as `within 3d`, which count the runs that pass a challenge.
     private var challengeNotes: [String] {
         var results: [ChallengeResult] = []
         for combination in report.combinations {
@@ -221,7 +208,6 @@ struct SweepTable {
             notes.append("runs without a lasting partition neither pass nor fail")
         }
 
-        // A cell shows `?` if its verdict has *gaps*: reasons why the runs cannot be judged.
         let notJudged = results.map(\.overallVerdict).first { !$0.gaps.isEmpty }
         if let notJudged, let reason = notJudged.reasons.first {
             notes.append("? \(notJudged.label): \(reason)")

@@ -4,13 +4,8 @@ import Text
 
 /// The scatter plot of a sweep: how it is made from the report, and how it is printed as text.
 ///
-/// Each combination of options is a point. For `--topology grid,heap --batch-interval 0ms,50ms`,
-/// the numeric option labels the points (`50ms`), and each topology is a *series* with its own
-/// letter. A condition such as the value size may split the chart into several plots, or *panels*.
-///
-/// The axes show messages per operation against latency, unless the report has `chosenAxes`, as
-/// after `--y-axis bytes`. A point is on the Pareto *front* if no competing point beats it on both
-/// axes. A *challenge* is an exercise, such as 3d, with limits that a combination may pass.
+/// Each combination is a point, and each series has its own letter. `CombinationNames` supplies the
+/// labels, the series and the panels.
 extension TradeOffChart {
     // MARK: From a report
 
@@ -28,7 +23,6 @@ extension TradeOffChart {
             Series(name: group.key, sign: letter, points: group.elements.map(\.point))
         }
 
-        // Lines connect the points of a series along the numeric option, if there is one.
         let numericOption = names.optionAlongChartLines
         self.init(
             series, isChallenge: report.isChallenge, hasLines: numericOption != nil,
@@ -44,9 +38,7 @@ extension TradeOffChart {
     ) -> [(seriesName: String, point: Point)] {
         let axes = report.axes
         let front = Set(report.paretoFronts(names).joined())
-        // The options that get a panel for each of their values.
         let panelOptions = names.panelOptions(of: report)
-        // The cheapest combination that passes a challenge, such as 3d, is marked as its winner.
         let winners = report.challengeSets.map { set in
             (challengeName: set.name, scenario: report.cheapest(passing: set.challenges)?.scenario)
         }
@@ -111,7 +103,6 @@ extension TradeOffChart {
         guard !points.isEmpty else { return "no combination has the statistics for a chart" }
 
         let panels = panels
-        // A `CellChart` draws one panel on a grid of characters.
         let plots = panels.map { panel in
             CellChart(
                 panel.chart, columns: min(columns, Self.maxTextColumns),
@@ -120,7 +111,6 @@ extension TradeOffChart {
         }
 
         var lines: [String] = []
-        // The chart's `axes` are the report's `chosenAxes`.
         let hasDefaultAxes = axes == nil
         let heading = hasDefaultAxes ? "msgs/op" : yHeading
         for (panel, plot) in zip(panels, plots) {
@@ -164,7 +154,6 @@ extension TradeOffChart {
         if points.contains(where: { $0.rank == .incomparable }) {
             entries.append("x values lost or unmeasured")
         }
-        // A plot may also have a reference curve, for comparison with the points.
         if let sign = plots[0].referenceSign {
             entries.append("\(sign) reference: a well-run hub, by true latency")
         }

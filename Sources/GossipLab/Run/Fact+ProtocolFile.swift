@@ -2,11 +2,7 @@ import Engine
 import Formats
 import Text
 
-/// Advice for the author of a *protocol file*, a protocol written in Python, whose values do not
-/// reach all nodes.
-///
-/// A `Fact` is one line of a report: a name and its text. A long text is wrapped, but not
-/// within a part that is `nonBreaking`.
+/// Advice for the author of a protocol file whose values do not reach all nodes.
 extension Fact {
     /// Returns advice on the usual mistakes that keep the protocol file of `scenario` from
     /// delivering values; empty if the run shows none, or has no file. The mistakes are:

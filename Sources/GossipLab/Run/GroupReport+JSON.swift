@@ -3,7 +3,7 @@ import Formats
 import Maelstrom
 import Text
 
-/// The JSON of the results for each *group* of nodes, such as a data centre of a latency map:
+/// The JSON of the results for each group of nodes:
 ///
 ///     [{"name": "eu", "node-count": 9, …, "sent": {"eu": {…}, "asia": {…}}}, …]
 ///

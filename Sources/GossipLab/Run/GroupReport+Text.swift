@@ -2,8 +2,7 @@ import Engine
 import Formats
 import Text
 
-/// The lines of a report on each *group* of nodes, such as a data centre of a latency map. They
-/// form two tables, of latencies and of traffic:
+/// The lines of a report on each group of nodes. They form two tables, of latencies and of traffic:
 ///
 /// ```
 /// groups       ms until all its nodes had a value; groups share the nodes evenly
@@ -15,8 +14,6 @@ import Text
 /// eu           399 kB (5936)   42.0 kB (640)
 /// asia         41.5 kB (633)   350 kB (5330)
 /// ```
-///
-/// A `Fact` is a line with a name in the first column, and a text beside it.
 extension GroupReport {
     /// The messages from one group to a different group.
     private struct Flow {
@@ -70,7 +67,6 @@ extension GroupReport {
 
     private var latencyLines: [String] {
         let titles = titles
-        // The last column, on missing values, appears only if some group has missed any.
         let hasLosses = groups.contains { $0.lossText != nil }
         func row(_ title: String, _ cells: [String], loss: String) -> String {
             // The first cell is only as wide as its heading.
@@ -165,8 +161,8 @@ extension GroupReport.Group {
         return ["\(nodeCount)"] + latencyCells
     }
 
-    /// The values that the group lacked when a fault ended (`missedCount`) or lacks in the end
-    /// (`incompleteCount`); nil if there are none.
+    /// The values that the group lacked when a fault ended, or lacks in the end; nil if there are
+    /// none.
     ///
     ///     45 values, all there 120 ms later
     ///     45 values, 3 missing in the end

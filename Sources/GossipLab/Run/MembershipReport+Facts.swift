@@ -3,10 +3,7 @@ import Formats
 import Maelstrom
 import Text
 
-/// The results of the failure detector in one run, as facts of a report and as JSON. They cover
-/// each crash, and each *false positive*: a live node that was declared dead.
-///
-/// A `Fact` is one line of a report: a name and its text.
+/// The results of the failure detector in one run, as facts of a report and as JSON.
 extension MembershipReport {
     /// The maximum number of crashes that are listed, and also of false positives.
     private static let maxListedCount = 5
@@ -73,7 +70,7 @@ extension MembershipReport.Crash {
 }
 
 extension MembershipReport.FalsePositive {
-    /// The declaration of the death, and its *refutation*, the news that the node is alive:
+    /// The declaration of the death, and its refutation:
     ///
     ///     n3 lived     paused, and declared dead at 9.0 s by n7 and 2 others; alive again
     ///                  for all after 3.5 s

@@ -5,7 +5,7 @@ import Search
 import Text
 
 /// The results of the failure detector over many seeds: how long it took to detect crashes, and how
-/// often it declared a live node dead (a *false positive*).
+/// often it declared a live node dead.
 ///
 /// The text begins with a table, which has a row for each stage of the detection:
 ///
@@ -42,7 +42,6 @@ struct MembershipSeries {
     private static let minCountForP95 = 20
 
     private var reports: [MembershipReport] = []
-    /// The cost of the detector's probes, the messages with which nodes check on each other.
     private let traffic: ProbeTraffic
 
     /// Runs `scenario` with `seedCount` consecutive seeds, starting with its own. Stops early if

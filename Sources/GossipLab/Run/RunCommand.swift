@@ -12,9 +12,6 @@ import ProtocolFiles
 ///     gossip-lab run heap                          one run, with all details (`RunResults`)
 ///     gossip-lab run heap --runs 20                a series over 20 seeds (`SeriesReport`)
 ///     gossip-lab run … --job … --format ndjson     one run of a sweep, as a line of JSON
-///
-/// A *sweep* is another command, which runs many combinations of settings. It can list its runs as
-/// *jobs*, command lines that can be run separately.
 struct RunCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "run",
@@ -60,7 +57,6 @@ struct RunCommand: ParsableCommand {
         transform: SweepJob.init(argument:))
     var job: SweepJob?
 
-    /// The options, such as `--do`, that repeat a session: a run with the user's commands.
     @OptionGroup(title: "A session of the dashboard")
     var repetition: SessionOptions
 
@@ -107,7 +103,7 @@ struct RunCommand: ParsableCommand {
 
         QuickBuild.relaunchOptimized(ifLarge: [request.scenario], seedCount: seeds ?? 1)
         request.printWarnings()
-        // A text report itself warns if the run imitates a flaw of an earlier release.
+        // A text report has the notice among its own lines.
         if format != .text { LegacyNotice(on: [request.scenario]).printWarnings() }
 
         if let runCount = seeds {
@@ -125,7 +121,6 @@ struct RunCommand: ParsableCommand {
             running: request.scenario, hasDetails: false, showing: progressLine)
         let report = results.report
 
-        // After Ctrl-C, `update` returns false, and `json` is nil.
         let json = try job.line(measuring: report) {
             progressLine.update { "measuring the metrics" }
         }
@@ -144,9 +139,8 @@ struct RunCommand: ParsableCommand {
         let report = results.report
         progressLine.clear()
 
-        // A saved session has the digest of its run, a hash of the events. If another version has
-        // saved it, today's digest may differ. The session is then run again, with its commands
-        // placed by their times alone.
+        // If another version has saved the session, today's digest may differ. The session is then
+        // run again, with its commands placed by their times alone.
         let checksDigest = !asSweep && !report.isInterrupted
         if checksDigest, let fallback = try request.fallbackRequest(afterDigest: report.digest) {
             Scenario.printWarnings([fallback.session?.replayWarning].compactMap(\.self))
@@ -174,7 +168,6 @@ struct RunCommand: ParsableCommand {
     /// series was interrupted, or if a run is invalid.
     private func runSeries(of count: Int) throws {
         let progressLine = ProgressLine()
-        // Output that a Python protocol prints is labelled with the seed of its run.
         ProtocolConsole.nameRuns { "seed \($0.seed)" }
         let report = SeriesReport(running: request.scenario, seedCount: count) { progress in
             progressLine.update { progress().text(totalCount: count) }
@@ -200,7 +193,6 @@ struct RunCommand: ParsableCommand {
     ) -> MembershipSeries? {
         guard series.scenario.detectsFailures, !series.isPartial else { return nil }
 
-        // A run *ends early* if its command `end` stops it before it is over.
         let endsEarly = series.outcomes.contains(where: \.endsEarly)
         let scenario = series.scenario.forFailureDetection(endsEarly: endsEarly)
         let count = series.requestedCount

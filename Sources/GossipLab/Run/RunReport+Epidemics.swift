@@ -2,31 +2,15 @@ import Engine
 import Formats
 import Text
 
-/// The lines of a report on epidemic gossip: gossip in rounds, or a run *until convergence*, which
-/// ends once all live nodes have its value.
+/// The lines of a report on epidemic gossip: gossip in rounds, or a run until convergence.
 ///
 ///     rounds       the value died out after 9
 ///     reached      96.00 % of the nodes, residue 4.00 %
 ///     to 90 %      1400 ms, 7 rounds, 61 messages
-///
-/// Each line is a `Fact`, a name with its text. The *residue* is the share of the nodes that lack
-/// the value. A run is *partial* if it was stopped before its end.
-///
-/// A protocol may have a *goal of its own* in place of spreading a value, such as agreeing on an
-/// average. `protocolReport.progress` then describes the goal, and is nil otherwise.
-///
-/// `epidemic.ending` says why a run until convergence has ended, and is nil for other runs:
-///
-///     converged     all live nodes have the value, or the protocol has met its own goal
-///     diedOut       no node passes the value on, and some lack it; or all nodes are down
-///     unreachable   lasting faults keep some live nodes apart
-///     shifted       the nodes agree on a wrong result
-///     limit         the time limit and the recovery period have passed
 extension RunReport {
     /// The rounds, the reach of the values, and the protocol's own results, where they apply.
     var epidemicFacts: [Fact] {
         var facts: [Fact] = []
-        // There is an interval, the length of a round, if values spread in rounds alone.
         if let interval = scenario.broadcastProtocol.intervalIfOnlyRounds {
             facts.append(Fact("rounds", roundsText(interval: interval) + downClause))
         } else if let endingText {
@@ -49,7 +33,8 @@ extension RunReport {
         return Fact("reached", "\(share.percentText) of the \(nodeNoun)s\(residue)")
     }
 
-    /// True if the protocol pursues a goal of its own.
+    /// True if the protocol pursues a goal of its own in place of spreading a value, such as
+    /// agreeing on an average.
     var hasOwnGoal: Bool { protocolReport.progress != nil }
 
     /// The lines that the protocol itself has written for the report. If there are none, a line
@@ -67,7 +52,6 @@ extension RunReport {
     // MARK: Nodes that are down
 
     // The results of epidemic gossip leave out the nodes that are down at the end.
-    // `epidemic.excludedCount` counts those nodes, and is 0 for any other kind of run.
 
     /// The word for a node in the results: `live node` if they leave out some that are down.
     var nodeNoun: String { epidemic.excludedCount > 0 ? "live node" : "node" }
@@ -196,7 +180,6 @@ extension RunReport {
 
     // MARK: Verdicts
 
-    /// True if some node lacks a value in the end.
     private var hasIncompleteValues: Bool { !propagation.incomplete.isEmpty }
 
     /// The verdict on the only value of a run until convergence, such as `the value is missing at 3
@@ -215,5 +198,45 @@ extension RunReport {
 
         // The goal is met. If the run is invalid all the same, the goal is not the reason.
         return isValid ? Fact("valid", progress.verdict) : nil
+    }
+
+    // MARK: Coverage
+
+    /// A line for each level of `Coverage`; empty unless the run has a single value, or gossip runs
+    /// in rounds.
+    var coverageFacts: [Fact] {
+        let coverages = Coverage.Level.allCases.map(coverage)
+        // All levels count the same values.
+        let valueCount = coverages[0].valueCount
+        let hasRounds = scenario.broadcastProtocol.intervalIfOnlyRounds != nil
+        guard valueCount == 1 || (valueCount > 1 && hasRounds) else { return [] }
+
+        return coverages.map { Fact("to \($0.level.rawValue) %", text(of: $0)) }
+    }
+
+    /// Returns a text such as `1400 ms, 7 rounds, 61 messages`, or `never for 2 of 40 values`.
+    private func text(of coverage: Coverage) -> String {
+        let values = coverage.valueCount.groupedWithNoun("value")
+        let hasSeveralValues = coverage.valueCount > 1
+
+        let missedCount = coverage.valueCount - coverage.reachedCount
+        guard missedCount == 0 else {
+            let never = isPartial ? "not so far" : "never"
+            return hasSeveralValues ? "\(never) for \(missedCount.grouped) of \(values)" : never
+        }
+
+        var parts: [String] = []
+        if let milliseconds = coverage.milliseconds { parts.append("\(milliseconds.fixed(0)) ms") }
+        if let rounds = coverage.rounds { parts.append(Self.amount(rounds, of: "round")) }
+        if let messages = coverage.messages { parts.append(Self.amount(messages, of: "message")) }
+
+        let meanRemark = hasSeveralValues ? ", mean of \(values)" : ""
+        return parts.joined(separator: ", ") + meanRemark
+    }
+
+    /// Returns `1 round`, `7 rounds` or `7.5 rounds`.
+    private static func amount(_ number: Double, of noun: String) -> String {
+        guard let whole = Int(exactly: number) else { return "\(number.fixed(1)) \(noun)s" }
+        return whole.withNoun(noun)
     }
 }

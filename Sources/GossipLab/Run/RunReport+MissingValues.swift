@@ -2,18 +2,12 @@ import Engine
 import Formats
 import Text
 
-/// The lines of a report that give the causes of missing values, and advice. Each is a `Fact`, a
-/// name with its text:
+/// The lines of a report that give the causes of missing values, and advice:
 ///
 ///     missing      2 values were stopped by a cut
 ///
-/// A value that a client has broadcast is *missing* if some node lacks it in the end.
-/// `missingValues` has an entry for each *state* of such values, such as blocked or still in
-/// flight, with the number of values in that state. The word *lost* is kept for the verdict of
-/// Maelstrom, the test bench, which sees only the clients' reads.
-///
-/// A run is *partial* if it was stopped before its end. A protocol `hasOwnGoal` if it is judged by
-/// something other than spreading values.
+/// A value is *missing* if some node lacks it in the end. The word *lost* is kept for Maelstrom's
+/// verdict, which rests only on the clients' reads.
 extension RunReport {
     // MARK: Causes
 
@@ -45,13 +39,10 @@ extension RunReport {
     }
 
     /// Returns the words that follow `count` values in `state`, such as `were stopped by a cut`.
-    /// They avoid the word "lost", which a report keeps for Maelstrom's verdict.
     private static func cause(of state: ValueState, count: Int, in run: PlannedRun) -> String {
         let were = count == 1 ? "was" : "were"
         let usual = state.verbPhrase(count: count)
         return switch state {
-        // `.lost` carries the reason why a message with the value did not arrive: a blocked link
-        // (`.cut`), a lossy network (`.lost`), or a crash (`.down`).
         case .lost(.cut): "\(were) stopped by a cut"
         case .lost(.lost): "\(were) not sent again after a message was dropped"
         case .lost(.down): "\(were) erased or stopped by a crash"
@@ -76,8 +67,7 @@ extension RunReport {
 
     /// The value for the command `explain`; nil if all have arrived or are merely under way.
     var valueToExplain: ValueID? {
-        // A partial run has no verdict. A *stranded* value has stopped, is blocked, or waits for a
-        // repair.
+        // A partial run has no verdict.
         let hasFailed = isPartial ? missingValues.contains(where: \.state.isStranded) : !isValid
         guard hasFailed, !hasOwnGoal else { return nil }
         return exampleMissingValue
@@ -85,11 +75,10 @@ extension RunReport {
 
     // MARK: Advice
 
-    /// The advice on missing values: on mistakes in a user's Python protocol, or else on settings.
+    /// The advice on missing values: on mistakes in a protocol file, or else on settings.
     var adviceFacts: [Fact] {
         guard !isPartial, !areAllDown, !propagation.incomplete.isEmpty else { return [] }
 
-        // `serverSendCount` counts messages between nodes, and `sentCopies` the values in them.
         let sendsNoValues = traffic.serverSendCount > 0 && traffic.sentCopies == 0
         let adviceOnFile = Fact.adviceOnFile(
             in: scenario, sendsNoValues: sendsNoValues, lateTimer: timerDueAfterEnd)
@@ -99,7 +88,7 @@ extension RunReport {
 
     /// The advice for the first of these findings; nil if there is none:
     ///
-    /// 1. A split brain has stopped a value: two sides have declared each other dead.
+    /// 1. A split brain has stopped a value.
     /// 2. Values still waited for the bandwidth of an uplink at the end.
     /// 3. A value has stopped spreading, and the protocol recovers only some values.
     private var adviceOnSettings: Fact? {
@@ -120,7 +109,6 @@ extension RunReport {
 
         // For example: retries do not recover what a crash erases: add …
         var text = "\(limitClause): add '--gossip-mode push-pull-digest'"
-        // A *silent* node receives values, but passes none on.
         let silentCount = scenario.broadcastProtocol.silentNodes(among: scenario.nodeCount).count
         if silentCount > 0 {
             text =

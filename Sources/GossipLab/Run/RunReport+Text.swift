@@ -8,19 +8,12 @@ import Text
 ///     stable       min 0  p50 545  p95 700  p99 767  max 848 ms
 ///     propagation  min 419  p50 726  p95 820  p99 862  max 915 ms
 ///     …
-///
-/// An *operation* (op) is a client's request: a broadcast or a read. The *stable* latency is the
-/// time until all reads show a value, whereas *propagation* is the time until all nodes have it.
-///
-/// Each line is a `Fact`, a name with its text. A *value* is what a client broadcasts. A run that
-/// `endsAtConvergence` spreads a single value, and ends when all nodes have it.
 extension RunReport {
     static let unmeasuredStableText = "not measured: no client read before the end"
 
-    /// The messages and latencies, beginning with those that the challenges (exercises) limit.
+    /// The messages and latencies, beginning with those that the challenges limit.
     var statisticsFacts: [Fact] {
         var facts = [Fact("messages", ratiosText)]
-        // The line `by outcome` divides the messages by what became of them.
         if let outcomes = Fact(traffic.outcomes, messagesPerOperation: shownMessagesPerOperation) {
             facts.append(outcomes)
         }
@@ -40,8 +33,7 @@ extension RunReport {
     }
 
     /// True if the report has lines on values: if a client has broadcast one, or if clients were
-    /// there to do so. Mere clients do not count if the protocol has a goal of its own, such as
-    /// computing an average.
+    /// there to do so. Mere clients do not count if the protocol has a goal of its own.
     var isAboutValues: Bool { traffic.broadcastCount > 0 || (scenario.hasClients && !hasOwnGoal) }
 
     /// True if the report counts the clients' operations, which a run until convergence does not.
@@ -107,7 +99,6 @@ extension RunReport {
             if count > 0 { parts.append("\(count) \(label)") }
         }
 
-        // A blocked link *cuts* a message, and a lossy network *drops* it.
         add(traffic.cutCount, "cut")
         add(traffic.lostCount, "dropped")
         add(traffic.downCount, "at nodes that were down")
@@ -131,7 +122,6 @@ extension RunReport {
     private var propagationFacts: [Fact] {
         let completeCount = propagation.completeCount
         let valueCount = completeCount + propagation.incomplete.count
-        // A *partial* run was stopped before its end.
         let when = isPartial ? "so far" : "in the end"
         let reached =
             "\(completeCount) of \(valueCount) values at every \(nounForJudgedNodes) \(when)"

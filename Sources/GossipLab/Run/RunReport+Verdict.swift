@@ -2,14 +2,10 @@ import Engine
 import Formats
 import Text
 
-/// The first line of the report on a run: its verdict, as a `Fact` (a name with its text).
+/// The first line of the report on a run: its verdict.
 ///
 ///     valid        every value is at every node in the end
 ///     INVALID      2 missing at some node: 82 83
-///
-/// A *value* is a number that a client has broadcast. It is *missing* if some node lacks it in the
-/// end; `propagation.incomplete` lists those values. The word *lost* is kept for the verdict of
-/// Maelstrom, the test bench, which sees only the clients' reads; `workload` holds that verdict.
 extension RunReport {
     /// The verdict, by the first rule that applies:
     ///
@@ -32,7 +28,7 @@ extension RunReport {
     /// do not count.
     var nounForJudgedNodes: String { scenario.convergesOnLiveNodes ? nodeNoun : "node" }
 
-    /// The time at which a partial run was stopped, by its script (`endsEarly`) or by Ctrl-C.
+    /// The time at which a partial run was stopped, by its script or by Ctrl-C.
     private var partialText: String {
         let ending =
             endsEarly
@@ -49,8 +45,7 @@ extension RunReport {
             return "every value is at every \(nounForJudgedNodes) in the end"
         }
 
-        // The run is valid, but Maelstrom had nothing to judge. `isAboutValues` is true if clients
-        // could broadcast values, even if they did not.
+        // The run is valid, but Maelstrom had nothing to judge.
         if isAboutValues { return "there was no value to lose" }
         return "the run has ended; without clients, nothing is checked"
     }
@@ -71,10 +66,8 @@ extension RunReport {
         return parts.joined(separator: "; ")
     }
 
-    /// Returns the verdict in the `chosen` challenge, a predefined exercise such as `3d`.
-    ///
-    /// If none was chosen, returns the verdicts in the challenges whose load the run has, unless
-    /// Ctrl-C has interrupted the run.
+    /// Returns the verdict in the `chosen` challenge. If none was chosen, returns the verdicts in
+    /// the challenges whose load the run has, unless Ctrl-C has interrupted the run.
     func challengeFacts(_ chosen: BroadcastChallenge?) -> [Fact] {
         if chosen == nil, isInterrupted { return [] }
         return BroadcastChallenge.applicable(scenario, chosen: chosen).map {

@@ -2,17 +2,14 @@ import Engine
 import Formats
 import Text
 
-/// The run that a command line asks for. `run`, `trace` and `explain` read their options through
-/// it. It keeps what the report needs from the options: the warnings, the *preset* (a scenario with
-/// a name), and the *challenge* (a predefined exercise by which the run is judged).
+/// The run that a command line asks for, with what the report needs from the options: the warnings,
+/// the preset and the challenge.
 ///
-/// The run may come from a *session*, which is a scenario with commands at given times:
+/// The run may come from a session:
 ///
 ///     --topology heap --seed 7      options alone
 ///     --do 'kill n3@2s end@9s'      a session that was typed
 ///     --scenario session.json       a stored session, which has a digest
-///
-/// A *digest* is a hash of a run's events. It shows whether a repetition is exact.
 ///
 /// A stored session may have stopped between two events of the same instant. Its file records that
 /// as a number of events, whereas `--do` can only give a time, as in `end@9s`.
@@ -40,8 +37,8 @@ struct RunRequest {
         replaysToLastEvent: Bool = false,
         isJob: Bool = false
     ) throws {
-        // A bare word stands for an option, as `heap` does for `--topology heap`. Such words are
-        // parsed into `sessionOptions`. Take them out there, and add them to a copy of `options`.
+        // Bare words, such as `heap` for `--topology heap`, are parsed into `sessionOptions`, but
+        // belong to `options`.
         var sessionOptions = sessionOptions
         let options = try sessionOptions.moveBareWords(to: options)
         let session = try sessionOptions.session(with: options, checksMessages: !isJob)

@@ -1,6 +1,7 @@
 import Engine
 import Formats
 import Maelstrom
+import Text
 
 /// The report on one run, with the details that only a single run has: the results for each group
 /// of nodes, such as a data centre, and those of the failure detector.
@@ -9,9 +10,9 @@ import Maelstrom
 struct RunResults {
     let report: RunReport
     /// The results of the groups of a latency map; nil if there are none.
-    var groups: GroupReport?
+    private(set) var groups: GroupReport?
     /// The results of failure detection; nil if there are none.
-    var membership: MembershipReport?
+    private(set) var membership: MembershipReport?
 
     init(_ report: RunReport) { self.report = report }
 
@@ -19,7 +20,6 @@ struct RunResults {
     /// `membership` stay nil.
     init(running scenario: Scenario, hasDetails: Bool, showing progressLine: ProgressLine) {
         let experiment = Experiment(scenario)
-        // `update` shows the text, and returns false after Ctrl-C.
         let shouldContinue = { (progress: RunProgress) in progressLine.update { progress.text } }
         guard hasDetails else {
             report = experiment.run(while: shouldContinue)
@@ -46,23 +46,105 @@ struct RunResults {
         }
     }
 
-    /// Returns the results as JSON, with the verdict in `challenge`, a predefined exercise. With a
-    /// `session`, which has the commands of the run, the dashboard can open the JSON.
+    /// Returns the results as JSON, with the verdict in `challenge`. With a `session`, the
+    /// dashboard can open the JSON.
     func json(in challenge: BroadcastChallenge?, as session: Session? = nil) -> JSONValue {
         var json = report.json(with: groups, membership)
         if let session { json = session.json(extending: json) }
         return json.withVerdict(in: challenge, on: [ChallengeEvidence(report)])
+    }
+
+    // MARK: Text
+
+    /// Returns the report on the run that `request` asks for: one fact per line, the verdict first.
+    ///
+    ///     valid        every value is at every node in the end
+    ///     messages     5.88 msgs/op, 11.29 per broadcast, 379.6 per second in 30 s
+    ///     …
+    ///     digest       bbc3f19cfe9eca01
+    ///     repeat       gossip-lab run --topology tree4 …
+    func text(for request: RunRequest) -> String {
+        // The verdict, and the reasons for it.
+        var lines = ([report.verdictFact] + report.challengeFacts(request.challenge)).wrappedLines
+        lines += cautionLines(for: request)
+        lines += (report.missingFacts + report.adviceFacts).wrappedLines
+        lines += Fact(forcedHealingIn: report)?.lines() ?? []
+
+        // A command stays in one line, so that it can be copied.
+        lines += followUpCommands(for: request).map(\.line)
+
+        // The measurements.
+        lines += detectionFacts.wrappedLines
+        lines += (report.epidemicFacts + report.statisticsFacts).wrappedLines
+        if let latencyMapGroups = groups { lines += latencyMapGroups.lines }
+
+        // The facts that identify the run.
+        lines += scenarioFacts(for: request).wrappedLines
+        lines.append(Fact("repeat", request.repeatCommand).line)
+        return lines.joined(separator: "\n")
+    }
+
+    /// Returns the warnings that the results may mislead. They are made for series of runs, so this
+    /// is a series of one.
+    private func cautionLines(for request: RunRequest) -> [String] {
+        let outcomes = report.isInterrupted ? [] : [RunOutcome(report)]
+        let series: RunSeries = (scenario: report.scenario, outcomes: outcomes)
+        return Fact.cautionLines(on: [series]) { request.command(for: $0) }
+    }
+
+    /// Returns the commands to try next, where they apply: one that explains a missing value, and a
+    /// test that runs the challenge both with and without partitions.
+    private func followUpCommands(for request: RunRequest) -> [Fact] {
+        var facts: [Fact] = []
+        if let value = report.valueToExplain, let command = request.command(explaining: value) {
+            facts.append(Fact("explain", command))
+        }
+
+        let result = request.challenge?.result(of: [ChallengeEvidence(report)])
+        if let test = Fact(
+            testCommandCompleting: result, of: report.scenario, preset: request.preset)
+        {
+            facts.append(test)
+        }
+        return facts
+    }
+
+    /// The results of failure detection, with the nodes' names; empty if there are none.
+    private var detectionFacts: [Fact] {
+        guard let membership else { return [] }
+
+        var facts = membership.facts
+        if report.endsEarly, !facts.isEmpty {
+            facts.append(Fact("", "failure detection was followed only until the early end"))
+        }
+        facts.append(Experiment(report.scenario).probeTraffic.fact)
+        return facts.map { $0.withNodeNames(report.scenario.overlay.nodeNames) }
+    }
+
+    private func scenarioFacts(for request: RunRequest) -> [Fact] {
+        let facts: [Fact?] = [
+            Fact("scenario", report.scenario.summary.brokenAtCommas),
+            report.scenario.commandsFact,
+            request.defaultsFact,
+            Fact("digest", report.digest.digestText),
+        ]
+        return facts.compactMap(\.self)
     }
 }
 
 extension Scenario {
     /// Returns the scenario in which to follow failure detection, which may outlast the run.
     ///
-    /// The end of the script (the run's timed commands) is therefore removed, unless it has cut
-    /// the first run short (`endsEarly`).
+    /// The end of the script is therefore removed, unless it has cut the first run short
+    /// (`endsEarly`).
     func forFailureDetection(endsEarly: Bool) -> Scenario {
         var scenario = self
         if !endsEarly { scenario.script?.end = nil }
         return scenario
     }
+}
+
+extension RunReport {
+    /// The report as text, without the results of groups and of failure detection.
+    var text: String { RunResults(self).text(for: RunRequest(scenario)) }
 }

@@ -2,11 +2,7 @@ import Engine
 import Formats
 import Text
 
-/// The main figures of a *series* (one scenario with many seeds), under the labels that a single
-/// run has.
-///
-/// Each line is a `Fact`, a name with its text. `outcomes` has the results of each run, and a
-/// `Metric` is a number that a run measures. A *value* is what a client broadcasts.
+/// The main figures of a series, under the labels that a single run has.
 ///
 /// If each run has many values, it has its own quantiles, and the report shows their means:
 ///
@@ -40,8 +36,7 @@ extension SeriesReport {
     /// interval, or if the run ends once its gossip has converged.
     var hasReads: Bool { scenario.workload.valueInterval == nil && !scenario.endsAtConvergence }
 
-    /// True if no client read before the end in any run. The *stable latencies*, the times until
-    /// all reads show a value, then mean nothing.
+    /// True if no client read before the end in any run. The stable latencies then mean nothing.
     var hasOnlyFinalReads: Bool { !outcomes.isEmpty && outcomes.allSatisfy(\.hasOnlyFinalReads) }
 
     /// True if clients broadcast exactly one value in every run.
@@ -77,7 +72,6 @@ extension SeriesReport {
         return parts.joined(separator: ", ") + meansRemark(on: .messagesPerBroadcast)
     }
 
-    /// The means of the quantiles of the stable latencies.
     private var stableText: String? {
         if hasOnlyFinalReads { return RunReport.unmeasuredStableText }
         return meanQuantilesText(of: Metric.stableLatency)
@@ -106,8 +100,7 @@ extension SeriesReport {
         }
 
         guard !numbers.isEmpty else { return nil }
-        let maximumMetric = metricAt(1)
-        return numbers.joined(separator: "  ") + " ms" + meansRemark(on: maximumMetric)
+        return numbers.joined(separator: "  ") + " ms" + meansRemark(on: metricAt(1))
     }
 
     /// Returns the end of a line with means, such as ` (mean of 20 runs)`. It counts the runs that
@@ -133,7 +126,6 @@ extension SeriesReport {
         var facts = Self.quantileFacts("propagation", of: untilAllNodes)
         facts.append(Fact("", "until all nodes have the value: quantiles over \(runs)"))
 
-        // A level is a percentage of the nodes, as in the line `to 90 %`.
         for level in Coverage.Level.allCases {
             let untilLevel = [
                 Sample(numbers: values(of: .time(to: level)), unit: "ms"),

@@ -3,20 +3,17 @@ import Formats
 import Maelstrom
 import Text
 
-/// The JSON of a *series*: one scenario with many seeds. Its main members are:
+/// The JSON of a series. Its main members are:
 ///
 ///     "seeds": {"first": 42, "count": 20},
 ///     "means": {…, "valid-share": {"mean": …, "low": …, "high": …, "count": 20}, …},
 ///     "invalid-seeds": [],
 ///     "valid?": true
 ///
-/// `outcomes` has the results of each run, and a `Metric` is a number that a run measures. `low`
-/// and `high` are the ends of the 95 % confidence interval. A *digest* is a hash of a run's events.
+/// `low` and `high` are the ends of the 95 % confidence interval.
 extension SeriesReport {
     /// The report as a JSON object; the mean and the interval of an unmeasured metric are null.
     var json: JSONValue {
-        // A run *ends early* if its script stops it before it can be judged. A series is *partial*
-        // if it was stopped before its last run.
         let earlySeeds = outcomes.filter(\.endsEarly).map { JSONValue($0.seed) }
 
         // One invalid run decides the verdict. But a valid series needs all its runs, to their end.
@@ -31,7 +28,6 @@ extension SeriesReport {
             "invalid-seeds": .array(invalidSeeds.map { JSONValue($0) }),
             "valid?": validity,
         ]
-        // The report begins with the versions of the program and of the engine.
         let report = JSONValue.report(
             by: Provenance.current.jsonMembers, results, isPartial: isPartial)
 
@@ -40,11 +36,9 @@ extension SeriesReport {
     }
 
     /// The means of the built-in metrics, the share of valid runs, the protocol's own real-valued
-    /// metrics, and the *coverage* (the time, rounds and messages until a share of the nodes had a
-    /// value), in that order.
+    /// metrics, and the coverage, in that order.
     private var meansJSON: JSONValue {
         var builtIn = Metric.basicColumns + [.reachedShare]
-        // Rounds appear only for gossip in rounds, and nodes that are down only if there are any.
         if hasRounds { builtIn.append(.rounds) }
         let meanDownCount = outcomes.mean(of: .down).mean ?? 0
         if meanDownCount > 0 { builtIn.append(.down) }

@@ -2,7 +2,7 @@ import Engine
 import Formats
 import Search
 
-/// Runs a *series*: one scenario with many seeds, as in `gossip-lab run --runs 20`.
+/// Running a series, as in `gossip-lab run --runs 20`.
 extension SeriesReport {
     /// Creates the report on new runs of `scenario` with `seedCount` consecutive seeds, starting
     /// with its own.
@@ -20,6 +20,5 @@ extension SeriesReport {
             outcomes: RunPool(scenarios: runs).outcomes(while: shouldContinue))
     }
 
-    /// For each run, the results by which a challenge (a predefined exercise) is judged.
     var evidence: [ChallengeEvidence] { outcomes.map { ChallengeEvidence($0, of: scenario) } }
 }

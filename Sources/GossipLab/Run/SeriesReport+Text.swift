@@ -2,17 +2,13 @@ import Engine
 import Formats
 import Text
 
-/// The text that `gossip-lab run --runs` prints for a *series*: one scenario with many seeds.
+/// The text that `gossip-lab run --runs` prints.
 ///
 /// Between the verdict and the description of the runs, a table shows the mean of each metric, with
 /// its 95 % confidence interval:
 ///
 ///                                       mean   95 % from          to
 ///     msgs/op                           5.88        5.81        5.95
-///
-/// Any other line is a `Fact`, a name with its text. `outcomes` has the results of each run, and a
-/// `Metric` is a number that a run measures. A *challenge* is a predefined exercise such as `3d`,
-/// which is judged by the runs' `evidence`.
 extension SeriesReport {
     /// The report as text: one metric per line, the verdict first.
     var text: String { text(for: RunRequest(scenario)) }
@@ -27,7 +23,6 @@ extension SeriesReport {
         // The verdict, and the cautions about it.
         var lines = (verdictFacts + challengeFacts(request.challenge)).wrappedLines
         lines += Fact.cautionLines(on: [(scenario, outcomes)]) { seriesCommand(for: $0) }
-        // This caution says that values reached all nodes only after a run had ended its faults.
         if let caution = Fact(forcedHealingIn: outcomes) { lines += caution.lines() }
 
         // The commands to try next. Each stays in one line, so that it can be copied.
@@ -59,7 +54,6 @@ extension SeriesReport {
             facts.append(
                 Fact("PARTIAL", "ended after \(outcomes.count) of \(requestedCount) runs"))
         }
-        // This line counts the runs that their script has stopped before they could be judged.
         if let earlyEnds = Fact(earlyEndsIn: [(scenario, outcomes)]) { facts.append(earlyEnds) }
 
         return facts.isEmpty ? [Fact("valid", "every run")] : facts
@@ -99,15 +93,14 @@ extension SeriesReport {
         return lines
     }
 
-    /// The built-in metrics that get a row. `hasRounds` means that the protocol gossips only in
-    /// rounds, and `hasOneValue` that clients broadcast a single value in each run.
+    /// The built-in metrics that get a row.
     private var tableMetrics: [Metric] {
         let rounds: [Metric] = hasRounds ? [.rounds] : []
         guard scenario.hasClients else { return [.messages, .messagesPerSecond, .bytes] + rounds }
 
         let quantiles = Quantiles<Int>.shares
         var omitted: [Metric] = []
-        // The *stable latencies* are inferred from reads, and need some before the final ones.
+        // The stable latencies need some reads before the final ones.
         if !hasReads || hasOnlyFinalReads { omitted += quantiles.map(Metric.stableLatency) }
         // All quantiles of a single value are equal, so only the maximum stays.
         if hasOneValue { omitted += quantiles.dropLast().map(Metric.latency) }
@@ -116,7 +109,6 @@ extension SeriesReport {
         metrics += [.meanDeliveryLatency, .deliveryLatency(0.95), .duplicatesPerNode]
         metrics += rounds
 
-        // The share of the nodes that got the values is left out at 100 %, except with rounds.
         let meanReachedShare = outcomes.mean(of: .reachedShare).mean ?? 1
         if hasRounds || meanReachedShare < 1 { metrics.append(.reachedShare) }
         return metrics + coverageMetrics
@@ -144,8 +136,8 @@ extension SeriesReport {
         let isInSomeRunsOnly = !values.isEmpty && values.count < outcomes.count
         let remark = isInSomeRunsOnly ? "  of \(values.count.groupedWithNoun("run"))" : ""
 
-        // The unit `.real` is for numbers of any size and sign, such as those that a Python
-        // protocol records. They keep their sign and their significant digits.
+        // Numbers of the unit `.real` may have any size and sign. They keep their sign and their
+        // significant digits.
         if metric.unit == .real {
             let numbers = [
                 estimate.mean, estimate.interval?.lowerBound, estimate.interval?.upperBound,
@@ -184,14 +176,11 @@ extension SeriesReport {
     private func detailFacts(for request: RunRequest) -> [Fact] {
         let groupCount = scenario.network.latencyMap?.groups.count ?? 0
         let facts: [Fact?] = [
-            // The messages by their outcome, and by their kind.
             Fact(Fact.outcomesName, outcomesOf: outcomes, in: scenario),
             Fact("by kind", kindsOf: outcomes, in: scenario),
-            // The nodes that were down in the end.
             Fact(downNodesOf: outcomes),
             groupCount > 1 ? Fact("groups", "a run without --runs has statistics per group") : nil,
             Fact("scenario", scenario.summaryWithoutSeed),
-            // The commands of `--do`, and the defaults that `--do` has changed.
             scenario.commandsFact,
             request.defaultsFact,
             Fact("seeds", seedsText),

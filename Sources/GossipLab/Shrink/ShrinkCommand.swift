@@ -11,9 +11,6 @@ import Search
 ///
 ///     gossip-lab shrink store/latest           reruns the real program of a logged test
 ///     gossip-lab shrink --nemesis partition    reruns simulated nodes
-///
-/// Real nodes can run under *stress*, which disturbs their schedule so that races show sooner. The
-/// result is printed as `Fact`s, each a name with its text.
 struct ShrinkCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "shrink",
@@ -75,8 +72,8 @@ struct ShrinkCommand: ParsableCommand {
         }
     }
 
-    /// Turns the argument into an option if it names no log, but is a *bare word* that stands for
-    /// an option: `heap` for `--topology heap`, or `mine.py` for `--protocol mine.py`.
+    /// Turns the argument into an option if it names no log, but is a `BareWord`, such as `heap` or
+    /// `mine.py`.
     private mutating func moveBareWordToOptions() throws {
         // As a bare word, `-` would mean a file on standard input. Here it stays the log's path.
         guard let word = log, word != "-" else { return }
@@ -112,7 +109,6 @@ struct ShrinkCommand: ParsableCommand {
         // For example, the program cannot be started, or the store cannot be used.
         if let reason = shrinker.reasonForNoRuns { throw InputFailure("\(reason).") }
 
-        // Where possible, the nodes run in virtual time.
         if let reason = shrinker.reasonForRealTime {
             StandardError.writeLine("Note: the runs took real time, because \(reason).")
         }
@@ -141,13 +137,12 @@ struct ShrinkCommand: ParsableCommand {
         let record = try readRecord(at: path, showing: progress)
         if ProgressLine.isInterrupted { throw ExitCode.interrupted }
 
-        // A log is *cut off* if it lacks its last line.
         if record.isCutOff { throw TestShrinker.cutOffLog(in: path) }
         if record.isPartial {
             throw InputFailure("the run in '\(path)' was ended early, so it has no verdict.")
         }
 
-        // A *defect* proves the nodes broken, even in a run that is valid.
+        // A defect proves the nodes broken, even in a run that is valid.
         let hasPassed = record.exitStatus == 0 && record.defect == nil
         if hasPassed {
             throw InputFailure("the run in '\(path)' is valid, so there is nothing to shrink.")

@@ -5,9 +5,6 @@ import Search
 
 /// The axes of a sweep with their parsed values, from which it makes a scenario per combination.
 ///
-/// A *sweep* runs every combination of the values of some options, and an *axis* is one option with
-/// its values.
-///
 /// `--topology grid,heap --rate 10,20` has two axes and four combinations. A combination is written
 /// as the index of its value on each axis: `[1, 0]` is `--topology heap --rate 10`.
 ///
@@ -39,9 +36,8 @@ struct ParameterSpace {
     init(_ axes: [SweepAxis]) throws {
         self.axes = axes
 
-        // Parse each value here, and not again for each combination, because parsing is slow.
-        // A value comes as arguments, such as `["--rate", "10"]`. `isTyped` says that the user has
-        // typed the value, so it may name a protocol file to run.
+        // Parse each value here, and not again for each combination, because parsing is slow. The
+        // user has typed the values, so they may name a protocol file to run.
         settingsPerAxis = try axes.map { axis in
             try axis.argumentsPerValue.map { arguments in
                 try ScenarioOptions.parse(reading: arguments, isTyped: true).given

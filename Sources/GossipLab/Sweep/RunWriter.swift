@@ -5,9 +5,6 @@ import Maelstrom
 import Search
 
 /// Writes each finished run of a sweep as one line of JSON or CSV, to a file or to standard output.
-///
-/// A *sweep* runs every combination of some options with several seeds. A run's *job* is its place
-/// in the sweep, which a line of JSON records along with the results.
 struct RunWriter: Sendable {
     /// The file of `--output`; nil for standard output.
     let file: SweepFile?
@@ -21,7 +18,6 @@ struct RunWriter: Sendable {
         if let table { try write(line: table.header) }
     }
 
-    /// Writes the line of a run from its `results`: its full report, and its outcome in numbers.
     func write(_ results: RunPool.Results, ofRunAt index: Int) throws {
         let (report, outcome) = results
         if let table {

@@ -3,24 +3,21 @@ import Formats
 
 /// Finds the place of each stored run in the plan of a sweep, so that the sweep can resume.
 ///
-/// A *sweep* runs each *combination* of some options with several seeds, and stores each run as a
-/// line of a file. Its *plan* lists all combinations with the first seed, then all with the second,
-/// and so on. So a run's place follows from its scenario: with 4 combinations, the run of
-/// combination 1 with the seed at index 2 is run 2 × 4 + 1 = 9 of the plan.
+/// A run's place follows from its scenario: with 4 combinations, the run of combination 1 with the
+/// seed at index 2 is run 2 × 4 + 1 = 9 of the plan.
 ///
-/// A file from an earlier release may have runs with *legacy models*, the behaviour of that
-/// release. The matcher then changes `plan` to use the same models, so that the stored runs and the
-/// new runs are comparable. Most models have a *legacy flag*, such as `--legacy-memberlist`.
+/// A file from an earlier release may have runs with a `LegacyModel`. The matcher then changes
+/// `plan` to use the same models, so that the stored runs and the new runs are comparable.
 struct StoredRunMatcher {
     /// The plan, with the legacy models that the runs so far have shown.
     private(set) var plan: SweepPlan
     /// The runs so far, by their indices in `plan`.
     private(set) var runs: [Int: StoredRun] = [:]
-    /// The error about the first run whose version of the simulation engine gives other events than
-    /// the current version; nil if there is none.
+    /// The error about the first run whose engine gives other events than the current one; nil if
+    /// there is none.
     private(set) var firstLineOfOtherEngine: InvalidLine?
 
-    /// The index of each combination in `plan`, by its scenario as stored (`asStored`).
+    /// The index of each combination in `plan`, by its scenario `asStored`.
     private var combinationIndices: [Scenario: Int]
     /// The index of each seed in `plan.seeds`.
     private let seedIndices: [UInt64: Int]
@@ -48,7 +45,6 @@ struct StoredRunMatcher {
             try runs[index]?.merge(storedRun)
         }
 
-        // `origin` has the versions of the program and of the engine that made the run.
         if firstLineOfOtherEngine == nil, !run.origin.engine.hasSameEvents(as: .current) {
             firstLineOfOtherEngine = InvalidLine(
                 lineNumber: lineNumber, flaw: .otherEngine(run.origin))
@@ -62,15 +58,13 @@ struct StoredRunMatcher {
     /// 2. The plan has the scenario once the plan adopts the run's legacy models.
     /// 3. The plan has the scenario once the scenario's legacy flags are corrected.
     private mutating func findCombination(of run: RunLine) -> Int? {
-        // 1. Look the run up with the first seed, because the plan's combinations have that seed.
+        // The plan's combinations have the first seed.
         let stored = run.scenario.seeded(plan.seeds[0]).asStored
         if let index = combinationIndices[stored] { return index }
 
-        // 2. Adopt the run's legacy models.
         adoptLegacyModels(of: stored, writtenBy: run.origin.release)
         if let index = combinationIndices[stored] { return index }
 
-        // 3. Correct the run's legacy flags.
         let corrected = correctLegacyFlags(of: stored, in: run)
         return combinationIndices[corrected]
     }
@@ -86,12 +80,7 @@ struct StoredRunMatcher {
     private mutating func correctLegacyFlags(of stored: Scenario, in run: RunLine) -> Scenario {
         let (corrected, behavesDifferently) = plan.legacyModels.counterpart(
             of: stored, by: run.origin.release)
-
-        // Record that the file has runs with other flags than the plan's combinations.
-        plan.hasRunsInLegacyForm = true
-
-        // The second case: keep the version for the warning.
-        if behavesDifferently { plan.versionWithoutLegacyModels = run.origin.version }
+        plan.recordRunInLegacyForm(by: run.origin.version, behavesDifferently: behavesDifferently)
         return corrected
     }
 

@@ -3,20 +3,15 @@ import Search
 import Synchronization
 
 /// The runs of a sweep and their outcomes so far. It executes the runs that have no outcome yet.
-///
-/// A *sweep* runs every combination of some options with several seeds; `SweepPlan` lists those
-/// runs. If a sweep of 12 runs resumes from a file that has 8, `runMissing` executes the other 4.
 struct Sweep {
     /// The runs, in execution order.
     let runs: [Scenario]
     /// `outcomes[i]` is the outcome of run i; nil if it is not complete.
     private(set) var outcomes: [RunOutcome?]
-    /// The number of complete runs.
     private(set) var completedCount: Int
     /// The outcomes that the latest call of `runMissing` has added.
     private(set) var newOutcomes: [RunOutcome] = []
-    /// The numbers to measure in each run, such as the maximum latency, because the user's goals or
-    /// the axes of the chart need them.
+    /// The quantities to measure in each run, because the goals or the axes need them.
     var quantities: [Quantity] = []
     /// The maximum number of runs at a time, which never exceeds the number of cores; nil for one
     /// run per core.
@@ -31,7 +26,6 @@ struct Sweep {
 
     var isComplete: Bool { completedCount == runs.count }
 
-    /// The indices of the runs that are not complete.
     var missingRunIndices: [Int] { runs.indices.filter { outcomes[$0] == nil } }
 
     /// Executes the missing runs in a `RunPool`, which polls `shouldContinue` and stops early when

@@ -8,16 +8,12 @@ import Text
 
 /// Making the runs of a sweep, and reporting on them.
 ///
-/// A *sweep* runs every combination of some options with several seeds. `--shard 3/20` makes only a
-/// part of these runs. The command's options are properties: `output` is `--output`, `svg` is the
-/// chart's file, and so on. The user's *criteria* are the goals and the axes of the chart.
-///
 /// Each finished run is appended to the file of `--output`, or is printed at once if `printsRuns`.
 /// Unless the runs were printed, a summary or a table may follow at the end, and notes such as
 /// `8 of 12 runs were in runs.ndjson before`.
 ///
 /// A run is *stored* if an earlier command has left it in the file of `--output` or in a file of
-/// `--skip`. A `SweepWork` holds the runs of this command, the stored and the missing ones.
+/// `--skip`.
 extension SweepCommand {
     /// Lists or executes the runs of `plan` that are not stored yet, and reports on all runs.
     func runSweep(_ plan: SweepPlan) throws {
@@ -41,7 +37,6 @@ extension SweepCommand {
 
         let storedCount = work.sweep.completedCount
 
-        // Each line that a protocol file prints begins with the options and the seed of its run.
         CombinationNames.labelProtocolOutput(of: plan.combinations)
         do {
             try makeRuns(of: &work)
@@ -50,8 +45,6 @@ extension SweepCommand {
                 "'--output \(output ?? "")' cannot be written: \(failure). "
                     + advice(for: failure, after: work))
         }
-        // A command such as `--do 'drop next n1>n2@0s'` is unused if n1 sends nothing to n2. Warn
-        // of each command that was unused in all the runs just made.
         Scenario.warnAboutUnusedCommands(in: work.sweep.newOutcomes)
 
         let hasWholeSweep = work.sweep.isComplete && shard == nil
@@ -65,7 +58,6 @@ extension SweepCommand {
 
     /// True if each run is printed, as a line of JSON or CSV, as soon as it has finished.
     private var printsRuns: Bool {
-        // The runs go to the file instead.
         if output != nil { return false }
 
         // The CSV table must include the runs of `--skip`, so it is printed whole at the end.
@@ -102,7 +94,7 @@ extension SweepCommand {
     /// Prints the warnings that precede the runs.
     ///
     /// `typedPlan` is the plan of the command line. `work.plan` differs from it if the stored runs
-    /// make the sweep continue with *legacy models*, the behaviour of an earlier release.
+    /// bring legacy models.
     private func printWarnings(about work: SweepWork, typedPlan: SweepPlan) {
         work.printWarnings()
 
@@ -132,7 +124,6 @@ extension SweepCommand {
         defer { progressLine.clear() }
 
         try work.sweep.runMissing { progress in
-            // `update` returns false after Ctrl-C.
             let shouldContinue = progressLine.update {
                 progress().text(totalCount: totalCount, storedCount: storedCount)
             }
@@ -160,14 +151,13 @@ extension SweepCommand {
     private func advice(for failure: SystemFailure, after work: SweepWork) -> String {
         let canResume = work.file?.format == .ndjson
 
-        // Another program has moved, deleted or changed the file.
         if failure.isExternalChange {
             return canResume
                 ? "Restore it if you can, and repeat the command, which runs whatever is missing."
                 : "Delete what is left of it, and repeat the command."
         }
 
-        // Otherwise, assume that the disk is full.
+        // The cause is presumably a full disk.
         let state = "It has \(work.sweep.completedCount) of \(work.sweep.runs.count) runs"
         return canResume
             ? "\(state): make room and repeat the command, which resumes from there."
@@ -194,7 +184,6 @@ extension SweepCommand {
     private func warnAboutUnrecordedMetrics(in sweep: Sweep) {
         let recorded = sweep.outcomes.compactMap(\.self).protocolMetrics
         for metric in sweep.quantities.map(\.metric) {
-            // The numbers that a protocol file records have the unit `.real`.
             let isFromProtocol = metric.unit == .real
             guard isFromProtocol, !recorded.contains(metric) else { continue }
             let suggestion = metric.name.didYouMeanSuffix(among: recorded.map(\.name))
@@ -208,7 +197,6 @@ extension SweepCommand {
         guard printsSummary || chartPath != nil else { return }
 
         var report = work.sweep.report.choosingAxes(x: criteria.xAxis, y: criteria.yAxis)
-        // Tell the report which `--challenge` and `--preset` each combination was given.
         report.chosenChallenges = work.plan.challenges
         report.chosenPresets = work.plan.presets
 

@@ -8,7 +8,7 @@ import Formats
 ///     gossip-lab sweep --topology grid,heap --batch-interval 0ms..500ms/50ms --runs 20
 ///
 /// This file declares and checks the options. The scenario options become a `SweepPlan`, which
-/// `runSweep` executes.
+/// `SweepCommand+Running` executes.
 struct SweepCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "sweep",
@@ -16,7 +16,6 @@ struct SweepCommand: ParsableCommand {
         usage: "gossip-lab sweep [<options>] [<scenario options>]",
         discussion: helpText)
 
-    /// An output format of the result.
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case text
         case ndjson
@@ -161,7 +160,6 @@ struct SweepCommand: ParsableCommand {
 }
 
 extension SweepCommand {
-    /// The part of the help that explains lists, files and examples.
     static let helpText = """
         Any option of a scenario may be a list or a range; every combination is run.
 

@@ -7,10 +7,9 @@ import Text
 
 /// The file in which a sweep collects its runs, one per line: the file of `--output`.
 ///
-/// A *sweep* runs every combination of some options with several seeds, and its *plan* lists these
-/// runs. Opening `runs.ndjson` finds the runs that an earlier command has stored there, so that the
-/// sweep appends only the missing runs. This object holds an advisory lock on the file for as
-/// long as it exists.
+/// Opening `runs.ndjson` finds the runs that an earlier command has stored there, so that the sweep
+/// appends only the missing runs. This object holds an advisory lock on the file for as long as it
+/// exists.
 final class SweepFile: Sendable {
     /// A file format, named after its extension.
     enum Format: String, CaseIterable {
@@ -108,8 +107,8 @@ final class SweepFile: Sendable {
         // Other text is tolerated only in a file that also has runs.
         if matcher.runs.isEmpty, let invalidLine = skipped.firstInvalidLine { throw invalidLine }
 
-        // New runs must not join runs from a version of the simulation engine with other events.
-        // If no run is missing, nothing is added, so such a file is accepted.
+        // New runs must not join runs from an engine with other events. If no run is missing,
+        // nothing is added, so such a file is accepted.
         let hasMissingRuns = matcher.runs.count < matcher.plan.runCount
         if hasMissingRuns, let invalidLine = matcher.firstLineOfOtherEngine { throw invalidLine }
         return skipped

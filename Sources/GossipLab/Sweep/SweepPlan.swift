@@ -5,14 +5,13 @@ import Search
 
 /// The runs of a sweep: every combination of the values of its options, each with every seed.
 ///
-/// `--topology grid,heap --batch-interval 0ms,100ms --runs 3` has 4 combinations and 12 runs. An
-/// option with its values is an *axis*. Any option of a scenario can be varied: its values go
-/// through the same parser as those of `gossip-lab run`.
+/// `--topology grid,heap --batch-interval 0ms,100ms --runs 3` has 4 combinations and 12 runs. Any
+/// option of a scenario can be varied: its values go through the same parser as those of
+/// `gossip-lab run`.
 ///
-/// A *legacy model* is one way in which earlier releases simulated differently, such as memberlist
-/// sending values to nodes that were declared dead. Most have a flag that selects them, here
-/// `--legacy-memberlist`. A sweep that such a release has begun continues with that release's
-/// models. The plan therefore keeps its arguments, so that it can be created again with the models.
+/// A sweep that an earlier release has begun continues with that release's `LegacyModel`s, most of
+/// which have a *legacy flag*, such as `--legacy-memberlist`. The plan therefore keeps its
+/// arguments, so that it can be created again with the models.
 struct SweepPlan {
     private static let defaultSeedCount = 10
 
@@ -31,11 +30,10 @@ struct SweepPlan {
     let legacyModels: [LegacyModel]
     /// The version that has added runs to the file without one of the `legacyModels`, so that the
     /// file mixes two models; nil if none has. A warning names this version.
-    var versionWithoutLegacyModels: String?
+    private(set) var versionWithoutLegacyModels: String?
     /// True if some runs in the file have other legacy flags than their `combinations`. For
     /// example, a release stored `--legacy-memberlist` for a run on which the flag has no effect.
-    /// `StoredRunMatcher` sets this and `versionWithoutLegacyModels` while it reads the file.
-    var hasRunsInLegacyForm = false
+    private(set) var hasRunsInLegacyForm = false
     /// The settings of all axes together, which tell whether the user gave an option at all.
     let givenSettings: GivenSettings
     /// The warnings about options without an effect in any combination, and about ambiguous values.
@@ -49,7 +47,7 @@ struct SweepPlan {
     private let arguments: [String]
     /// The value of `--runs`; nil if there is none.
     private let seedCount: Int?
-    /// The text of `--do`, timed commands such as `kill n3@2`; nil if there is none.
+    /// The value of `--do`; nil if there is none.
     private let commands: String?
 
     /// Creates the plan for `arguments`: options of a scenario, with lists and ranges among the
@@ -79,8 +77,6 @@ struct SweepPlan {
         // option without effect. The second combination is then left out.
         let space = try ParameterSpace(axes)
         let found = try space.combinations(mayRepeat: !models.isEmpty) { settings, skipsInactive in
-            // `skipsInactive` leaves out options that have no effect in this combination, like a
-            // gossip interval without anti-entropy.
             try settings.firstRun(
                 seed: allSeeds[0], commandText: commands, models: models,
                 skipsInactive: skipsInactive)
@@ -163,15 +159,12 @@ struct SweepPlan {
         combinations[index % combinations.count].seeded(seeds[index / combinations.count])
     }
 
-    /// Returns the indices of the runs in `shard`, a part of the sweep such as `--shard 3/20`, in
-    /// ascending order; the indices of all runs if `shard` is nil.
+    /// Returns the indices of the runs in `shard`, ascending; those of all runs if it is nil.
     func indices(in shard: Shard?) -> [Int] {
         shard?.runIndices(of: combinations, seedCount: seeds.count) ?? Array(0..<runCount)
     }
 
-    /// Returns the function that gives the job of the run at an index. A job is the run's place in
-    /// the sweep, which is stored with the run. `criteria` are the user's goals and the chart's
-    /// axes.
+    /// Returns the function that gives the job of the run at an index.
     func jobFactory(comparing criteria: SweepCriteriaText, in shard: Shard?)
         -> @Sendable (Int) -> SweepJob
     {
@@ -184,9 +177,7 @@ struct SweepPlan {
         }
     }
 
-    /// Returns the *outline*, the description of the whole sweep that every job contains.
     private func outline(comparing criteria: SweepCriteriaText) -> SweepOutline {
-        // An input that cannot be read again, such as a pipe, is replaced with its contents.
         var allArguments = arguments.withInlineInputs(of: combinations)
         if let seedCount { allArguments += ["--runs", String(seedCount)] }
         if let commands { allArguments += ["--do", commands] }
@@ -201,6 +192,13 @@ struct SweepPlan {
     }
 
     // MARK: Continuing the sweep of an earlier release
+
+    /// Records that `version` has stored a run with other legacy flags than its combination.
+    /// `behavesDifferently` is true if the run also lacks the behaviour of a legacy model.
+    mutating func recordRunInLegacyForm(by version: String, behavesDifferently: Bool) {
+        hasRunsInLegacyForm = true
+        if behavesDifferently { versionWithoutLegacyModels = version }
+    }
 
     /// Returns the plan with the legacy models of `stored`, a run that `release` has written.
     /// Returns nil if no model is added, because each is ruled out by the arguments or changes no
@@ -225,7 +223,6 @@ struct SweepPlan {
             return self
         }
 
-        // Try the models of each stored sweep's first combination, until the IDs are equal.
         for sweep in collection.namedSweeps {
             guard let firstIndex = sweep.combinationIndices.min() else { continue }
             let stored = collection.combinations[firstIndex]

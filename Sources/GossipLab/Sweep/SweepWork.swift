@@ -4,15 +4,12 @@ import Formats
 
 /// The runs that one command is responsible for: a whole sweep or a shard of it.
 ///
-/// A *sweep* runs every *combination* of some options with several seeds, and its `plan` lists
-/// these runs. A *shard* is a part of them; `gossip-lab report` later joins the shards' files.
-///
 /// This type joins the `plan` with the runs that are already stored, in `--output` or in the files
 /// of `--skip`. With `--shard 3/20`, `sweep` has only that part of the plan's runs. So a run has
 /// two indices: its *plan index* in `plan`, and its *sweep index* in `sweep`.
 ///
-/// Stored runs may come from an earlier release. The plan then adopts that release's behaviour, its
-/// legacy *models*, such as `--legacy-memberlist`, so that old and new runs are comparable.
+/// Stored runs may come from an earlier release. The plan then adopts its legacy models, so that
+/// old and new runs are comparable.
 struct SweepWork {
     /// The plan, with the legacy models of the stored runs.
     let plan: SweepPlan
@@ -20,14 +17,12 @@ struct SweepWork {
     let file: SweepFile?
     /// The runs of this command, with the outcomes of those that are complete.
     var sweep: Sweep
-    /// Returns the *job* of the run with a sweep index. A job is the run's place in the whole
-    /// sweep, and is stored with the run's results.
+    /// Returns the job of the run with a sweep index.
     let jobForRun: @Sendable (Int) -> SweepJob
     /// `origins[i]` is the version of the program that has made, or will make, run i of `sweep`.
     private let origins: [Provenance]
-    /// True if this command is a shard or lists jobs, and some stored run has other *criteria*:
-    /// other goals, or other axes of the chart. The user is then warned, because
-    /// `gossip-lab report` will take the criteria from the stored runs.
+    /// True if this command is a shard or lists jobs, and some stored run has other criteria. The
+    /// user is then warned, because `gossip-lab report` will take them from the stored runs.
     private let hasOtherCriteria: Bool
     /// The file that the warning on legacy models names: that of `--output`. Nil if the plan has no
     /// legacy models, or if the warning names the files of `--skip` instead.
@@ -60,7 +55,7 @@ struct SweepWork {
         let runs = planIndices.map { plan[$0] }
 
         // 3. Find the stored results, in the output file or else in the files of `--skip`.
-        // Every job has the same *outline*, which identifies the sweep, so any job can supply it.
+        // Every job has the same outline, so any job can supply it.
         let skippedRuns = SkippedRuns(skipped, outline: jobForPlanIndex(0).outline)
         let storedRuns = zip(planIndices, runs).map { planIndex, run -> StoredRun? in
             if let inOutput = file?.storedRuns[planIndex] { return inOutput }
@@ -112,7 +107,6 @@ struct SweepWork {
     func printWarnings() {
         let missingIndices = sweep.missingRunIndices
 
-        // The file's notice is about lines that are not runs.
         var warnings = [file?.notice, remarkOnModels, origins.mixedReleasesNotice].compactMap(
             \.self)
         if hasOtherCriteria {
@@ -121,7 +115,6 @@ struct SweepWork {
         }
         Scenario.printWarnings(warnings)
 
-        // Only the runs that are still to be made get warnings about their settings and their cost.
         Scenario.warnAboutSettingsAndCost(of: missingIndices.lazy.map { sweep.runs[$0] })
     }
 
@@ -131,11 +124,9 @@ struct SweepWork {
         guard !plan.legacyModels.isEmpty else { return nil }
 
         let subject = outputPathWithModels.map { "'\($0)' was" } ?? "the files of '--skip' were"
-        // Each model is named by its option or, if it has none, by what it is about.
         let models = plan.legacyModels.map(\.optionOrSubject).joined(separator: " and ")
         var remark = "\(subject) begun with an earlier model, so the sweep continues with \(models)"
 
-        // If some version has added runs without the models, the file has runs of both kinds.
         if let version = plan.versionWithoutLegacyModels {
             remark += "; its runs from \(version) lack that, and only 'report' keeps them apart"
         }
@@ -182,7 +173,6 @@ private struct SkippedRuns {
     /// another. A combination is represented by its scenario with the seed 0.
     private let combinationsOfSweep: Set<Scenario>
 
-    /// Creates the runs in `collection` for the sweep with `outline`.
     init(_ collection: RunCollection, outline: SweepOutline) {
         self.collection = collection
         combinationsOfSweep = collection.combinations(namedBy: outline)
@@ -193,10 +183,9 @@ private struct SkippedRuns {
         let hasAnyRuns = !collection.runKeys.isEmpty
         guard hasAnyRuns else { return nil }
 
-        // `asStored` is the scenario as it is read back from a file.
         guard let stored = collection[run.asStored] else { return nil }
 
-        // A run from a version of the simulation engine with other events is not comparable.
+        // A run from an engine with other events is not comparable.
         guard stored.origin.engine.hasSameEvents(as: .current) else { return nil }
 
         // A report needs one line of this sweep to know that a combination belongs to it. So if the

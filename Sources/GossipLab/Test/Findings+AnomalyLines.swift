@@ -1,11 +1,8 @@
 import Checkers
 import Workloads
 
-/// The lines of a report that list the *anomalies* that a checker has found in clients' operations,
-/// each with its count. `G1a`, for example, is the read of a value from a refused transaction.
-///
-/// A *consistency model*, such as `read-committed`, forbids some anomalies and allows others.
-/// `found` lists the forbidden ones:
+/// The lines of a report that list the anomalies, each with its count. `found` lists those that the
+/// consistency models forbid:
 ///
 ///     found        G1a (2)
 ///     allowed      G2-item (5)
@@ -16,8 +13,8 @@ extension Findings {
     func anomalyLines(
         in workload: any MaelstromWorkload, _ options: WorkloadOptions, modelSource source: String?
     ) -> [String] {
-        // List only the anomalies that have a name of their own in the test tool Maelstrom. The
-        // others have the workload's name, such as `echo`, as their type.
+        // List only the anomalies that have a name of their own in Maelstrom. The others have the
+        // workload's name, such as `echo`, as their type.
         let named = anomalies.filter { $0.type != workload.name }
         var facts = [
             Fact("found", Self.list(of: named.filter(\.isForbidden))),

@@ -3,10 +3,7 @@ import Formats
 import Search
 import Text
 
-/// The report on a *minimal run*: the smallest run that shrinking has found to fail in the same way
-/// as a larger one. *Shrinking* tries runs with fewer nodes, requests and faults.
-///
-/// A `Fact` is a line of the report: a label, and a text beside it.
+/// The report on a minimal run.
 extension MinimalRun {
     /// The report: a headline, the timeline, the conclusion, and the command that repeats the run.
     var text: String {
@@ -31,8 +28,8 @@ extension MinimalRun {
         return Fact("minimal", "\(sizes.joined(separator: ", ")): \(reproducibilityText)").line
     }
 
-    /// The lines below the timeline: the result, its evidence and the advice. Empty for a
-    /// simulated run, as opposed to a run of real programs.
+    /// The lines below the timeline: the result, its evidence and the advice. Empty for a simulated
+    /// run.
     var conclusion: [String] {
         let isSimulated = path == nil  // Only a run of real programs is stored in a folder.
         if isSimulated { return [] }

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Files
 
-/// A stand-in for `maelstrom serve`, which existing scripts may call. In the test tool Maelstrom,
-/// that command starts a web server with the results.
+/// A stand-in for `maelstrom serve`, which existing scripts may call. In Maelstrom, that command
+/// starts a web server with the results.
 struct ServeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "serve", abstract: "Say which commands show the last test.",

@@ -7,13 +7,10 @@ import Maelstrom
 
 /// The runs that `gossip-lab test --must-pass` adds to those that the user has asked for.
 ///
-/// A *challenge* is an exercise, such as 3d of Gossip Glomers. It may need two runs: one without
-/// faults, which must keep the challenge's *limits* on messages and latency, and one with network
-/// partitions, which need only be correct.
+/// A challenge may need two runs: one without faults, which must keep the limits on messages and
+/// latency, and one with partitions, which need only be correct.
 ///
-/// A run is *valid* if its replies are correct, and *passed* if it also meets its challenge. A
-/// *gap* is a reason why a valid run cannot be judged in its challenge, such as faults that the
-/// limits are not meant for. Each added run gets one line, and a pass gets a last line:
+/// Each added run gets one line, and a pass gets a last line:
 ///
 ///     partitions   a second run, with seed 7: passed
 ///     challenge 3d passed, and the nodes survived the partition
@@ -31,8 +28,7 @@ extension TestCommand {
         // Only a JSON report waits for the final verdict. A text report has been written already.
         guard let report = initial.pendingReport else { return whole }
         let finalReport = report.appendingMember("must-pass", whole.json(addedRuns: addedRuns))
-        let noTextReport = ""
-        try format.write(noTextReport, finalReport)
+        try format.write("", finalReport)
 
         // Some challenges can be passed without any partition. If the test has not failed, say how
         // to test partitions too. A text report contains this hint itself; beside a JSON report, it
@@ -65,7 +61,6 @@ extension TestCommand {
 
         let needsPartitions = initial.outcomes.allSatisfy(\.lacksPartitions)
         if needsPartitions {
-            // `partitioned` searches for a seed whose partitions suit the challenge.
             guard let planWithPartitions = try plan.partitioned else {
                 StandardError.writeLine(
                     "Error: no partition separates nodes: raise '--time-limit'.")
@@ -116,7 +111,7 @@ extension TestCommand {
         let outcomes = pool.run([plan]) { progress.update { "the run with \(title)" } }.outcomes
         progress.clear()
 
-        // The outcome is nil if the run has not finished. The pool's `obstacle` may say why.
+        // The outcome is nil if the run has not finished.
         guard let outcome = outcomes.compactMap(\.self).first else {
             if ProgressLine.isInterrupted {
                 return TestResult(exitStatus: ExitCode.interrupted.rawValue)
@@ -208,8 +203,8 @@ extension TestCommand.TestResult {
 extension TestPool.Outcome {
     /// The kind of failure, without the words "not passed"; nil if the run has not failed.
     fileprivate var failureKind: String? {
-        // A valid run fails through an objection, such as a deadlock. Its `failure` is then
-        // `not passed (deadlock)`, and the objection's `kind` is `deadlock`.
+        // If a valid run fails through an objection, its `failure` is like `not passed (deadlock)`,
+        // and the objection's `kind` is `deadlock`.
         if let objection, failure == objection.failure { return objection.kind }
         return failure
     }

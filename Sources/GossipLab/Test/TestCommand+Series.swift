@@ -7,9 +7,8 @@ import Maelstrom
 
 /// The test with many seeds: `--runs 50`, or `--until-failure`.
 ///
-/// Each *run* starts the user's nodes with another random seed. `TestSeries` schedules the runs, a
-/// `TestPool` executes them, and `TestSeriesReport` describes their outcomes. A run that is valid
-/// may still have an *objection*, such as a deadlock or too many messages.
+/// `TestSeries` schedules the runs, a `TestPool` executes them, and `TestSeriesReport` describes
+/// their outcomes.
 extension TestCommand {
     /// The limit for `--until-failure` without `--runs`.
     private static let maxRuns = 100_000
@@ -30,7 +29,6 @@ extension TestCommand {
         if let reason = pool.reasonForOptimizedTester {
             return continueInOptimizedTester(because: reason)
         }
-        // An obstacle, such as an unusable folder for the results, has stopped the series.
         if let obstacle = pool.obstacle {
             StandardError.writeLine("Error: \(obstacle).")
             return TestResult(exitStatus: Self.noVerdictStatus)
@@ -48,7 +46,6 @@ extension TestCommand {
         let report = TestSeriesReport(
             outcomes: outcomes, requestedCount: requestedCount ?? outcomes.count, load: series.load,
             arguments: typedArguments, plan: series.plan)
-        // Under `--must-pass`, a JSON report is withheld until the final verdict is added to it.
         let pendingReport = try writeOrWithhold(report.text, report.json)
         return TestResult(
             exitStatus: Self.exitStatus(after: outcomes), failures: failures, outcomes: outcomes,

@@ -11,8 +11,7 @@ import Workloads
 /// Progress and mistakes go to standard error while the nodes run, and the report follows at the
 /// end. An *attempt* is one start of the nodes; if it is inconclusive, another replaces it.
 ///
-/// By default, nodes run in *virtual time*, which skips ahead while all of them sleep. For that,
-/// the tester *traces* their processes, as a debugger does.
+/// For virtual time, the tester *traces* the nodes' processes, as a debugger does.
 extension TestCommand {
     private enum Attempt {
         case ended(TestResult)
@@ -56,7 +55,6 @@ extension TestCommand {
         var printer = TestRunPrinter(
             for: self, plan: plan, folder: run.store.path, progress: progress)
 
-        // An anomaly is a violation in the clients' replies, such as a lost value.
         run.reportFirstAnomaly(checkInterval: .seconds(1))
         while run.state.isActive {
             let notifications = run.runTurn()
@@ -79,7 +77,6 @@ extension TestCommand {
             // The report will include the mistakes that have not been printed, so print none.
             printer.show(lastNotifications, mistakesOlderThan: nil)
         } else {
-            // Print all remaining mistakes.
             printer.show(lastNotifications, mistakesOlderThan: .zero)
         }
         if let end = run.provenInvalidAt {
@@ -105,8 +102,7 @@ extension TestCommand {
             pendingReport: pendingReport)
     }
 
-    /// Writes the report on a run, and returns nil. A JSON report under `--must-pass` is returned
-    /// instead: it is *pending* until the final verdict has been added.
+    /// Writes the report on a run, or returns it; see `writeOrWithhold`.
     private func report(on run: TestRun) throws -> JSONValue? {
         if let failure = run.store.failure {
             StandardError.writeLine("Note: the log in '\(run.store.path)' is cut off: \(failure).")
@@ -115,7 +111,7 @@ extension TestCommand {
         let pendingReport = try writeOrWithhold(
             run.record.reportText(logPath: run.store.path), run.record.json)
 
-        // Like the test tool Maelstrom, end with its closing words if the run has a verdict.
+        // Like Maelstrom, end with its closing words if the run has a verdict.
         if Self.isStartedAsMaelstrom && format == .text && run.record.isJudged {
             try StandardOutput.writeRawLine("\n\(run.record.maelstromClosingText)")
         }

@@ -8,9 +8,8 @@ import Synchronization
 
 /// Watch mode (`--watch`): tests the program again after each edit.
 ///
-/// After a failure, it *shrinks* the run: it searches for the smallest run that fails in the same
-/// way, the *minimal run*. After an edit, it first repeats the minimal run and the random seeds
-/// that had failed, and answers with lines (each a `Fact`) such as:
+/// After a failure, it shrinks the run to a `MinimalRun`. After an edit, it first repeats the
+/// minimal run and the seeds that had failed, and answers with lines such as:
 ///
 ///     minimal run  valid now
 ///     seed 103     still fails: lost values
@@ -28,7 +27,6 @@ extension TestCommand {
         let program = WatchedProgram(
             path: plan.program, arguments: plan.arguments, build: plan.build)
 
-        // With `--build`, the sources are watched, and otherwise the program itself.
         let watchesSources = plan.build != nil
         if watchesSources && WatchedProgram.hasSources(in: store) {
             StandardError.writeLine(
@@ -42,7 +40,6 @@ extension TestCommand {
         var failures: [TestPool.Outcome] = []
         var minimal: MinimalRun?
         while true {
-            // `build` prints the output of a build that fails.
             let isBuilt = try build(program.build)
             if isBuilt {
                 do {
@@ -178,7 +175,6 @@ extension TestCommand {
         -> [String]
     {
         if isConfirmed {
-            // The `conclusion` has the run's result, with its evidence and advice.
             return [Fact("minimal run", "still fails: \(run.failureKind)").line] + run.conclusion
         }
         let text = "inconclusive: \(run.failureKind), but not in a run of full size"
@@ -231,7 +227,6 @@ extension TestPool.Outcome {
     /// The verdict on a seed that had failed before, such as `still fails: lost values`.
     fileprivate var textAfterRepetition: String {
         if let failure { return "still fails: \(failure)" }
-        // An objection, such as too many messages, leaves the run valid but not passed.
         if let objection { return "valid now, but \(objection.failure)" }
         return "valid now"
     }

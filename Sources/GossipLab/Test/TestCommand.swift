@@ -6,18 +6,17 @@ import Harness
 import Maelstrom
 import Workloads
 
-/// `gossip-lab test`: runs programs as the nodes of a cluster, and judges them as the test tool
-/// Maelstrom does.
+/// `gossip-lab test`: runs programs as the nodes of a cluster, and judges them as Maelstrom does.
 ///
 ///     gossip-lab test -w echo --bin ./node.py --runs 20
 ///
-/// A *run* starts the nodes once, with one seed. A *test* is a single run (`runOnce`) or a series
-/// with many seeds (`runSeries`), followed by the runs that `--must-pass` adds
-/// (`finishMustPassTest`). `--test-count` repeats the test, and `--watch` repeats it after each
-/// edit (`runWatchMode`).
+/// A *run* starts the nodes once, with one seed. A *test* is a single run (`+SingleRun`) or a
+/// series with many seeds (`+Series`), followed by the runs that `--must-pass` adds
+/// (`+RequiredRuns`). `--test-count` repeats the test, and `--watch` repeats it after each edit
+/// (`+Watch`).
 ///
-/// A *challenge* is a Gossip Glomers exercise, such as 3d. It may limit the messages and latencies
-/// of a run without faults, and may require a run with network partitions.
+/// A run is *valid* if Maelstrom would accept it, and *passed* if it also has no
+/// `TestPool.Objection`, such as a deadlock or a missed limit of its challenge.
 struct TestCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "test",
@@ -131,7 +130,7 @@ struct TestCommand: ParsableCommand {
         /// The JSON report, if it waits for the runs that `--must-pass` adds.
         var pendingReport: JSONValue?
 
-        /// The *gaps* of the first run that has any: the reasons why it cannot be judged in its
+        /// The gaps of the first run that has any: the reasons why it cannot be judged in its
         /// challenge, such as a wrong node count. Missing partitions do not count, because
         /// `--must-pass` adds a run with them.
         var challengeGaps: [ChallengeVerdict.Gap] {
@@ -171,7 +170,6 @@ struct TestCommand: ParsableCommand {
         let plan = try plan
         for note in plan.scenario.topologyWarnings { StandardError.writeLine("Note: \(note).") }
 
-        // `plan.build` is nil if there is nothing to build.
         let isBuilt = try build { shouldContinue throws(Build.Failure) in
             try plan.build?.run(for: plan.program, while: shouldContinue)
         }
@@ -194,7 +192,6 @@ struct TestCommand: ParsableCommand {
     {
         let progress = ProgressLine()
         do {
-            // `update` returns false after Ctrl-C.
             try work { progress.update { "building" } }
             progress.clear()
             return true

@@ -7,9 +7,8 @@ import Workloads
 
 /// A test's log file, such as `store/latest/log.ndjson`, from which the results can be recomputed.
 ///
-/// Each line is a JSON value: first a description of the test, and then what happened in the run.
-/// Those later lines are *notifications*: events such as a message's delivery, and findings such as
-/// a node's mistake. Open the log, `read` it, and then take the results from `record`.
+/// Each line is a JSON value: first a description of the test, and then the run's notifications.
+/// Open the log, `read` it, and then take the results from `record`.
 struct TestLog: ~Copyable {
     private var reader: TestRecord.Reader
     private var lines: NumberedLines
@@ -52,8 +51,8 @@ struct TestLog: ~Copyable {
     private static let maxFirstLineBytes = 1 << 20
     private static let advice = "give the log of a run of 'gossip-lab test' as it was written"
 
-    /// Reads all events through a `MessageReader`, which finds the broadcast values in the nodes'
-    /// messages, and returns that `MessageReader`.
+    /// Reads all events through a `MessageReader`, which finds the values in the nodes' messages,
+    /// and returns that reader.
     ///
     /// `take` gets each event, the client's request or reply if the event has one, and for a
     /// delivery its outcome, such as useful or redundant.

@@ -21,9 +21,9 @@ extension TestRecord {
 ///     …
 ///     seed         7
 ///
-/// Each labelled line is a `Fact`, and the text after `VALID` or `INVALID` is the *reason*.
-/// `verdict` has the findings of the *checker*, which sees only the clients' operations.
-/// `judgement` puts them into words, and adds the *mistakes* that the nodes have made.
+/// The text after `VALID` or `INVALID` is the *reason*. `verdict` has the findings of the checker,
+/// which sees only the clients' operations. `judgement` puts them into words, and adds the nodes'
+/// mistakes.
 ///
 /// The report gives facts before guesses. A mistake that was seen directly, such as a malformed
 /// reply, may stand at the top. A *hypothesis*, a mistake that a rule has inferred, is usually
@@ -82,8 +82,6 @@ private struct ResultText {
         run.observations.first { judgement.reason.contains($0.text) }
     }
 
-    /// Returns true if the reason states the mistake, whose `finding` is its text without the name
-    /// of the node.
     private func isInReason(_ mistake: Mistake) -> Bool {
         judgement.reason.contains(mistake.finding)
     }
@@ -136,8 +134,7 @@ private struct ResultText {
 
     // MARK: Evidence and causes
 
-    /// The counterexample of the worst anomaly, and the rule that it breaks. An *anomaly* is a
-    /// violation that the checker has found, such as a lost value.
+    /// The counterexample of the worst anomaly, and the rule that it breaks.
     private var counterexample: [String] {
         // The observations explain lost values better than the clients' history does.
         if run.observations.contains(where: { $0.kind == .missingValues }) { return [] }
@@ -149,8 +146,7 @@ private struct ResultText {
     /// The observations that the headline does not show, each with its evidence.
     private var observations: [String] {
         // An observation on the traffic without evidence is only a summary. It is left out if the
-        // causes of missed limits say more, which they do once each message has an *outcome*, such
-        // as useful or redundant.
+        // causes of missed limits say more, which they do once each message has an outcome.
         let areMessagesClassified = run.trafficFindings?.outcomes != nil
         let isTrafficExplained = !missedLimits.isEmpty && areMessagesClassified
 
@@ -165,9 +161,6 @@ private struct ResultText {
     }
 
     /// The main mistake with its evidence and advice, if the headline has left it out.
-    ///
-    /// A *missed limit* is a hypothesis on why correct nodes are too slow or too costly for their
-    /// *challenge*, an exercise such as 3d.
     private var postponedCause: [String] {
         guard let mistake = mainMistake, isPostponed(mistake) else { return [] }
         guard mistake.kind.isMissedLimit else {
@@ -212,10 +205,8 @@ private struct ResultText {
 
     /// The results in the challenges, and a hint if the run has not tested network partitions.
     private var challengeLines: [String] {
-        // A run is not judged if it was ended early, or if a node has exited or never got ready.
         guard run.isJudged else { return [] }
 
-        // The result in the run's own challenge or, if it names none, all results.
         let resultsThatCount = judgement.decisiveResults
         return judgement.challengeResults.flatMap { Fact($0).lines() }
             + run.plan.linesOnUntestedPartitions(after: resultsThatCount)
@@ -276,8 +267,7 @@ private struct ResultText {
         return nil
     }
 
-    /// The way in which the test ran. By default, it skips the time in which all nodes sleep; a
-    /// `virtualTimeObstacle` is the reason why it had to use real time instead.
+    /// The way in which the test ran.
     private var settingFacts: [Fact] {
         var facts: [Fact] = []
         if run.skippedTime > .zero {
@@ -287,7 +277,7 @@ private struct ResultText {
         if let obstacle = run.virtualTimeObstacle {
             facts.append(Fact("real time", "because \(obstacle)"))
         }
-        if run.plan.isStressed { facts.append(.stress) }  // The line about `--stress`.
+        if run.plan.isStressed { facts.append(.stress) }
         return facts + [nodesFact, Fact("seed", "\(run.plan.scenario.seed)")]
     }
 

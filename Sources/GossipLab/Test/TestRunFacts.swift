@@ -6,22 +6,17 @@ import Text
 import Workloads
 
 /// The statistics in the report on a run of real nodes: its messages, latencies, operations and
-/// faults. Each is a `Fact`, a name with a text beside it:
+/// faults.
 ///
 ///     messages     4.00 msgs/op, 8.00 per value, 800 between nodes
 ///     operations   broadcast: 100 ok; read: 98 ok, 2 unknown
 ///     untested     --nemesis kill: no node was ever killed in this run
-///
-/// `--nemesis` asks for a *family* of random faults, such as `kill` or `partition`. A *challenge*
-/// is an exercise, such as 3c, which may require a run with partitions.
 struct TestRunFacts {
     /// With more nodes than this, only the sum of their kills or pauses is shown.
     private static let maxListedOutageNodes = 3
 
     let run: TestRecord
-    /// The checker's findings, and the counts of the clients' operations.
     let verdict: Verdict
-    /// The nodes' mistakes, and the results in challenges.
     let judgement: Judgement
 
     /// All facts that apply to the run, in the order of the report.
@@ -36,8 +31,8 @@ struct TestRunFacts {
 
     // MARK: Messages and operations
 
-    /// The messages between nodes ("servers"), and those that nodes have forwarded under a client's
-    /// name; nil if there were none. A value is a number that a client has broadcast.
+    /// The messages between nodes, and those that nodes have forwarded under a client's name; nil
+    /// if there were none.
     private var messagesFact: Fact? {
         let traffic = run.measurements.traffic
         guard traffic.serverSendCount + run.forwardCount > 0 else { return nil }
@@ -83,8 +78,7 @@ struct TestRunFacts {
         return facts
     }
 
-    /// The quantiles of the *stable latencies*: for each value, the milliseconds until the last
-    /// read that missed it. Nil if there are none.
+    /// The quantiles of the stable latencies; nil if there are none.
     private var latencyFact: Fact? {
         let latencies = verdict.findings.stableLatencies
         if latencies.isEmpty { return nil }
@@ -148,7 +142,6 @@ struct TestRunFacts {
 
     /// Sentences about faults that were requested or required, but never took effect.
     private var untestedFaults: [String] {
-        // A run is not judged if it was ended early, or if a node has exited or never got ready.
         guard run.isJudged else { return [] }
 
         let families = run.plan.scenario.nemesis.families

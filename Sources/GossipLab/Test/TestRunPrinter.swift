@@ -7,8 +7,7 @@ import Workloads
 
 /// Prints to standard error what happens during a single run of `gossip-lab test`.
 ///
-/// It prints what the tester finds: the nodes' *mistakes*, such as a malformed reply, and
-/// *counterexamples*, which are operations that prove a result wrong. The `--log-…` options add the
+/// It prints the nodes' mistakes and the checker's counterexamples. The `--log-…` options add the
 /// nodes' own standard error, and messages as they are sent (`>`) and as they arrive (`<`):
 ///
 ///     n0 > n1: {"type":"gossip"}
@@ -53,7 +52,6 @@ struct TestRunPrinter {
             mistakes.add(mistake)
             return nil
         case .withdrawn(let mistake):
-            // Later events have shown that this was no mistake after all.
             return mistakes.withdraw(mistake)
         case .counterexample(let counterexample):
             return counterexample.text

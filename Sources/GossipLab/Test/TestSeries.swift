@@ -4,8 +4,7 @@ import Harness
 /// The same test with many seeds, several runs at a time. With `--seed 100 --runs 50`, the seeds
 /// are 100 to 149.
 ///
-/// A run uses either real time, or *virtual time*, which skips ahead while all nodes sleep. The
-/// `pool` executes the runs, and gets them in groups. In real time, all runs of a group start
+/// The `pool` executes the runs, and gets them in groups. In real time, all runs of a group start
 /// together, because launching programs would delay running nodes. Groups grow while the machine's
 /// timers are on time, and shrink when they are late, which shows that the machine is overloaded.
 struct TestSeries {

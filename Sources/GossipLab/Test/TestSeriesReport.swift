@@ -12,19 +12,15 @@ import Text
 ///                  repeat   gossip-lab test --seed 103 --test-count 20 -w broadcast …
 ///                  shrink   gossip-lab shrink store/broadcast/…
 ///
-/// A run is *valid* if the test tool Maelstrom would accept it. It may still have an *objection*: a
-/// proven mistake, or a missed limit of its *challenge* (an exercise, such as 3d). It is then
-/// "valid, but not passed", and counted apart from the failures, unless `--must-pass` is given.
-///
-/// A `Fact` is a line of the report: a label, and a text beside it.
+/// A valid run with an objection is "valid, but not passed". It is counted apart from the failures,
+/// unless `--must-pass` is given.
 struct TestSeriesReport {
     let outcomes: [TestPool.Outcome]
     let requestedCount: Int
-    /// The number of concurrent runs, and the *lateness*: the time by which timers overran.
     let load: TestSeries.MachineLoad
     let arguments: TestArguments
     /// The plan that the runs share; nil if it is not known.
-    var plan: TestPlan?
+    private(set) var plan: TestPlan?
 
     /// The runs that have the same kind of failure or objection.
     private struct Kind {
@@ -173,8 +169,6 @@ struct TestSeriesReport {
 
     // MARK: The conditions of the runs
 
-    // By default, runs use *virtual time*, which skips ahead while all nodes sleep.
-
     /// The line about `--stress`, under which some runs of a series use real time.
     private var stressFact: Fact? {
         guard let plan, plan.isStressed else { return nil }
@@ -248,6 +242,49 @@ struct TestSeriesReport {
 
     private static func json(of objection: TestPool.Objection?) -> JSONValue {
         objection.map { ["kind": .string($0.kind), "text": .string($0.text)] } ?? .null
+    }
+
+    // MARK: The names of anomalies
+
+    /// Plain words for Maelstrom's names of anomalies, such as `G1a`, which a reader of the report
+    /// may not know.
+    private static let anomalyDescriptions = [
+        // Transactions
+        "G0": "transactions wrote over each other's values",
+        "G1a": "a refused value was read",
+        "G1b": "a value from the middle of a transaction was read",
+        "G1c": "transactions read each other's writes",
+        "G-single-item": "a transaction read from several states",
+        "G2-item": "transactions missed each other's writes",
+        "lost-update": "an update was lost",
+        "internal": "a transaction did not see its own writes",
+        "incompatible-order": "a list had two orders",
+        "duplicate-elements": "an element came twice",
+        // Key-value stores
+        "nonlinearizable": "a key did not behave like a single register",
+        // Kafka-style logs.
+        "inconsistent-offsets": "two messages got the same offset",
+        "duplicate": "a message had two offsets",
+        "lost-write": "a message got lost",
+        "unseen": "no poll showed a message",
+        "poll-skip": "a poll left out a message",
+        "int-poll-skip": "a poll left out a message",
+        "nonmonotonic-poll": "a poll went back",
+        "int-nonmonotonic-poll": "a poll went back",
+        "nonmonotonic-send": "a later message got an earlier offset",
+    ]
+
+    /// Returns the description of an anomaly with Maelstrom's name in parentheses, such as
+    /// `a refused value was read (G1a)`. Other kinds of failure are returned unchanged.
+    static func description(ofFailure kind: String) -> String {
+        // A variant such as `G1c-realtime` shares the description of `G1c`.
+        var anomaly = kind
+        for suffix in ["-realtime", "-process"] where anomaly.hasSuffix(suffix) {
+            anomaly.removeLast(suffix.count)
+        }
+
+        guard let description = anomalyDescriptions[anomaly] else { return kind }
+        return "\(description) (\(kind))"
     }
 }
 

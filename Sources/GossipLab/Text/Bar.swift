@@ -2,7 +2,6 @@
 ///
 /// On a scale up to 10, with a width of 10 and a limit of 5, the value 8 is `█████│▒▒  `.
 struct Bar {
-    /// The characters that a bar is drawn with.
     private struct Glyphs {
         static let unicode = Glyphs(withinLimit: "█", beyondLimit: "▒", limitLine: "│")
         static let ascii = Glyphs(withinLimit: "#", beyondLimit: "+", limitLine: "|")

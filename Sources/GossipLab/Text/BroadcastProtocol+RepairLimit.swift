@@ -3,8 +3,6 @@ import Engine
 extension BroadcastProtocol {
     /// A clause about the values that the protocol cannot recover, such as `retries do not
     /// recover what a crash erases`. It is nil if the protocol recovers all values or none.
-    ///
-    /// The protocol's `repair` is its way to recover missed values, with a name such as `retries`.
     var repairLimitClause: String? {
         guard let repair else { return nil }
         return switch repair.scope {

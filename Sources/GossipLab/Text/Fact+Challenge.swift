@@ -1,8 +1,7 @@
 import Engine
 import Formats
 
-/// The lines of a report about a *challenge*, an exercise with limits that a design must meet. A
-/// *design* is a protocol with a topology. Each line is a `Fact`, a name with a text beside it:
+/// The facts about a challenge. A *design* is a protocol with a topology.
 ///
 ///     challenge 3e not passed: 23.51 msgs/op, limit 20
 extension Fact {
@@ -16,15 +15,15 @@ extension Fact {
     ///
     ///     whole test   gossip-lab test --challenge 3d --must-pass --protocol hub -- …
     ///
-    /// `gossip-lab test` runs the nodes as real processes, and passes them the options after `--`.
-    /// `preset` names the built-in scenario that the user started from, if any.
+    /// `gossip-lab test` passes the options after `--` to the nodes. `preset` names the preset that
+    /// the user started from, if any.
     init?(testCommandCompleting result: ChallengeResult?, of scenario: Scenario, preset: String?) {
         guard let result else { return nil }
 
-        // The verdict is "passed without partitions", whose last two words are its qualifier.
+        // The verdict is "passed without partitions".
         let lacksRunWithPartitions = result.passQualifier != nil
         // The verdict is "not judged", only because the run had faults: the challenge's limits are
-        // for runs without any. A verdict's `gaps` are its reasons for "not judged".
+        // for runs without any.
         let lacksRunWithoutFaults = result.overallVerdict.gaps == [.faults]
         guard lacksRunWithPartitions || lacksRunWithoutFaults else { return nil }
 
@@ -40,13 +39,11 @@ extension Fact {
     /// design.
     private static func testOptions(forDesignOf scenario: Scenario, preset: String) -> [String]? {
         // The nodes' options must describe only the design, not the load or the network. So copy
-        // the protocol and the topology (`overlay`) into an otherwise unchanged preset, and take
-        // the options that describe this new scenario.
+        // the design into an otherwise unchanged preset.
         var design = NamedScenario.named(preset) ?? Scenario()
         design.broadcastProtocol = scenario.broadcastProtocol
         design.overlay = scenario.overlay
         guard let arguments = design.shortestArguments(preset: preset) else { return nil }
-        // `--dissemination hub`, for example, is usually spelled `--protocol hub`.
         let designOptions = design.usualSpelling(of: arguments)
 
         // Move '--protocol' in front of '--'. There it makes `test` start our own node program.

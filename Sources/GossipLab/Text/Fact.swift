@@ -9,6 +9,9 @@ import Text
 ///
 /// A long text continues on further lines, with an empty name. Words that must stay together, such
 /// as a number and its unit, are joined by `nonBreakingSpace`, which `lines` prints as a space.
+///
+/// The extensions create the facts that several reports share. A failable initializer returns nil
+/// if its fact does not apply.
 struct Fact {
     /// A space at which lines are not broken.
     static let nonBreakingSpace = "\u{A0}"
@@ -62,6 +65,11 @@ struct Fact {
         }
         return Self.group(name, texts: printableLines)
     }
+}
+
+extension [Fact] {
+    /// The lines of all facts, wrapped to the width of a report.
+    var wrappedLines: [String] { flatMap { $0.lines() } }
 }
 
 // MARK: Building the text of a fact

@@ -6,8 +6,7 @@ import Formats
 ///     old model    memberlist as in 0.6.0: values reach nodes that were declared dead
 ///     for today's  gossip-lab run …
 ///
-/// Each line is a `Fact`: a name, and the text beside it. The notice is empty if no run uses such a
-/// model.
+/// The notice is empty if no run uses such a model.
 struct LegacyNotice {
     private let warnings: [Fact]
     /// The command that repeats the first affected run with today's models; nil if no run is
@@ -30,7 +29,6 @@ struct LegacyNotice {
         }
     }
 
-    /// The warnings and the command.
     var facts: [Fact] {
         guard let remedy else { return warnings }
         return warnings + [remedy]

@@ -21,7 +21,6 @@ struct NumberedLines: ~Copyable {
     var lineNumber: Int { reader.lineNumber }
     private var reader: LineReader
 
-    /// Opens the file at `path`.
     init(path: String) throws(InputFailure) {
         do {
             reader = try LineReader(path: path)

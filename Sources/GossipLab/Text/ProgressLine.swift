@@ -66,7 +66,6 @@ extension RunPool.Progress {
         columns: Int = (StandardError.columns ?? 80) - 1,
         isUTF8: Bool = CharacterEncoding.isUTF8
     ) -> String {
-        // `shares` has the finished part of each run in progress, from 0 to 1.
         let runsDone = shares.values.reduce(Double(finishedCount), +)
         let share = totalCount == 0 ? 1 : (Double(storedCount) + runsDone) / Double(totalCount)
 

@@ -4,10 +4,7 @@ import Formats
 /// The shell command that repeats a run, such as `gossip-lab run --node-count 25 … --seed 7`.
 /// Reports and error messages print it for the user to copy.
 ///
-/// - A *preset* is a built-in scenario with a name, such as `blog-heap`.
-/// - A *challenge* is an exercise that prescribes some settings, such as `--challenge 3d`.
-/// - A *script* is the run's timed commands: `--do 'kill n3@5s end@9s'`. It is *endless* if the
-///   clients have no time limit.
+/// A script is *endless* if the clients have no time limit.
 extension Scenario {
     /// The shell command that runs the scenario once.
     var command: String { command(extraOptions: []) }
@@ -72,7 +69,6 @@ extension Scenario {
     }
 }
 
-/// A `PlannedRun` is a scenario together with its timed commands.
 extension PlannedRun {
     /// Returns the value of `--do`: the commands of `script`, after any words that they need, such
     /// as `version=0.14.0`, or `endless`, which lifts the time limit of a preset.

@@ -1,8 +1,7 @@
 import Engine
 import Text
 
-/// Simulated times as text for reports. `Fact.nonBreakingSpace` keeps a number and its unit in one
-/// line, and `fixed(1)` writes a number with one decimal.
+/// Simulated times as text for reports.
 extension TimeSpan {
     /// The span as text, in a suitable unit: `7.6 ms`, `31 ms`, `4312 ms`, `12.3 s`.
     var adaptiveUnitText: String {

@@ -27,7 +27,7 @@ struct NDJSONTrace: TraceEncoder {
     }
 
     private let scenario: Scenario
-    /// The version of Python that runs a user's protocol file; nil for a built-in protocol.
+    /// The version of Python that runs the protocol file; nil for a built-in protocol.
     private let python: String?
 
     /// Creates the encoder. `python` is for reproducing the head of a stored trace; by default it
@@ -41,7 +41,6 @@ struct NDJSONTrace: TraceEncoder {
     /// of Python and the names of the nodes follow if there are any.
     var header: String {
         let versions = [("trace", JSONValue(Self.formatVersion))] + Provenance.current.jsonMembers
-        // This is one object: the members of `versions`, then `scenario`. A nil member is left out.
         var head = JSONValue.report(by: versions, ["scenario": scenario.json])
             .appendingMember("python", python.map(JSONValue.string))
 
@@ -55,8 +54,8 @@ struct NDJSONTrace: TraceEncoder {
         bytes.append(UInt8(ascii: "\n"))
     }
 
-    /// Returns the last line. Its `digest` is a hash of the run's events, and `recorded` has the
-    /// metrics that a protocol file has recorded over time, if any.
+    /// Returns the last line. `recorded` has the metrics that a protocol file has recorded over
+    /// time, if any.
     func footer(of run: TracedRun) -> String {
         let end: JSONValue = [
             "at-us": JSONValue(run.now.microseconds), "event": "end",

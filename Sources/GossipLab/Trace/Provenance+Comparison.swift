@@ -12,9 +12,7 @@ struct MismatchCause {
     let advice: String
 }
 
-/// Comparison of a stored run with its replay. The `Provenance`, or *origin*, says what wrote the
-/// stored run: the version of the program, and the number of its simulation *engine*. It is
-/// `.current` if both are this program's.
+/// Comparison of a stored run, which has this origin, with its replay.
 ///
 /// A replay compares text, but another version may write other JSON members. So the new JSON is
 /// first reshaped to the stored members: if the file has `{"a":1}` and the replay gives
@@ -57,7 +55,6 @@ extension Provenance {
         var keys: Set = ["version", "engine"]
         // `do` has the timed commands as text, which another engine may spell more briefly.
         if engine != .current { keys.insert("do") }
-        // `digest` is the fingerprint of the run, and `events` is the number of its events.
         if !engine.hasSameDigests(as: .current) { keys.insert("digest") }
         if !engine.hasSameEvents(as: .current) { keys.insert("events") }
         return keys
@@ -67,8 +64,8 @@ extension Provenance {
     /// applies; nil if none does.
     ///
     /// 1. The file is from an engine that gives other events.
-    /// 2. The run uses a user's protocol file, whose results may depend on the version of Python
-    ///    and on the math library.
+    /// 2. The run uses a protocol file, whose results may depend on the version of Python and on
+    /// the math library.
     /// 3. The file is from another release.
     func mismatchCause(in scenario: Scenario) -> MismatchCause? {
         if let engineMismatchCause { return engineMismatchCause }

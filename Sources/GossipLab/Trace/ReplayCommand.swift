@@ -7,18 +7,11 @@ import Text
 
 /// `gossip-lab replay`: runs the scenarios of a file again, and compares every line.
 ///
-/// The start of the file shows which of three kinds it is:
+/// The start of the file shows which of three kinds it is: a trace (`TraceFile`), a session that
+/// the dashboard has exported, or reports on one run each (`RunFile`).
 ///
-/// - A *trace* has a line for each event of one run.
-/// - A *session*, which the dashboard exports, is a run with the commands that the user gave.
-/// - *Reports* have the results of one run each.
-///
-/// The first difference is an error; otherwise the command prints a summary:
-///
-///     runs         12, all as in the file
-///
-/// Each line of the summary is a `Fact`. A *digest* is the fingerprint of a run. A `LegacyNotice`
-/// adds a warning if a run simulates the flawed behaviour of an earlier release.
+/// The first difference is an error; otherwise the command prints a summary, such as `12, all as in
+/// the file`.
 struct ReplayCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
@@ -60,11 +53,9 @@ struct ReplayCommand: ParsableCommand {
 
     /// Runs everything in the file again, and returns the result.
     func replay() throws -> [Fact] {
-        // `typed` loads the Python file at a path that the user has typed.
         let protocolFiles = try protocols.map { try ProtocolFile.typed($0) }
         var lines = try NumberedLines(path: file)
 
-        // The first entry is the first line, or the whole file if that is one indented object.
         let first = try lines.readFirstEntry()
         let json = try? JSONValue(parsing: first.bytes[...])
 
@@ -114,8 +105,8 @@ struct ReplayCommand: ParsableCommand {
         }
         guard let (runCount, lastRun) = verified else { throw ExitCode.interrupted }
 
-        // Another version of the simulation engine may compute digests differently. If it wrote a
-        // run, the `digest` line says "not compared" in place of the digest.
+        // Another engine may compute digests differently. If it wrote a run, the `digest` line says
+        // "not compared" in place of the digest.
         let incomparableEngine = file.incomparableOrigin?.engine
         let engine = incomparableEngine ?? .current
         let digest = Fact("digest", engine.text(ofDigest: lastRun.outcome.digest))

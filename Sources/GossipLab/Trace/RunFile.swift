@@ -11,15 +11,14 @@ import Synchronization
 /// single indented report, as from `--format json`. The reports are read in batches, so the file
 /// may have any length. The scenarios of a batch run in parallel, and are then compared in order.
 ///
-/// A report may be from an earlier release. Its *origin* is the versions of the program and of the
-/// simulation engine that wrote it, and its scenario may select *old models*, the behaviour of such
-/// a release.
+/// A report may be from an earlier release, and its scenario may select that release's legacy
+/// models.
 struct RunFile: ~Copyable {
     /// A report of the file.
     private struct Entry {
         /// The parsed report, with its original `text`.
         let run: RunLine
-        /// The scenario of `run`. If its protocol is a user's Python file, it has that file's code.
+        /// The scenario of `run`, with the code of its protocol file if it has one.
         let scenario: Scenario
         /// The number of the report's first line.
         let lineNumber: Int
@@ -43,8 +42,8 @@ struct RunFile: ~Copyable {
     private let scenarioReader = ScenarioReader()
     /// The protocol files that the user has given.
     private let protocolFiles: [ProtocolFile]
-    /// The origin of the first run whose *digest*, its fingerprint, cannot be compared, because its
-    /// engine computed digests differently; nil if there is none.
+    /// The origin of the first run whose digest cannot be compared, because its engine computed
+    /// digests differently; nil if there is none.
     private(set) var incomparableOrigin: Provenance?
     /// The scenarios so far that use old models with known flaws, one for each set of models.
     private(set) var scenariosWithOldModels: [Scenario] = []
@@ -98,14 +97,12 @@ struct RunFile: ~Copyable {
     private func check(_ entry: Entry, is newReport: String) throws(InputFailure) {
         let format = entry.isPretty ? "json" : "ndjson"
         let command = entry.run.scenario.command(extraOptions: ["--format", format])
-        // A known cause of a difference, such as another engine, comes with its own advice.
         let cause = entry.run.origin.mismatchCause(in: entry.scenario)
         try lines.check(
             entry.run.text, from: entry.lineNumber, is: newReport, cause: cause?.reason,
             advice: cause?.advice ?? "write the report again with '\(command)'")
     }
 
-    /// Updates `incomparableOrigin` and `scenariosWithOldModels`.
     private mutating func noteLegacyFeatures(of entry: Entry) {
         let origin = entry.run.origin
         if incomparableOrigin == nil, !origin.engine.hasSameDigests(as: .current) {
@@ -151,9 +148,9 @@ struct RunFile: ~Copyable {
 
         var scenario = try run.scenario.withProtocolCode(from: protocolFiles)
 
-        // A report has a `session` if the run had timed commands, such as `kill n3@2s`. By default,
-        // a replay stops waiting for n3 after the last command: the fault counts as *permanent*.
-        // If the stored run kept waiting, as the dashboard does, the replay must keep waiting too.
+        // By default, a replay stops waiting for a killed node after the last command: the fault
+        // counts as permanent. If the stored run kept waiting, as the dashboard does, the replay
+        // must keep waiting too.
         if let session = run.session, !session.hasPermanentFaults {
             scenario.script?.faultsPermanentAfter = nil
         }
@@ -192,7 +189,6 @@ struct RunFile: ~Copyable {
         case .partial:
             return "give a file with whole runs"
         case .series(let count):
-            // The line sums up `count` runs with different seeds.
             let file = lines.path == "-" ? "FILE" : lines.path.shellQuoted
             let option = protocolFiles.first.map { " --protocol \($0.path.shellQuoted)" } ?? ""
             return "repeat them with 'gossip-lab run --scenario \(file)\(option) --runs \(count) "
@@ -229,8 +225,6 @@ struct RunFile: ~Copyable {
     private static func text(of report: RunReport, like entry: Entry) -> String {
         let stored = entry.run
 
-        // Add the optional parts that the stored report has: the results per group of nodes, and
-        // those of failure detection.
         var results = RunResults(report)
         results.addDetails(
             of: report.scenario, includesGroups: stored.hasGroups,
@@ -238,16 +232,13 @@ struct RunFile: ~Copyable {
 
         let newJSON: JSONValue
         if let job = stored.job, let line = try? job.line(measuring: report, while: { true }) {
-            // The report is from `gossip-lab sweep`, so it also has the metrics that the sweep
-            // asked for. `{ true }` lets their measurement run to its end.
+            // The report is from a sweep, so it also has the metrics that the sweep asked for.
             newJSON = line
         } else {
-            // Any other report gets the stored report's challenge (exercise) and timed commands.
             let session = stored.session?.recorded(by: report)
             newJSON = results.json(in: stored.challenge, as: session)
         }
 
-        // Another version may have written other JSON members, so follow the stored report.
         let comparable = stored.origin.comparableJSON(from: newJSON, like: stored.text)
         return entry.isPretty ? comparable.prettyDescription : comparable.description
     }

@@ -5,9 +5,8 @@ import Maelstrom
 
 /// Verifying an export of the dashboard, `gossip-tui`, for `gossip-lab replay`.
 ///
-/// A *session* is a scenario with the commands that the user gave while it ran. Its *export* is one
-/// indented JSON object with the session and the results of its run. To verify an export, the
-/// session is run and exported again, and the two texts are compared.
+/// An export is one indented JSON object with the session and the results of its run. To verify it,
+/// the session is run and exported again, and the two texts are compared.
 extension Session {
     /// Creates the session that the dashboard exported as `json`, and runs it again.
     ///
@@ -19,7 +18,6 @@ extension Session {
         protocolFiles: [ProtocolFile] = []
     ) throws(InputFailure) {
         let advice = "export the session again with gossip-tui"
-        // The version that wrote the file.
         let origin: Provenance
         do {
             origin = try Provenance(of: json)
@@ -31,36 +29,31 @@ extension Session {
             throw InputFailure("'\(file.path)': \(error): \(advice).")
         }
 
-        // Another version may have written other JSON members, so the new export is reshaped to
-        // have those of the file.
         let storedText = contents.text
         let expected = origin.comparableJSON(from: newExport(like: json), like: storedText)
 
-        // If the texts differ, the error says whether that version is the likely cause.
         let cause = origin.mismatchCause(in: scenario)
-        let firstLineNumber = 1
         try file.check(
-            storedText, from: firstLineNumber, is: expected.prettyDescription, cause: cause?.reason,
+            storedText, from: 1, is: expected.prettyDescription, cause: cause?.reason,
             advice: cause?.advice ?? advice)
     }
 
     /// Runs the session again, and returns its export, with the optional details that `stored` has.
     private func newExport(like stored: JSONValue) -> JSONValue {
         // Reading `history` runs the session to its end, and applies each command as the dashboard
-        // does. `gossip-lab run` instead makes the commands part of the scenario, as a *script*. So
-        // a replay also checks that both ways give the same run.
+        // does. `gossip-lab run` instead makes the commands a script. So a replay also checks that
+        // both ways give the same run.
         let run = history.run
 
-        // The end and the digest, a hash of the events, come from the new run. The other fields are
-        // copied from the stored session, so they are not verified.
+        // The end and the digest come from the new run. The other fields are copied from the stored
+        // session, so they are not verified.
         var replayed = Session(
             scenario: scenario, entries: entries, end: run.moment, digest: run.digest)
         replayed.scriptAsTyped = scriptAsTyped
         replayed.hasPermanentFaults = hasPermanentFaults
         replayed.comparisonFacts = comparisonFacts
 
-        // The optional details are the results per group of nodes, and those of failure detection.
-        // They take further runs, for which the commands must be a script.
+        // The details take further runs, for which the commands must be a script.
         var results = RunResults(run.finalReport)
         if let scriptedScenario = try? replayScenario() {
             results.addDetails(
@@ -68,7 +61,6 @@ extension Session {
                 includesMembership: stored.value(at: "membership") != nil)
         }
 
-        // `challenge` is the exercise that the session was an attempt at, if any.
         return results.json(in: challenge, as: replayed)
     }
 }

@@ -10,8 +10,7 @@ import Text
 ///     n4 {"n4":2,"n3":3}
 ///     0.167 s  receives 0 from n3, new
 ///
-/// Here `0` is a *value*, one of the numbers that the nodes spread among themselves.
-/// Clients do not appear in the log, but the nodes' work for them does.
+/// Here `0` is a value. Clients do not appear in the log, but the nodes' work for them does.
 struct ShiVizLog: TraceEncoder {
     /// Something that happens at one node, which ShiViz draws as a point on that node's line.
     private struct NodeEvent {
@@ -114,15 +113,13 @@ struct ShiVizLog: TraceEncoder {
             if areNodesDurable { _ = storedValues[node.index].insert(value) }
             return recordLocalEvent(at: [node], "a client broadcasts \(value)")
         case .believed(let node, _, _):
-            // The node has changed its view of a peer, for example to "suspect" or "dead".
             return recordLocalEvent(at: [node], event.phrase())
         case .completed(let operation):
-            // A client has got its reply. A broadcast was already shown when the node learned it.
+            // A broadcast was already shown when the node learned it.
             guard operation.action == .read else { return [] }
             let values = heldValues[operation.node.index].count.valuesText
             return recordLocalEvent(at: [operation.node], "answers a read with \(values)")
         case .nodes(let nodes, let change):
-            // The nodes were killed or paused, for example. A killed node forgets its values.
             if change == .killed {
                 for node in nodes { heldValues[node.index] = ValueSet() }
             }
@@ -159,8 +156,7 @@ struct ShiVizLog: TraceEncoder {
 extension Message.Content {
     private static let maxListed = 8
 
-    /// The content of the message: `17`, `3, 5, 8`, `12 values`, `a digest of 12 values`. A
-    /// *digest* names the values that its sender holds, without delivering them.
+    /// The content of the message: `17`, `3, 5, 8`, `12 values`, `a digest of 12 values`.
     fileprivate var summary: String {
         if case .digest(let held) = payload { return "a digest of \(held.count.valuesText)" }
         guard (1...Self.maxListed).contains(valueCount) else { return valueCount.valuesText }
@@ -168,7 +164,7 @@ extension Message.Content {
     }
 
     /// The purpose of the message, as a suffix such as ` (repair)`; empty if it spreads new values.
-    /// A protocol's own *control message* is named by its verb, as in ` (graft)`.
+    /// A protocol's own control message is named by its verb, as in ` (graft)`.
     fileprivate var purpose: String {
         if let controlMessage { return " (\(controlMessage.verb))" }
 

@@ -23,7 +23,6 @@ struct TraceCommand: ParsableCommand {
             failed, 130 after Ctrl-C.
             """)
 
-    /// An output format of the trace.
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case ndjson
         case shiviz
@@ -44,8 +43,6 @@ struct TraceCommand: ParsableCommand {
     @OptionGroup(title: "Scenario")
     var options: ScenarioOptions
 
-    /// The options that repeat a *session*, a run with the user's timed commands, such as
-    /// `--do 'kill n3@2s'`.
     @OptionGroup(title: "A session of the dashboard")
     var repetition: SessionOptions
 
@@ -74,7 +71,6 @@ struct TraceCommand: ParsableCommand {
     func run() throws {
         QuickBuild.relaunchOptimized(ifLarge: [request.scenario])
         request.printWarnings()
-        // This warns if the run simulates the flawed behaviour of an earlier release.
         LegacyNotice(on: [scenario]).printWarnings()
         switch format {
         case .ndjson: try writeTrace(as: NDJSONTrace(scenario))
@@ -106,7 +102,6 @@ struct TraceCommand: ParsableCommand {
             }
             try file.take()?.finish()
         } catch let failure as SystemFailure {
-            // An external change means that another program removed or changed the file meanwhile.
             let advice =
                 failure.isExternalChange
                 ? "repeat the command" : "make room, or name a file elsewhere"
@@ -131,7 +126,6 @@ struct TraceCommand: ParsableCommand {
         let header = writesToTerminal ? encoder.header.withUnicodeEscapes : encoder.header
         var block = Array(header.utf8)
 
-        // Each piece has the next events of the run.
         while let entries = run.nextPiece() {
             for entry in entries {
                 encoder.append(entry, to: &block)
@@ -152,7 +146,6 @@ struct TraceCommand: ParsableCommand {
 
         progressLine.clear()
 
-        // Warn about the timed commands of `--do`, which may also have ended the run early.
         request.printResultWarnings(run.scriptResult, digests: [run.digest])
         if run.scriptResult.endsEarly {
             Scenario.printWarnings(["the run \(scenario.earlyEndText(after: run.now.sinceStart))"])

@@ -61,9 +61,7 @@ struct TraceFile: ~Copyable {
             origin == .current
             ? "write the trace again with '\(command)'" : origin.originalVersionAdvice
 
-        // The head must be what `trace` writes for the scenario that was parsed from it. If another
-        // version wrote the file, `comparableLine` reduces the new head to the JSON members of the
-        // stored head, and copies the stored values of the `ignoredKeys`, such as `version`.
+        // The head must be what `trace` writes for the scenario that was parsed from it.
         let newHead = Array(NDJSONTrace(head.scenario, python: head.python).header.utf8)
         let expected = origin.comparableLine(from: newHead, like: first, except: origin.ignoredKeys)
         var headFailure: InputFailure?
@@ -130,10 +128,10 @@ struct TraceFile: ~Copyable {
 
     /// Runs the scenario again, compares each event with its line, and then passes it to `take`.
     ///
-    /// Returns the number of events and their hash, the *digest*. Returns nil if `shouldContinue`,
-    /// which is called regularly, returns false. Throws an error about the first line that is not
-    /// exactly as `gossip-lab trace` writes it, or if the file ends early. In a file of another
-    /// version, only the members that both versions have are compared.
+    /// Returns the number of events and their digest. Returns nil if `shouldContinue`, which is
+    /// called regularly, returns false. Throws an error about the first line that is not exactly as
+    /// `gossip-lab trace` writes it, or if the file ends early. In a file of another version, only
+    /// the members that both versions have are compared.
     mutating func verify(
         protocolFiles: [ProtocolFile] = [],
         while shouldContinue: (RunProgress) -> Bool = { _ in true },
@@ -145,7 +143,6 @@ struct TraceFile: ~Copyable {
         let runnable = try scenario.withProtocolCode(from: protocolFiles)
         if let cause = pythonMismatchCause(running: runnable) { mismatchCause = cause }
 
-        // Compare the events, which the run gives a few at a time.
         var run = TracedRun(runnable)
         let encoder = NDJSONTrace(scenario)
         var line: [UInt8] = []
@@ -159,7 +156,6 @@ struct TraceFile: ~Copyable {
             guard shouldContinue(run.progress) else { return nil }
         }
 
-        // Compare the end, which is the last line.
         try checkNext(is: Array(encoder.footer(of: run).utf8), except: origin.ignoredKeys)
 
         // Any further line is a mistake, so none of its bytes are needed.
@@ -205,8 +201,6 @@ struct TraceFile: ~Copyable {
             throw missingEnd(advice: generalAdvice)
         }
 
-        // A line of another version is compared only in the members that it has: if the file has
-        // `{"a":1}` and the new run gives `{"a":2,"b":3}`, then `{"a":2}` is expected.
         let expected =
             isCurrent
             ? newLine : origin.comparableLine(from: newLine, like: line, except: exceptions)

@@ -18,7 +18,6 @@ struct VectorClocks {
     /// The messages in flight, by their numbers.
     private var inFlight: [Int: InFlightClock] = [:]
 
-    /// Creates the clocks of `nodeCount` nodes before their first events.
     init(nodeCount: Int) {
         clocks = Array(repeating: Array(repeating: 0, count: nodeCount), count: nodeCount)
     }

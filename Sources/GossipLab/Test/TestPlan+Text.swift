@@ -1,17 +1,38 @@
 import Engine
 import Formats
 import Harness
+import Text
 import Workloads
 
-/// The hint that a run has not tested network partitions, because its *challenge* (an exercise of
-/// Gossip Glomers, such as 3b) does not require them:
-///
-///     untested     partitions, which 3b does not require. To test them too:
-///                  gossip-lab test --must-pass --fault 'partition majority at 10s' --challenge …
+/// The words for a plan in reports.
 extension TestPlan {
+    /// The run in one line, such as `5 nodes of ./node.py, 100 ms, 10 op/s for 20 s, seed 7`.
+    var summary: String {
+        // The scenario's gossip protocol is left out, because the program has its own.
+        let program = command.joined(separator: " ")
+        var phrases = [
+            "\(nodeNames.count.withNoun("node")) of \(program)", scenario.network.latencyPhrase,
+        ]
+
+        // In a scheduled fault, a named group of nodes reads as `pause asia`, and not as `pause
+        // n17-n24`.
+        phrases += scenario.nemesis.families.map(\.rawValue)
+        phrases += scenario.faults.map { scenario.network.substitutingGroupNames("\($0)") }
+
+        let duration = scenario.workload.timeLimit.map { " for \($0.spaced)" } ?? ""
+        phrases.append("\(scenario.workload.rate.compactText) op/s\(duration)")
+        phrases.append("seed \(scenario.seed)")
+        return phrases.joined(separator: ", ")
+    }
+
+    // MARK: Untested partitions
+
     /// Returns the lines that say that partitions were not tested, with the command that tests
     /// them; empty unless one of `results` is about a broadcast challenge that a node can pass
     /// without any partition.
+    ///
+    ///     untested     partitions, which 3b does not require. To test them too:
+    ///                  gossip-lab test --must-pass --fault 'partition majority at 10s' …
     func linesOnUntestedPartitions(after results: [ChallengeResult]) -> [String] {
         guard let result = results.first(where: Self.leavesPartitionsUntested) else { return [] }
 
