@@ -1,12 +1,9 @@
 import JSON
 
-/// The entries of a history in EDN or JSON. An *entry* is the invocation or the completion of an
-/// operation, written as a map or as a list:
+/// The entries of a history in EDN or JSON, each written as a map or as a list:
 ///
 ///     {:type :invoke, :process 0, :f :read, :value nil}
 ///     [0 :ok :read 7]
-///
-/// Both give the *process* (the client's number), the type, the function (`:f`) and the value.
 extension EDNReader {
     /// The error message for text that is not an entry.
     static let expectedEntryMessage = "expected an operation, such as {:type :invoke, :process 0 …}"
@@ -36,7 +33,7 @@ extension EDNReader {
     /// `index` is the number of entries before it.
     mutating func nextEntry(at index: Int) throws(HistoryError) -> HistoryEntryPairer.Entry? {
         guard let byte = try peekValueStart() else { return nil }
-        entryStart = position
+        beginEntry()
         if byte == UInt8(ascii: "{") { return try readMapEntry() }
 
         // Any other entry must be a list with the right fields: `[0 :ok :read 7]`.
@@ -54,7 +51,7 @@ extension EDNReader {
             switch field {
             case "process":
                 entry.process = try nextInteger()
-                // The process that injects faults has a name instead of a number: `:nemesis`.
+                // The nemesis has a name instead of a number: `:nemesis`.
                 entry.isClient = entry.process != nil
             case "type": if case .string(let type) = try readRequiredValue() { entry.type = type }
             case "f": if case .string(let name) = try readRequiredValue() { entry.function = name }
@@ -70,34 +67,12 @@ extension EDNReader {
         try closeBracket(start)
         if entry.type.isEmpty { throw failure("an operation has no :type", at: start) }
 
-        // Elle, Jepsen's checker for transactions, ignores `:f`, so some histories omit it or use
-        // another name. A value such as `[[:r 7 nil] [:w 7 4]]` shows that it is a transaction.
+        // Elle ignores `:f`, so some histories omit it or use another name. A value such as `[[:r 7
+        // nil] [:w 7 4]]` shows that it is a transaction.
         if entry.function != "txn" {
             let steps = entry.value.arrayOrEmpty
             if !steps.isEmpty, steps.allSatisfy(\.isTransactionStep) { entry.function = "txn" }
         }
         return entry
-    }
-
-    /// Reads the next value, such as `5000000`; returns nil if it is not an integer.
-    private mutating func nextInteger() throws(HistoryError) -> Int? {
-        _ = try peekSignificantByte()
-
-        // A fast path for plain digits, which needs no `JSONValue`. It stops before an overflow.
-        let start = position
-        var number = 0
-        while position < bytes.count, position - start < Self.safeDigitCount {
-            // Bytes below "0" wrap around, so one comparison rejects all bytes but digits.
-            let digit = bytes[position] &- UInt8(ascii: "0")
-            guard digit < 10 else { break }
-            number = number * 10 + Int(digit)
-            position += 1
-        }
-        let isAtEndOfWord = position == bytes.count || Self.isDelimiter(bytes[position])
-        if position > start, isAtEndOfWord { return number }
-
-        // Anything else, such as `-1`, `2.0` or `:nemesis`, is read again as a general value.
-        position = start
-        return try readRequiredValue().wholeNumber
     }
 }

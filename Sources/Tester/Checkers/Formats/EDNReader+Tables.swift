@@ -1,8 +1,7 @@
 import JSON
 
-/// The entries of a history in a log or a table. An *entry* is the invocation or the completion of
-/// an operation: a line with the process (the client's number), the type, the function, the value
-/// and perhaps an error.
+/// The entries of a history in a log or a table: lines with the process, the type, the function,
+/// the value and perhaps an error.
 ///
 /// Maelstrom and Jepsen write such lines to `history.txt`, and to `jepsen.log` after other words:
 ///
@@ -14,11 +13,7 @@ extension EDNReader {
     /// Reads the next line, and returns its entry; nil if the line has none. `index` is the number
     /// of entries before it.
     mutating func nextLoggedEntry(at index: Int) throws(HistoryError) -> HistoryEntryPairer.Entry? {
-        entryStart = position
-        let lineEnd = bytes[position...].firstIndex(of: UInt8(ascii: "\n")) ?? bytes.count
-        position = lineEnd + 1
-
-        let line = bytes[entryStart..<lineEnd]
+        let line = readEntryLine()
         guard let processStart = Self.startOfProcess(in: line) else { return nil }
 
         var lineReader = EDNReader(Array(line[processStart...]))

@@ -13,7 +13,7 @@ struct HistoryEntryPairer {
         /// The number of the client; nil if the history has a single one without a number, which
         /// then counts as process 0.
         var process: Int?
-        /// False for an entry of the nemesis, the process that injects faults.
+        /// False for an entry of the nemesis.
         var isClient = true
         /// `invoke`, or the outcome of a completion: `ok`, `fail`, or `info` if it is unknown.
         var type = ""
@@ -80,10 +80,9 @@ struct HistoryEntryPairer {
     private var openInvocations: [Int: Invocation] = [:]
     /// The completed operations that `takeEnded` has not returned yet, in completion order.
     private var ended: [HistoryOperation] = []
-    /// True once an invocation has been added.
     private var hasInvocations = false
-    /// True once a completion without an invocation has been accepted. The examples of Elle,
-    /// Jepsen's checker for transactions, consist of such completions.
+    /// True once a completion without an invocation has been accepted. Elle's examples consist of
+    /// such completions.
     private var hasLoneCompletions = false
 
     /// The recorded time at which the history begins; nil before the first entry with a time.

@@ -6,8 +6,8 @@ import JSON
 extension HistoryOperation {
     /// Appends the line for the operation's completion or, if it has not ended, for its invocation.
     ///
-    /// A read may keep its values as `compactReadValues`, in a form that only its checker knows.
-    /// `writeReadValues` must then append them, with spaces between them.
+    /// For a read with `compactReadValues`, `writeReadValues` must append them, with spaces between
+    /// them.
     package func writeEDNEntry(
         into bytes: inout [UInt8], writeReadValues: (any Sendable, inout [UInt8]) -> Void
     ) {
@@ -36,7 +36,6 @@ extension HistoryOperation {
             bytes.append(edn: result)
         }
 
-        // The optional fields: the mark of a test's last phase, and the error that the client got.
         if isFinal { bytes += ", :final? true".utf8 }
         if error != .null {
             bytes += ", :error ".utf8
@@ -57,7 +56,6 @@ extension [UInt8] {
             // A number keeps its JSON text, which needs no conversion.
             self += number.text.utf8
         case .null, .bool, .string:
-            // `nil`, `true`, or a string in quotation marks.
             self += value.scalarEDN.utf8
         case .array(let elements):
             appendList(elements) { bytes, index, element in

@@ -3,9 +3,8 @@ import JSON
 /// A streaming reader of Jepsen's and Maelstrom's history files, such as `history.edn`. It keeps
 /// only the unparsed text and the open operations.
 ///
-/// The file consists of *entries*. Each is the invocation or the completion of an operation, which
-/// is *open* in between. Entries of the nemesis, the process that injects faults, are skipped.
-/// There are three formats, of which the first two may be EDN or JSON:
+/// Entries of the nemesis are skipped. There are three formats, of which the first two may be EDN
+/// or JSON:
 ///
 ///     {:type :invoke :f :read}      one entry after another
 ///     [{:type :invoke :f :read}]    entries in an enclosing list
@@ -52,7 +51,6 @@ package struct HistoryReader {
     private static let lookahead = 3
 
     private var stage = Stage.start
-    /// Joins each invocation with its completion, and counts the entries.
     private var pairer = HistoryEntryPairer()
     /// The text that has not been read yet.
     private var text: [UInt8] = []
@@ -117,7 +115,9 @@ package struct HistoryReader {
 
             // Detecting the format skipped whitespace and comments by the rules of EDN, which a
             // table does not follow. So for a table, go back to where this step began.
-            if case .start = stage, case .table = step.nextStage { reader.position = consumedCount }
+            if case .start = stage, case .table = step.nextStage {
+                reader.rewind(to: consumedCount)
+            }
 
             // Accept the step. The pairer refuses an entry that contradicts earlier entries.
             stage = step.nextStage
@@ -199,7 +199,6 @@ package struct HistoryReader {
     }
 
     /// Converts the line and the column of an error from a place in `text` to a place in the file.
-    /// An error that has been converted already stays as it is.
     private func locatedInFile(_ error: HistoryError) -> HistoryError {
         error.locatedInFile(textOrigin: origin)
     }

@@ -39,7 +39,6 @@ extension JSONValue {
         (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
     }
 
-    /// Returns the text for the inside of a string literal.
     private static func escaped(_ text: String) -> String {
         text.escaping(escape(for:))
     }

@@ -1,13 +1,10 @@
 package import JSON
 
-/// A history that was recorded elsewhere: the operations that clients ran, with their outcomes.
-///
-/// Its file lists *entries*, each the invocation or the completion of an operation by a *process*,
-/// which is a numbered client. An operation without a completion is *open*.
+/// A history that was recorded elsewhere.
 package struct RecordedHistory: Sendable {
     /// The name that the file gives to the history; null if it gives none.
     package let id: JSONValue
-    /// The kind of test that the file names, such as `lin-kv`; nil if it names none.
+    /// The workload that the file names; nil if it names none.
     package let workload: String?
     /// The completed operations in completion order, then the open operations.
     package let operations: [HistoryOperation]
@@ -44,8 +41,6 @@ package struct RecordedHistory: Sendable {
             throw failure("expected an object with a list named 'history'")
         }
 
-        // The pairer joins each invocation with its completion. `add` returns an error message if
-        // the entry contradicts earlier entries.
         var pairer = HistoryEntryPairer()
         for (index, element) in list.enumerated() {
             let mistake: String?

@@ -1,9 +1,6 @@
 /// A test for the cycles that snapshot isolation forbids: those in which no two anti-dependencies
 /// are adjacent.
 ///
-/// An *anti-dependency* is a `readWrite` edge: from a transaction that read a value to the
-/// transaction that overwrote it.
-///
 /// The test uses a *doubled graph*, with two vertices per node. The *restricted* vertex is reached
 /// by an anti-dependency and cannot be left by another. The *plain* vertex is reached by any other
 /// edge. So no path has two adjacent anti-dependencies. An edge from A to B becomes:
@@ -27,8 +24,7 @@ extension Adjacency {
 
     /// Builds the doubled graph, and returns its components. O(nodes + edges).
     ///
-    /// The graph has the edges that follow from reads and writes (`Kinds.data`), and those of
-    /// `orderingKinds`, such as `realtime`: one transaction ended before the other began.
+    /// The graph has the data dependencies, and the edges of `orderingKinds`.
     func nonadjacentComponents(_ orderingKinds: Kinds) -> NonadjacentComponents {
         let kinds = Kinds.data.union(orderingKinds)
 

@@ -1,7 +1,5 @@
-/// Finding out which of many given edges lie on a cycle, without a separate search for each.
-///
-/// The given edges are *anti-dependencies*: from a transaction that read a value to the transaction
-/// that overwrote it. An edge lies on a cycle if a *path back* leads from its target to its source.
+/// Finding out which of many anti-dependencies lie on a cycle, without a separate search for each.
+/// An edge lies on a cycle if a *path back* leads from its target to its source.
 extension Adjacency {
     /// Returns the anti-dependencies whose source is reachable from their target along edges of
     /// `kinds`. `order` has the strongly connected components of those edges, numbered in reverse

@@ -15,7 +15,6 @@ struct Adjacency {
 
     /// Creates the graph of `edges`. O(nodes + edges).
     init(nodeCount: Int, edges: [Edge]) {
-        // A counting sort by source.
         let groups = GroupedLists(edges, count: nodeCount) { $0.source }
         self.nodeCount = nodeCount
         starts = groups.starts

@@ -3,11 +3,8 @@
 /// An anomaly is identified by its *type*, which is its name in Maelstrom. For example,
 /// `read-committed` forbids the cycle `G1c` and the aborted read `G1a`, but allows `lost-update`.
 ///
-/// Most anomalies are cycles of transactions that depend on each other. A cycle has a *form*: G0,
-/// G1c, G-single, G-nonadjacent or G2, from the most to the least severe. Besides dependencies on
-/// data, it may have *ordering edges*: none, those from the order in which each client sent its
-/// transactions (`process`), or also those from real time (`realtime`). A stronger model forbids
-/// more forms, or counts more edges.
+/// Most anomalies are cycles of transactions. A stronger model forbids more cases of `Cycle.Form`,
+/// or counts the edges of a higher `Cycle.OrderingLevel`.
 package struct ConsistencyModel: Hashable, Sendable {
     /// The name in Maelstrom, such as `read-committed`.
     package let name: String
@@ -108,8 +105,7 @@ extension ConsistencyModel {
         "strong-PL-1": "strong-read-uncommitted", "strong-PL-2": "strong-read-committed",
     ]
 
-    /// The models that forbid at least one anomaly. Each forbids the cycles from G0 `upTo` a form,
-    /// `and` one of the sets of other anomalies above.
+    /// The models that forbid at least one anomaly.
     private static let modelsWithAnomalies: [ConsistencyModel] = [
         .init("read-uncommitted", upTo: .g0, and: readUncommitted),
         .init(

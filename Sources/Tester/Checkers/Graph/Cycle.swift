@@ -1,21 +1,9 @@
 /// A dependency cycle: each transaction precedes the next, and the last precedes the first.
 ///
-/// A transaction precedes another by an *ordering edge*, because the same client sent it earlier or
-/// because it ended before the other began, or by a *data dependency*:
-///
-///     writeWrite   the second overwrote what the first wrote
-///     writeRead    the second read what the first wrote
-///     readWrite    the second overwrote what the first read: an *anti-dependency*
-///
 /// No serial order of the transactions can satisfy such a cycle. Its `form` and `ordering` name the
 /// anomaly. For example, if A completed before B began, but B missed A's write, the cycle has a
-/// real-time edge and one anti-dependency: `G-single-item-realtime`.
-///
-/// To save edges, the dependency graph leads some dependencies through *auxiliary nodes*, which are
-/// not transactions. The edges that leave those have the kind `continuation`. This path is a single
-/// `readWrite` dependency:
-///
-///     A ──readWrite──▶ (auxiliary) ──continuation──▶ B
+/// real-time edge and one anti-dependency: `G-single-item-realtime`. `DependencyGraph` explains the
+/// kinds of edges.
 struct Cycle {
     /// The classes of cycles, by their edges, as in Adya's and Elle's anomalies. The most
     /// severe comes first.

@@ -5,23 +5,8 @@
 /// exists. The examples are the shortest that a search with a limited *budget* finds, and the
 /// verdict stands even if that search finds none.
 ///
-/// The nodes are transactions, and the *data dependencies* between them are:
-///
-///     writeWrite (ww)   the target overwrote what the source wrote
-///     writeRead (wr)    the target read what the source wrote
-///     readWrite (rw)    the target overwrote what the source read: an *anti-dependency*
-///
-/// The *forms* of cycles, from the most to the least severe, are:
-///
-///     G0              only `writeWrite` edges
-///     G1c             `writeRead` edges as well
-///     G-single        exactly one anti-dependency
-///     G-nonadjacent   several anti-dependencies, no two in a row
-///     G2              two anti-dependencies in a row
-///
-/// One `CycleSearch` handles one *ordering level*, which adds *ordering edges* to the data
-/// dependencies: none, those of the order in which each client sent its transactions (`process`),
-/// or also those from a transaction to the transactions that began after it ended (`realtime`).
+/// One `CycleSearch` looks for each `Cycle.Form` at one `Cycle.OrderingLevel`. The comments
+/// abbreviate the data dependencies of `DependencyGraph.Kinds` as ww, wr and rw.
 struct CycleSearch {
     typealias Kinds = DependencyGraph.Kinds
     typealias Edge = DependencyGraph.Edge
@@ -54,7 +39,6 @@ struct CycleSearch {
     private let ordering: Cycle.OrderingLevel
     /// The components of all edges at this ordering level. Findings are counted in these.
     private let components: Components
-    /// True if each key holds a single value that writes replace, rather than a growing list.
     private let hasRegisters: Bool
     /// The search for examples. It lowers its own `budget` with each edge that it visits.
     private var walker: CycleWalker

@@ -2,8 +2,7 @@
 /// transactions.
 ///
 /// The search starts at the edge's target, and ends when it returns to the edge's source. The cycle
-/// must have a given *form*, one of Adya's and Elle's anomalies. Forms differ in their
-/// *anti-dependencies*: `readWrite` edges, from a reader to the overwriter of what it read.
+/// must have a given `Cycle.Form`, which decides where it has anti-dependencies:
 ///
 ///     G0, G1c         none
 ///     G-single        only the given edge
@@ -13,8 +12,7 @@
 /// So the search visits *states*: a node together with a summary of the anti-dependencies on the
 /// path to it.
 ///
-/// A dependency may pass through auxiliary nodes, which are not transactions. The edges that leave
-/// such a node have the kind `continuation`, and do not add to the length of the cycle.
+/// Edges of the kind `continuation` do not add to the length of the cycle.
 struct CycleWalker {
     typealias Kinds = DependencyGraph.Kinds
     typealias Edge = DependencyGraph.Edge
@@ -81,7 +79,6 @@ struct CycleWalker {
                         // The path is back at the source. With other flags, it has the wrong form.
                         if target.flags == form.finalFlags { return cycle(from: first, to: target) }
                     } else if edge.kind == .continuation {
-                        // A continuation adds no length, so its target is in the same layer.
                         layer.append(target)
                     } else {
                         nextLayer.append(target)

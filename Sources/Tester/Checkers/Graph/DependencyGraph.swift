@@ -39,8 +39,8 @@ struct DependencyGraph {
         let source: Int32
         let target: Int32
         let kind: Kinds
-        /// The number of the *version*, one value of one key, that was written or read; `noVersion`
-        /// for an ordering edge, and for an edge to an auxiliary node.
+        /// The number of the version that was written or read; `noVersion` for an ordering edge,
+        /// and for an edge to an auxiliary node.
         let version: Int32
     }
 

@@ -1,8 +1,6 @@
-/// Finds the anomalies in a history of sends and polls, by the rules of the test tool Maelstrom.
+/// Finds the anomalies in a `KafkaHistory`, by Maelstrom's rules.
 ///
-/// Each key has a log. A *send* appends a message and learns its *offset*, and a *poll* reads
-/// messages with their offsets. An *operation* of a *process* (a client) may have several sends and
-/// polls. Operations and messages are given by their indices in the history.
+/// Operations and messages are given by their indices in the history.
 ///
 /// Offsets may have gaps, so the rules compare *ranks*: if the observed offsets of a key are 10, 20
 /// and 50, their ranks are 0, 1 and 2. The analysis has three passes:
@@ -350,11 +348,8 @@ struct KafkaAnalysis {
         }
     }
 
-    /// Returns the graph of which operation must precede which. The graph calls an operation a
-    /// *transaction*, and has two kinds of edges:
-    ///
-    /// - `writeRead`: from each send that did not fail to the polls of its message.
-    /// - The *real-time order*: from a successful operation to those that began after its end.
+    /// Returns the graph of which operation must precede which. Besides the real-time order, it has
+    /// a `writeRead` edge from each send that did not fail to the polls of its message.
     private func dependencyGraph() -> DependencyGraph {
         var graph = DependencyGraph(transactionCount: history.operations.count, hasRegisters: false)
         var events: [DependencyGraph.Event] = []

@@ -1,10 +1,7 @@
 import JSON
 
-/// The checker of the workload `kafka`, with the rules of the test tool Maelstrom: no message may
-/// be lost, duplicated or reordered.
-///
-/// Each key has a log. A *send* appends a message and learns its *offset* in the log, and a *poll*
-/// reads messages with their offsets.
+/// The checker of the workload `kafka`, with Maelstrom's rules: no message may be lost, duplicated
+/// or reordered.
 ///
 /// The checker collects the sends and polls in a `KafkaHistory`, has `KafkaAnalysis` find the
 /// anomalies, and turns them into a verdict. Where Maelstrom's checker would abort, the verdict is
@@ -12,7 +9,6 @@ import JSON
 package struct KafkaChecker: HistoryChecker {
     private var history = KafkaHistory()
 
-    /// Creates the checker of a run.
     package init() {}
 
     /// Records `operation`. Always returns nil, because replies are judged only together.
@@ -31,8 +27,6 @@ package struct KafkaChecker: HistoryChecker {
         if let reason = history.emptyKeyComplaint { return .unknown(because: reason, anomalies) }
 
         var forbiddenNames = anomalies.filter(\.isForbidden).flatMap(\.maelstromNames)
-        // Maelstrom also rejects a history in which no send or poll is known to follow another,
-        // which it calls an *empty transaction graph*.
         if analysis.hasEmptyTransactionGraph { forbiddenNames.append("empty-transaction-graph") }
         let results = Self.results(of: anomalies, forbiddenNames: forbiddenNames)
 
@@ -110,7 +104,6 @@ extension KafkaHistory {
     /// same offset, if there is one.
     private func evidence(ofUnsent unsent: MessageID) -> [Evidence] {
         let key = messages[Int(unsent)].key
-        // The `observations` of a message are the offsets that replies have given to it.
         guard let offset = messages[Int(unsent)].observations.first?.offset else { return [] }
 
         let rival = messages.indices.first { index in

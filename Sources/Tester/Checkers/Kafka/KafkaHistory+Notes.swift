@@ -1,8 +1,7 @@
 /// Finds *starved* clients, whose polls stay empty although their keys have messages.
 ///
-/// Each key has a log of messages. A client, or *process*, is *assigned* some keys, and then
-/// *polls* them for the messages that clients have sent. The test tool Maelstrom accepts starvation
-/// if other clients get the messages, so it is only a note, and does not change the verdict.
+/// Maelstrom accepts starvation if other clients get the messages, so it is only a note, and does
+/// not change the verdict.
 extension KafkaHistory {
     /// The polls of a client that were empty although one of its keys had a message.
     private struct FruitlessPolls {

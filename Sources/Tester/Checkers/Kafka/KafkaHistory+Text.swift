@@ -1,9 +1,5 @@
 /// The text about keys and messages in reports: their names, and lines of evidence such as
 /// `sent 3, and got offset 12`.
-///
-/// Each key has a log of messages, such as the number 3. A *send* appends a message and learns its
-/// *offset*, a *poll* reads messages with their offsets, and an *assign* chooses the keys that a
-/// client polls. An `operation` is an index into `operations`.
 extension KafkaHistory {
     // MARK: Names
 
@@ -30,7 +26,6 @@ extension KafkaHistory {
         let message = messages[Int(message)]
         guard let send = message.sendOperation else { return nil }
 
-        // An *observation* is an offset that the reply to some operation gave to the message.
         let offset = message.observations.first { $0.operation == send }?.offset
         let ending =
             switch operations[send].outcome {
@@ -112,11 +107,9 @@ extension KafkaHistory {
         var emptyPollsByProcess: [Int: EmptyPolls] = [:]
         for line in lines {
             if line.text != emptyPollText {
-                // Any other line ends the client's series of empty polls.
                 emptyPollsByProcess[line.process] = nil
                 merged.append(line)
             } else if var polls = emptyPollsByProcess[line.process] {
-                // A further empty poll only updates the line of the first.
                 polls.count += 1
                 emptyPollsByProcess[line.process] = polls
                 merged[polls.lineIndex] = Evidence(

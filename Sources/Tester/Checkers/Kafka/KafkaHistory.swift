@@ -74,7 +74,6 @@ struct KafkaHistory: Sendable {
 
     private(set) var operations: [Operation] = []
     private(set) var messages: [Message] = []
-    /// The keys and the values, *interned*: each distinct one has a number, counting from 0.
     private(set) var keys = Interner()
     private var values = Interner()
     /// Each message by its interned key (the high 32 bits) and value (the low 32 bits).
@@ -192,7 +191,6 @@ struct KafkaHistory: Sendable {
 
     // MARK: What became of each message
 
-    /// Records in each message of a step that it was sent or polled, and at which offset.
     private mutating func updateMessages(after step: Step, of operation: Int) {
         switch step {
         case .send(let entry):

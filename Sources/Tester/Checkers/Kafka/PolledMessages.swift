@@ -1,7 +1,7 @@
 package import JSON
 
 /// The messages in the reply to a poll of the workload `kafka`: for each key, a list of
-/// `[offset, message]` pairs. An *offset* is the position of a message in the log of its key.
+/// `[offset, message]` pairs.
 ///
 /// A poll may have thousands of messages. Only the highest offset of each key is kept.
 package struct PolledMessages: Sendable {

@@ -4,8 +4,8 @@ import Text
 /// A client's request and its outcome, as recorded in a history.
 ///
 /// A history is a list of *entries*. An operation has one entry for its invocation and, unless it
-/// is still *open*, one for its completion. In the format of the test tool Jepsen, these two
-/// entries are a read of key 5 that returns 1:
+/// is still *open*, one for its completion. In Jepsen's format, these two entries are a read of key
+/// 5 that returns 1:
 ///
 ///     {:type :invoke, :process 3, :f :read, :value [5 nil]}
 ///     {:type :ok, :process 3, :f :read, :value [5 1]}
@@ -17,7 +17,6 @@ package struct HistoryOperation: Sendable {
         /// Nanoseconds since the start of the run; negative if the history has no times.
         package let nanoseconds: Int64
 
-        /// Creates the entry at `index`.
         package init(index: Int, nanoseconds: Int64) {
             self.index = index
             self.nanoseconds = nanoseconds

@@ -23,7 +23,7 @@ extension JSONValue {
     /// The value as an integer; nil if it is not a number or has a nonzero fraction.
     package var wholeNumber: Int? {
         guard case .number(let number) = self else { return nil }
-        // `integer` reads a text such as `12`. The detour through `Double` also reads `12.0`.
+        // The detour through `Double` also reads `12.0`.
         return number.integer ?? Double(number.text).flatMap { Int(exactly: $0) }
     }
 

@@ -1,6 +1,6 @@
 import JSON
 
-/// Interprets a client's operation as one on a *register*, the value of one key.
+/// Interprets a client's operation as one on a register.
 ///
 /// Its `function` is `read`, `write` or `cas` (compare and set). Its key and its argument are
 /// packed into one JSON value: the `result` if it succeeded, and otherwise the `request`.

@@ -1,12 +1,8 @@
 /// Shrinks a history that is not linearizable to the few operations that prove it.
 ///
-/// A history of operations on a register is *linearizable* if some order of them explains all
-/// results, with each operation taking effect between its invocation and its completion. A *history
-/// index* is the position of an invocation or a completion, and so serves as a time.
-///
 /// For example, of a long history with a stale read, only `write 2` and a later `read 1` remain.
-/// The other operations of that period are not deleted, but made *open* by removing their
-/// completion: they may take effect or not. The proof therefore holds whatever they did.
+/// The other operations of that period are not deleted, but made open by removing their completion.
+/// The proof therefore holds whatever they did.
 extension Linearization {
     /// Returns a short proof that no order explains `operations[failed]`, on a register that starts
     /// with one of `initialValues`.
@@ -45,9 +41,7 @@ extension Linearization {
     }
 }
 
-/// Repeated checks of windows of one history, on a shared budget.
-///
-/// The budget counts *states*: the intermediate results that `Linearization.check` visits.
+/// Repeated checks of windows of one history, on a shared budget of states.
 private struct ProofSearch {
     /// The number of states that may be visited to find the start, and again to shrink the window.
     /// A longer proof is better than a long wait.

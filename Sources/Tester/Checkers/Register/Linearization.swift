@@ -198,8 +198,7 @@ struct Linearization {
         pendingOperationBySlot[slot] = index
         slotByPendingOperation[index] = slot
 
-        // A read takes effect immediately in each state whose value it matches. `resultingValue` is
-        // the register's value after an operation, or nil if it cannot take effect on this value.
+        // A read takes effect immediately in each state whose value it matches.
         let operation = operations[index]
         if operation.isRead {
             for position in states.indices
@@ -310,7 +309,6 @@ struct Linearization {
 
             let isDominated = sets.contains { $0.isSubset(of: state.appliedOpen) }
             if isDominated { return }
-            // Drop the states that the new one dominates.
             sets.removeAll { state.appliedOpen.isSubset(of: $0) }
             sets.append(state.appliedOpen)
             openSets[key] = sets

@@ -1,15 +1,12 @@
 package import JSON
 
-/// The checker of the workload `lin-kv`: each key must be a linearizable register. It follows the
-/// test tool Maelstrom, and its checker Knossos.
+/// The checker of the workload `lin-kv`: each key must be a linearizable register. It follows
+/// Maelstrom, and its checker Knossos.
 ///
-/// A *register* is one value that clients read, write, and compare and set (cas). It is
-/// *linearizable* if every operation takes effect at one instant between its request and its reply.
 /// The checker sorts the operations by key, has `Linearization` judge each key, and explains the
 /// first key that fails: `a read of key 5 returned 1, a stale or future value`.
 package struct RegisterChecker: HistoryChecker {
-    /// Keys and values are *interned*: each distinct one gets a number, counting from 0. These are
-    /// the numbers of null, and of the initial value if it is not null.
+    /// The interned numbers of null, and of the initial value if it is not null.
     private static var nullValue: Int32 { 0 }
     private static var givenInitialValue: Int32 { 1 }
 
@@ -31,22 +28,18 @@ package struct RegisterChecker: HistoryChecker {
     /// Records `operation`. Always returns nil, because replies are judged only together.
     @discardableResult
     package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
-        // The *argument* is the value of a write, the `[from, to]` of a cas, or a read's result.
         let (keyValue, argument) = operation.keyAndArgument
         let key = Int(keys.intern(of: keyValue))
         let isNewKey = key == histories.count
         if isNewKey { histories.append(RegisterHistory()) }
-        histories[key].operations.append(operation)
 
-        if let constraint = constraint(of: operation, argument: argument) {
-            histories[key].operationIndices.append(histories[key].operations.count - 1)
-            histories[key].constraints.append(constraint)
-        }
+        let constraint = constraint(of: operation, argument: argument)
+        histories[key].add(operation, constraint: constraint)
         return nil
     }
 
-    /// Returns the operation as a *constraint*, the form that `Linearization` judges; nil if it
-    /// says nothing about the register, like a failed operation or a read without a reply.
+    /// Returns the operation in the form that `Linearization` judges; nil if it says nothing about
+    /// the register, like a failed operation or a read without a reply.
     private mutating func constraint(
         of operation: HistoryOperation, argument: JSONValue
     ) -> RegisterOperation? {
@@ -54,7 +47,6 @@ package struct RegisterChecker: HistoryChecker {
             let action = action(of: operation, argument: argument)
         else { return nil }
 
-        // An *open* operation has an unknown outcome: it may take effect later, or never.
         let isOpen = operation.outcome != .ok
         if isOpen, case .read = action { return nil }
         return RegisterOperation(

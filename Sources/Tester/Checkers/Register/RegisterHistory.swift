@@ -1,20 +1,26 @@
 import JSON
 
-/// The operations on one key, which is a *register*: a value that clients read, write, and compare
-/// and set (cas).
+/// The operations on one register.
 ///
-/// It also finds evidence for advice, such as a value that the key had before any write. The
-/// `index` of an operation's `begin` or `end` is its position in the history, and serves as a time.
+/// It also finds evidence for advice, such as a value that the key had before any write.
 struct RegisterHistory: Sendable {
     /// The number of early operations that are searched for an initial value.
     private static var initialValueSearchLength: Int { 64 }
 
-    var operations: [HistoryOperation] = []
+    private(set) var operations: [HistoryOperation] = []
     /// The operations that say something about the register, in the form that `Linearization`
     /// judges. A failed write, for example, is not among them.
-    var constraints: [RegisterOperation] = []
+    private(set) var constraints: [RegisterOperation] = []
     /// The index in `operations` of each of the `constraints`.
-    var operationIndices: [Int] = []
+    private var operationIndices: [Int] = []
+
+    /// Adds an operation. `constraint` is nil if it says nothing about the register.
+    mutating func add(_ operation: HistoryOperation, constraint: RegisterOperation?) {
+        operations.append(operation)
+        guard let constraint else { return }
+        operationIndices.append(operations.count - 1)
+        constraints.append(constraint)
+    }
 
     func operation(ofConstraint index: Int) -> HistoryOperation {
         operations[operationIndices[index]]

@@ -1,4 +1,4 @@
-/// An operation on a *register*, which holds one value, reduced to what `Linearization` needs.
+/// An operation on a register, reduced to what `Linearization` needs.
 ///
 /// Each distinct value is replaced by a number, and 0 stands for null. A *history index* is the
 /// position of an event among all invocations and completions. For example, `.cas(1, 2)` with the
@@ -7,8 +7,8 @@ struct RegisterOperation: Sendable {
     private static var nullValue: Int32 { 0 }
 
     enum Action: Hashable, Sendable {
-        /// A read that returned a value. A read of null is possible whatever the register holds, as
-        /// in the test tool Maelstrom.
+        /// A read that returned a value. As in Maelstrom, a read of null is possible whatever the
+        /// register holds.
         case read(Int32)
         case write(Int32)
         /// A compare-and-set from the first value to the second.

@@ -3,8 +3,8 @@
 ///
 /// Before its first write, a key has the *nil version*, which clients read as null. The order of
 /// versions is only partly known: the nil version precedes all others, and a value that a
-/// transaction read precedes the value that it then wrote. For example, `[["r", 1, 3], ["w", 1,
-/// 4]]` puts 3 before 4. A `KeyOrder` may order more versions.
+/// transaction read precedes the value that it then wrote. For example, the steps
+/// `[["r", 1, 3], ["w", 1, 4]]` put 3 before 4. A `KeyOrder` may order more versions.
 ///
 /// The analysis has three passes:
 ///

@@ -11,8 +11,7 @@ package struct CounterWorkload: MaelstromWorkload {
     package let replyFieldsByType: [String: [ReplyField]] = [
         "read": [("value", .integer)], "add": [],
     ]
-    /// The kinds from which each request is drawn uniformly. `.call(0...4)` is an `add` whose delta
-    /// is drawn from that range.
+    /// A `.call` is an `add`, whose delta is drawn from the range.
     package let requestKinds: [RequestKind]
     package let kind = WorkloadKind.counter
     /// An error reply does not prove that an addition had no effect.
@@ -29,8 +28,6 @@ package struct CounterWorkload: MaelstromWorkload {
     package static let growOnly = CounterWorkload(
         name: "g-counter", requestKinds: [.read, .read, .call(0...4)])
 
-    /// Returns true if `operation` fits this workload. This serves to guess the workload of a
-    /// *history*, which is the list of a run's operations.
     package func recognizes(_ operation: HistoryOperation) -> Bool {
         guard supportsRequest(of: operation) else { return false }
 
@@ -54,11 +51,10 @@ package struct CounterWorkload: MaelstromWorkload {
     }
 }
 
-/// Maelstrom's counter checker. Only the *final* reads, which end a run, count: each must be the
-/// sum of all successful additions, plus any subset of the indeterminate additions.
+/// Maelstrom's counter checker. Only the final reads count: each must be the sum of all successful
+/// additions, plus any subset of the indeterminate additions.
 ///
-/// An addition is *indeterminate* if the client did not learn its outcome. After a successful +3
-/// and an indeterminate +2, a final read may return 3 or 5.
+/// After a successful +3 and an indeterminate +2, a final read may return 3 or 5.
 private struct CounterChecker: HistoryChecker {
     /// The magnitude above which a delta counts as large.
     private static let maxSmallDelta: UInt = 100
@@ -79,7 +75,7 @@ private struct CounterChecker: HistoryChecker {
         case .ok:
             certainSum += delta
             if operation.function == "read", operation.isFinal { finalReads.append(operation) }
-        case .indeterminate, .open:  // An open operation has not ended.
+        case .indeterminate, .open:
             if delta != 0 { indeterminateDeltas.append(delta) }
         case .failed:
             break
@@ -131,7 +127,6 @@ private struct CounterChecker: HistoryChecker {
         let evidence = finalReads.prefix(4).map {
             $0.evidence("read \($0.result) in its final read")
         }
-        // `isCertain: false` means that later operations could still disprove the anomaly.
         let anomaly = Anomaly(
             workloadName, summary: reason, evidence: evidence.inHistoryOrder, isCertain: false)
         return Findings(

@@ -8,10 +8,9 @@ import Text
 ///     {"type": "echo", "echo": "Please echo 35"}  →  {"type": "echo_ok", "echo": "Please echo 35"}
 package struct EchoWorkload: MaelstromWorkload {
     package let name = "echo"
-    /// The nodes share no data.
     package let kind = WorkloadKind.independent
     package let replyFieldsByType: [String: [ReplyField]] = ["echo": [("echo", .anything)]]
-    /// There is one kind of request: a `.call` with a random number for its string.
+    /// The random argument is the number in the string.
     package let requestKinds: [RequestKind] = [.call(0...127)]
 
     package init() {}
@@ -24,7 +23,7 @@ package struct EchoWorkload: MaelstromWorkload {
         }
     }
 
-    /// Returns the result that the *history*, the list of all operations, keeps: the whole reply.
+    /// Returns the whole reply.
     package func historyValue(of reply: JSONObject, to request: JSONObject) -> JSONValue {
         .object(reply)
     }

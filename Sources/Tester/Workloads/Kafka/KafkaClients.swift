@@ -4,16 +4,14 @@ import Maelstrom
 
 /// The clients of `kafka`. Each polls its assigned keys, and remembers its position in each.
 ///
-/// A *key* names a log, and an *offset* is the position of a message in it. A client's operations:
+/// A client's operations are:
 ///
 ///     send      appends a message to a log
 ///     poll      reads from the client's positions on, and then commits the offsets that it read
 ///     assign    chooses the keys that the client polls
 ///     crash     restarts the client, without keys or positions
 ///
-/// `begin` returns an operation's description for the test's log, and its first step. `receive`
-/// returns the next step after each reply: `.send` a further request, or `.succeed` with a result.
-/// In the *final phase*, at the end of a run, each client tries to read every log to its end.
+/// In the final phase, each client tries to read every log to its end.
 struct KafkaClients: WorkloadClients {
     private struct Client {
         /// The next offset to poll of each assigned key.
@@ -34,7 +32,7 @@ struct KafkaClients: WorkloadClients {
 
     /// A send or a poll that has been drawn at random.
     private struct DrawnOperation {
-        /// The index of its key in `keys`, the pool of the keys in use.
+        /// The slot of its key in `keys`.
         let slot: Int
         let isSend: Bool
     }
@@ -43,7 +41,6 @@ struct KafkaClients: WorkloadClients {
     private static let assignmentPeriod = 64
 
     private var clients: [Client]
-    /// The keys in use. Each is in a *slot*, where a fresh key replaces it after some sends.
     private var keys: KeyPool
     /// The highest offsets that any client has sent and polled.
     private var progress = KafkaProgress()

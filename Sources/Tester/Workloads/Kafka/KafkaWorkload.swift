@@ -7,8 +7,8 @@ package import Maelstrom
 /// A *key* names a log, and an *offset* is the position of a message in it. An `assign`
 /// chooses the keys that a client polls.
 ///
-/// The checker reads a *history*: the list of all operations. There, the value of a send or a poll
-/// is a transaction with one step. Here, message 1 gets offset 0 of key "9":
+/// In the history, the value of a send or a poll is a transaction with one step. Here, message 1
+/// gets offset 0 of key "9":
 ///
 ///             request               result
 ///     send    [["send", "9", 1]]    [["send", "9", [0, 1]]]
@@ -24,8 +24,7 @@ package struct KafkaWorkload: MaelstromWorkload {
         "send", "poll", "txn", "assign", "subscribe", "crash", "debug-topic-partitions",
     ]
     package let transactionStepNames: Set = ["send", "poll"]
-    /// The operations that change nothing, so that a time-out counts as a failure. A poll is not
-    /// among them: it also commits the offsets that it has read.
+    /// A poll is not read-only: it also commits the offsets that it has read.
     package let readOnlyTypes: Set = ["assign"]
     package let kind = WorkloadKind.log
     package let supportedOptions: Set<WorkloadOption> = [.keyCount, .maxWritesPerKey]
@@ -60,7 +59,6 @@ package struct KafkaWorkload: MaelstromWorkload {
     package func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker { KafkaChecker() }
 
     /// Returns the messages that the dashboard shows for the result of a `send` or a `poll`.
-    /// `function` is the operation's name, and `value` its result in the history.
     package func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
         guard let step = value.arrayOrEmpty.first?.arrayOrEmpty, step.first == .string(function)
         else { return nil }

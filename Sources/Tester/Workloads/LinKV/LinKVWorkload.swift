@@ -4,8 +4,7 @@ package import Maelstrom
 
 /// Clients read, write and compare-and-set registers, each of which must be linearizable.
 ///
-/// Each key is a *register*, which holds one value. A compare-and-set (cas) changes the value only
-/// if the register has the expected value:
+/// A compare-and-set (cas) changes the value only if the register has the expected value:
 ///
 ///     {"type": "cas", "key": 7, "from": 1, "to": 2}
 package struct LinKVWorkload: MaelstromWorkload {
@@ -22,7 +21,6 @@ package struct LinKVWorkload: MaelstromWorkload {
 
     package init() {}
 
-    /// Returns the reason why the clients cannot start; nil if they can.
     package func setupProblem(in setup: WorkloadSetup) -> String? {
         // The clients form groups that each share a key, with 2 clients at every node. A key may
         // have at most 20 users, so a group fits only up to 10 nodes.
@@ -78,9 +76,9 @@ package struct LinKVWorkload: MaelstromWorkload {
 
 /// The clients of `lin-kv`.
 ///
-/// As in Jepsen, a client becomes a new *process* after each operation whose outcome is unknown.
 /// Each *group*, of two clients per node, shares a key, and moves to a fresh key after
-/// `maxProcessesPerKey` processes have used it.
+/// `maxProcessesPerKey` processes have used it. A client becomes a new process after each
+/// indeterminate operation.
 ///
 /// As in a recorded Maelstrom run, only the first client of each node reads; all others write or
 /// cas. So only the first group has readers. With 3 nodes and 12 clients:
@@ -106,10 +104,8 @@ private struct LinKVClients: WorkloadClients {
         var processCount = 0
     }
 
-    /// The time that a client waits for a reply.
     let timeout: TimeSpan
     let picksClientsAtRandom = true
-    /// A client keeps its address, such as `c3`, when it becomes a new process.
     let keepsClientNames = true
     private let nodeCount: Int
     private let groupSize: Int
@@ -125,7 +121,6 @@ private struct LinKVClients: WorkloadClients {
         random = setup.random
     }
 
-    /// Begins an operation, which consists of a single request.
     mutating func begin(_ turn: ClientTurn) -> OperationStart {
         let key = claimKey(for: turn.client)
         return drawRequest(of: turn.client, key: JSONValue(key)).invocation

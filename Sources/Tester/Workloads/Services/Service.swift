@@ -27,7 +27,6 @@ package struct Services: Sendable {
     /// If `isSequential` is true, clients of `seq-kv` never see it go back in time. In Maelstrom
     /// they may if they are 32 or more changes behind.
     package init(seed: UInt64, isSequential: Bool) {
-        // The two random stores get separate streams of random numbers, told apart by `index`.
         services = [
             KeyValueStore(),
             SequentialStore(

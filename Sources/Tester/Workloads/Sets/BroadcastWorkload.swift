@@ -13,11 +13,8 @@ package struct BroadcastWorkload: MaelstromWorkload {
     ]
     package let requestKinds: [RequestKind] = [.read, .broadcast]
     package let kind = WorkloadKind.set
-    /// A read changes nothing, so after a time-out it counts as failed, not as unknown.
     package let readOnlyTypes: Set = ["read"]
-    /// The fields in which the tester looks for values in messages between nodes.
     package let valueKeys: Set = ["message", "messages", "value", "values"]
-    /// The advice for the author of nodes that send each other no messages.
     package let replicationAdvice = "Send each new value to the neighbours that 'topology' names."
 
     package init() {}
@@ -34,7 +31,6 @@ package struct BroadcastWorkload: MaelstromWorkload {
 
     package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients {
         StatelessClients { action in
-            // The action is one of the two `requestKinds`. A value is sent as its number, `index`.
             guard case .broadcast(let value) = action else { return ClientRequest("read") }
             return ClientRequest("broadcast", [("message", JSONValue(value.index))])
         }

@@ -12,16 +12,12 @@ package struct GSetWorkload: MaelstromWorkload {
     /// The simulation calls any request with a new value a broadcast. Here it is sent as `add`.
     package let requestKinds: [RequestKind] = [.read, .broadcast]
     package let kind = WorkloadKind.set
-    /// An operation that got an error counts as one that may have taken effect.
     package let hasDefiniteErrors = false
-    /// The fields in which the tester looks for elements in messages between nodes.
     package let valueKeys: Set = ["element", "elements", "message", "messages", "value"]
-    /// The advice for the author of nodes that send each other no messages.
     package let replicationAdvice = "Send each new element to the other nodes."
 
     package init() {}
 
-    /// Returns true if an operation of a recorded history may belong to this workload.
     package func recognizes(_ operation: HistoryOperation) -> Bool {
         guard supportsRequest(of: operation) else { return false }
 
@@ -34,7 +30,6 @@ package struct GSetWorkload: MaelstromWorkload {
 
     package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients {
         StatelessClients { action in
-            // The action is one of the two `requestKinds`. An element is a value's number, `index`.
             guard case .broadcast(let value) = action else { return ClientRequest("read") }
             return ClientRequest("add", [("element", JSONValue(value.index))])
         }

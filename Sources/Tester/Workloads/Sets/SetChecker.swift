@@ -5,10 +5,9 @@ import Text
 
 /// Maelstrom's checker of grow-only sets, with the rules of Jepsen's set-full.
 ///
-/// Clients add values and read the whole set. The *history* lists their requests (*invocations*)
-/// and the outcomes, each as one *entry*. It comes from our own *live* clients, or from a file.
-/// The checker sees nothing else, so a read may contain anything. It classifies each value that a
-/// client tried to add, by the first rule that applies. "Last" means invoked last:
+/// Clients add values and read the whole set. The history comes from our own *live* clients, or
+/// from a file. The checker sees nothing else, so a read may contain anything. It classifies each
+/// value that a client tried to add, by the first rule that applies. "Last" means invoked last:
 ///
 /// 1. A value is *stable* if a read has it, and no later read lacks it.
 /// 2. It is *lost* if the last read without it was invoked after the value was *known*: after its
@@ -20,7 +19,6 @@ import Text
 /// Reads are large, so they are kept only until they are *settled*: folded into the `ValueState` of
 /// each value.
 struct SetChecker: HistoryChecker {
-    /// The time of an entry, and its position in the history: `index`.
     fileprivate typealias Moment = HistoryOperation.Moment
 
     /// An addition or a read, without its values.
@@ -47,8 +45,7 @@ struct SetChecker: HistoryChecker {
         var lastPresent: Step?
     }
 
-    /// A `ValueSet` is a compact set of `ValueID`s, which are small numbers (`index`). So each JSON
-    /// value needs an ID, and this limit separates the two kinds of IDs:
+    /// Each JSON value needs a `ValueID`, and this limit separates the two kinds of IDs:
     ///
     ///     value                          ID
     ///     7                              7                    an integer below the limit
@@ -57,7 +54,7 @@ struct SetChecker: HistoryChecker {
     /// Live clients add 0, 1, 2 …, so they need only the first kind. The limit can grow until the
     /// first value is interned.
     private var directIDLimit = 1 << 17
-    /// Numbers the values of the second kind 0, 1, 2 …, in the order of their first appearance.
+    /// The values of the second kind.
     private var interned = Interner()
 
     private var states: [ValueID: ValueState] = [:]
@@ -85,7 +82,6 @@ struct SetChecker: HistoryChecker {
     // MARK: Operations
 
     mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
-        // An operation that is still open when the history ends has no `end`.
         let step = Step(
             process: operation.process, begin: operation.begin,
             end: operation.end ?? operation.begin, outcome: operation.outcome)
@@ -292,9 +288,8 @@ struct SetChecker: HistoryChecker {
             findings.failureKind = "lost values"
             findings.reason = summary
             findings.firstLost = value(of: firstLost).integer
-            // An `Anomaly` is a kind of misbehaviour with the lines that show it. This one is not
-            // certain, because a later read could still show the values. It has no advice, because
-            // the fix depends on the messages between nodes.
+            // The anomaly is not certain, because a later read could still show the values. It has
+            // no advice, because the fix depends on the messages between nodes.
             findings.anomalies = [
                 Anomaly(
                     "lost", count: values.lost.count, summary: summary,

@@ -11,13 +11,11 @@ package import Maelstrom
 package struct TransactionWorkload: MaelstromWorkload {
     package let name: String
     package let replyFieldsByType: [String: [ReplyField]] = ["txn": [("txn", .steps)]]
-    /// The names that steps may have in a recorded history.
     package let transactionStepNames: Set<String>
     /// This kind covers lists as well as registers.
     package let kind = WorkloadKind.register
     /// The errors that correct nodes also return: 14 (`abort`) and 30 (`txn-conflict`).
     package let expectedErrorCodes: Set = [14, 30]
-    /// The type of data under each key: a register or a list.
     private let dataType: TransactionChecker.Values
 
     /// Both workloads take the options of `maelstrom test`. For registers, the user may also state
@@ -133,11 +131,9 @@ package struct TransactionWorkload: MaelstromWorkload {
 
 /// Clients that send transactions of random reads and writes.
 private struct TransactionClients: WorkloadClients {
-    /// A client keeps its name, such as `c3`, even after an operation with an unknown outcome.
     let keepsClientNames = true
     private let writeName: JSONValue
     private let maxStepCount: Int
-    /// The keys in use, each in a numbered slot. After some writes, a fresh key takes the slot.
     private var keys: KeyPool
     private var random: RandomStream
 
@@ -151,7 +147,6 @@ private struct TransactionClients: WorkloadClients {
     mutating func begin(_ turn: ClientTurn) -> OperationStart {
         let stepCount = 1 + random.integer(below: maxStepCount)
         let steps = (0..<stepCount).map { _ in drawStep() }
-        // The operation consists of this one request.
         return ClientRequest("txn", [("txn", .array(steps))]).invocation
     }
 

@@ -8,17 +8,14 @@ import Text
 ///     {"type": "generate"}   →   {"type": "generate_ok", "id": "n1-17"}
 package struct UniqueIDsWorkload: MaelstromWorkload {
     package let name = "unique-ids"
-    /// The nodes share no data.
     package let kind = WorkloadKind.independent
     package let replyFieldsByType: [String: [ReplyField]] = ["generate": [("id", .anything)]]
-    /// There is one kind of request, `generate`. The range is for a random argument, which this
-    /// request does not use.
+    /// `generate` does not use the random argument.
     package let requestKinds: [RequestKind] = [.call(0...0)]
 
     package init() {}
 
     package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients {
-        // A client keeps its name, such as `c3`, even after an operation with an unknown outcome.
         StatelessClients(keepsClientNames: true) { _ in ClientRequest("generate") }
     }
 
@@ -76,7 +73,6 @@ private struct IdentifierChecker: HistoryChecker {
             range = (id, id)
             return
         }
-        // `a.compared(to: b)` is negative if a < b, and nil if the two cannot be ordered.
         guard let idToLowest = id.compared(to: lowest), let highestToID = highest.compared(to: id)
         else {
             incomparable = incomparable ?? (lowest, id)

@@ -23,7 +23,6 @@ package enum ClientMessage: Sendable {
         case .request: return nil
         case .reply(let reply, _): return reply
         case .values(let values, let key, var reply):
-            // Put the list back. The `index` of a value is its number.
             reply[key] = .array(values.map { JSONValue($0.index) })
             return reply
         }

@@ -13,7 +13,6 @@ package enum FieldKind: Sendable {
     /// The steps of a transaction: each with a name, a key and a value: `[["r", 7, null]]`.
     case steps
     /// The messages of Kafka's log for each key, as pairs `[offset, message]`: `{"7": [[0, 3]]}`.
-    /// An *offset* is the position of a message in its log.
     case messages
     /// An offset for each key: `{"7": 12}`.
     case offsets
@@ -78,7 +77,6 @@ package enum FieldKind: Sendable {
     /// Finds a message that is not a pair with a whole offset, such as `[1]` in
     /// `{"7": [[0, 3], [1]]}`. Also finds a key without a list, as in `{"7": 3}`.
     private static func firstWrongMessage(in lists: JSONObject) -> WrongElement? {
-        // `PolledMessages` parses such an object, and returns nil if any part is malformed.
         let isWellFormed = PolledMessages(.object(lists)) != nil
         if isWellFormed { return nil }
 

@@ -5,15 +5,10 @@ import Maelstrom
 /// Turns the events of a run into the operations of its history, for the `Judge`.
 ///
 /// The event `invoked` opens an operation, and `completed`, `timedOut` or `failed` ends it. Each of
-/// these events is one *entry* of the history. In the history, an operation's `function` is the
-/// type of its request, such as `read`.
+/// these events is one entry of the history.
 ///
-/// An outcome is *indeterminate* if the operation may or may not have taken effect. As in Jepsen,
-/// the client then becomes a new *process*. Among 5 clients, client 2 is process 2, then process 7,
-/// then process 12.
-///
-/// In some workloads, a run ends with a recovery period without faults, after which every client
-/// makes a *final read*.
+/// As in Jepsen, a client becomes a new *process* after an indeterminate operation. Among 5
+/// clients, client 2 is process 2, then process 7, then process 12.
 struct HistoryRecorder: Sendable {
     private struct PendingOperation: Sendable {
         var operation: HistoryOperation
@@ -123,8 +118,8 @@ struct HistoryRecorder: Sendable {
         var operation = ended.operation
         var result = operation.request
         if case .values(let readValues, _, _)? = message, workload.spreadsValues {
-            // The reply is to a read of a set, in a workload such as `broadcast`. Its values stay
-            // in their compact set in place of a result, because a JSON list grows with the run.
+            // The values of a set's read stay in their compact set in place of a result, because a
+            // JSON list grows with the run.
             operation.compactReadValues = readValues
         } else if outcome == .ok {
             result = workload.historyValue(of: message?.reply ?? JSONObject(), to: ended.request)

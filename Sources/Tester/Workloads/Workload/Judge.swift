@@ -4,17 +4,13 @@ package import Engine
 /// Judges the operations of a run as Maelstrom does: by the workload's checker, and by the share of
 /// operations that succeeded.
 ///
-/// A *history* lists the requests of clients and their outcomes, each as one *entry*. It comes from
-/// a live run, from its log, or from a file recorded elsewhere. The events of a run pass through a
-/// `HistoryRecorder`, which pairs requests with their outcomes:
+/// The history comes from a live run, from its log, or from a file recorded elsewhere. The events
+/// of a run pass through a `HistoryRecorder`, which pairs requests with their outcomes:
 ///
 ///     record(event) ─▶ HistoryRecorder ─▶ add(operation) ─▶ checker and counts ─▶ verdict()
 ///
 /// To save memory in a long run, the checker regularly *settles* old operations: it frees the state
 /// that it needs only while other operations overlap with them.
-///
-/// In some workloads, every client makes a *final read* at the end of the run, after the nodes have
-/// had time to recover from faults.
 ///
 /// This is the main type of the module `Workloads`. A workload from `Workloads.all` and the events
 /// or operations of a run go in, and a `Verdict` comes out. The module also has the clients of each
@@ -31,7 +27,6 @@ package struct Judge: Sendable {
     }
 
     private let workload: any MaelstromWorkload
-    /// The checker of the workload.
     package private(set) var checker: any HistoryChecker
     private var recorder: HistoryRecorder
     /// Each client's latest final read of a counter; empty for other workloads. A client can have
@@ -43,7 +38,6 @@ package struct Judge: Sendable {
     private var countsByType: [(type: String, counts: OperationCounts)] = []
     private var total = OperationCounts()
 
-    /// Creates the judge of a run at its start.
     package init(
         _ workload: any MaelstromWorkload, _ options: WorkloadOptions = WorkloadOptions(),
         clientCount: Int = 1
@@ -84,8 +78,7 @@ package struct Judge: Sendable {
     private mutating func replaceFinalRead(with operation: HistoryOperation) {
         count(operation)
 
-        // The history names a client by a process number, which changes after an operation with an
-        // unknown outcome: among 5 clients, client 2 is process 2, then 7, then 12.
+        // A client's process numbers differ by multiples of the client count.
         let client = operation.process % recorder.clientCount
         finalReads.removeAll { $0.client == client }
         finalReads.append(FinalRead(client: client, operation: operation))
@@ -105,7 +98,6 @@ package struct Judge: Sendable {
 
     private mutating func count(_ operation: HistoryOperation) {
         let type = operation.function
-        // A new type gets a new entry at the end.
         let index = countsByType.firstIndex { $0.type == type } ?? countsByType.count
         if index == countsByType.count { countsByType.append((type, OperationCounts())) }
         countsByType[index].counts.add(operation.outcome)
@@ -131,7 +123,7 @@ package struct Judge: Sendable {
     }
 
     /// Returns the checker's findings. If the final reads are missing, it drops the anomalies that
-    /// are not *certain*: those that a later read could disprove, such as a lost value.
+    /// a later read could disprove, such as a lost value.
     private func findings(isPartial: Bool) -> Findings {
         var checker = checker
         for read in finalReads { checker.add(read.operation) }

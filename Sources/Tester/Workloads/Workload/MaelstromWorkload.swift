@@ -5,8 +5,8 @@ package import Maelstrom
 /// A workload: its clients, its checker, and how the dashboard shows its operations.
 ///
 /// In `broadcast`, for example, clients send `broadcast` and `read` requests to the nodes, and the
-/// checker verifies that no value is lost. The checker reads the *history* of the run, in Jepsen's
-/// form: each operation has a *function*, such as `read`, and one *value*, such as `[0, 1, 2]`.
+/// checker verifies that no value is lost. In the history that the checker reads, each operation
+/// has a *function*, such as `read`, and one *value*, such as `[0, 1, 2]`.
 ///
 /// Most requirements have defaults. `Workloads.all` lists the workloads.
 package protocol MaelstromWorkload: Sendable {

@@ -6,7 +6,6 @@ package import JSON
 /// A malformed reply gets a remark for the node's author, such as
 /// `answered read with a reply without 'messages'`.
 package enum ReplyCheck: Sendable {
-    /// The reply is well-formed.
     case ok
     /// The node replied with an error. `isDefinite` is true if its code rules out any effect.
     case error(isDefinite: Bool)
@@ -37,7 +36,6 @@ private struct ReplySchema {
     private static let commonNames = ["type", "in_reply_to", "msg_id"]
 
     let requestType: String
-    /// The other fields, each with its `name` and the `kind` of value that it must have.
     let fields: [MaelstromWorkload.ReplyField]
 
     private var replyType: String { "\(requestType)_ok" }
@@ -46,7 +44,6 @@ private struct ReplySchema {
     /// this order.
     func firstMistake(in reply: JSONObject) -> ReplyMistake? {
         guard reply["type"] == .string(replyType) else {
-            // A `summary` is a value in short form, such as `"read"`, `null` or `an array`.
             let found = (reply["type"] ?? .null).summary
             return ReplyMistake(
                 "answered \(requestType) with the type \(found)",
@@ -129,7 +126,6 @@ private struct ReplySchema {
                     advice: "Offsets must be whole numbers: {\(key): [[0, message], …]}.")
             }
 
-            // `arrayOrEmpty` is empty for a bare message such as 3, which is not a list.
             if let first = messages.first, first.arrayOrEmpty.isEmpty {
                 let ellipsis = messages.count > 1 ? ", …" : ""
                 return ReplyMistake(

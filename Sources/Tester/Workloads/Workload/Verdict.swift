@@ -2,14 +2,13 @@ package import Checkers
 package import JSON
 import Text
 
-/// The verdict on a run: valid, invalid or unknown. It has three parts, as in the test tool
-/// Maelstrom, and the worst part decides:
+/// The verdict on a run: valid, invalid or unknown. It has three parts, as in Maelstrom, and the
+/// worst part decides:
 ///
 /// 1. The findings of the workload's checker, such as `2 of 10 values were lost: 5 7`.
 /// 2. Each type of request must succeed at least once: `no read ever succeeded`.
 /// 3. If required, enough operations must succeed: `3 operations failed, and all must succeed`.
 package struct Verdict: Sendable {
-    /// The findings of the workload's checker.
     package var findings: Findings
     /// The counts for each type of request.
     package let countsByType: [(type: String, counts: OperationCounts)]
@@ -79,7 +78,6 @@ package struct OperationCounts: Hashable, Sendable {
     /// Maelstrom calls this outcome `info`.
     package internal(set) var indeterminate = 0
 
-    /// All operations.
     package var all: Int { ok + failed + indeterminate }
 
     mutating func add(_ outcome: HistoryOperation.Outcome) {

@@ -8,10 +8,8 @@ package import Maelstrom
 ///
 /// An operation is a series of `ClientStep`s. `begin` returns the first, and `receive` the next
 /// after each reply. Most operations are one request: `.send(request)`, then `.succeed(reply)`.
-/// An operation is *indeterminate* if it may or may not have taken effect, as after a time-out.
 ///
-/// The *final phase* ends some runs: after the nodes have had time to recover from faults, the
-/// clients read what the nodes hold.
+/// The *final phase* of a run is that of its final reads.
 package protocol WorkloadClients: Sendable {
     /// The time that a client waits for each reply.
     var timeout: TimeSpan { get }
@@ -27,8 +25,8 @@ package protocol WorkloadClients: Sendable {
     /// Returns the next step of an operation after a well-formed reply to its request `call`.
     mutating func receive(_ reply: JSONObject, to call: ClientRequest, by client: Int) -> ClientStep
 
-    /// Resets a client after an indeterminate operation. As in the test tool Jepsen, the client
-    /// continues as if it were a newly started process.
+    /// Resets a client after an indeterminate operation. As in Jepsen, the client continues as if
+    /// it were a newly started process.
     mutating func replaceProcess(_ client: Int)
 
     /// Returns the delay before the client's next operation of the final phase; nil if it is done.
@@ -57,7 +55,6 @@ struct StatelessClients: WorkloadClients {
     let makeRequest: @Sendable (ClientOperation.Action) -> ClientRequest
 
     mutating func begin(_ turn: ClientTurn) -> OperationStart {
-        // The operation consists of this one request.
         makeRequest(turn.action).invocation
     }
 }
@@ -73,7 +70,6 @@ package struct ClientTurn: Sendable {
     package let isFinal: Bool
     package let startTime: Instant
 
-    /// Creates the turn of a client.
     package init(
         client: Int, action: ClientOperation.Action, isFinal: Bool = false, at instant: Instant
     ) {
@@ -127,7 +123,6 @@ package struct ClientRequest: Sendable {
     /// The fields of the request besides `type` and `msg_id`.
     package let fields: [(String, JSONValue)]
 
-    /// Creates a request with its fields.
     package init(_ type: String, _ fields: [(String, JSONValue)] = []) {
         self.type = type
         self.fields = fields

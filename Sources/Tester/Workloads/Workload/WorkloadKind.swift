@@ -1,8 +1,4 @@
 /// The data type that a workload's nodes implement, which decides how it is run and diagnosed.
-///
-/// A *workload* is a test, such as `broadcast`: the requests of clients and the check of the
-/// replies. Some workloads end with *final reads*: the faults stop, the nodes get time to recover,
-/// and then every client reads what its node holds.
 package enum WorkloadKind: Sendable {
     /// No shared data, so each node can reply on its own: `echo` and `unique-ids`.
     case independent

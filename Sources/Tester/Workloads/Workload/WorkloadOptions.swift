@@ -5,7 +5,7 @@ import JSON
 /// The name of a command-line option that only some workloads have, such as `--key-count`.
 /// `WorkloadOptions`, below, holds the values and explains them.
 package enum WorkloadOption: String, Sendable {
-    // The options of the test tool Maelstrom. Each raw value is the name that it has there.
+    // Maelstrom's options. Each raw value is the name that it has there.
     case consistencyModels = "consistency-models"
     case keyCount = "key-count"
     case maxTransactionLength = "max-txn-length"
@@ -40,7 +40,6 @@ package struct WorkloadOptions: Sendable {
     /// The value of each register before the first write.
     package var initialValue = InitialValue.known(.null)
 
-    /// Creates the default options.
     package init() {}
 
     /// The numeric options, with their key paths.
