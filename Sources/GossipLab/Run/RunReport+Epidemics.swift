@@ -204,7 +204,7 @@ extension RunReport {
 
     /// A line for each level of `Coverage`; empty unless the run has a single value, or gossip runs
     /// in rounds.
-    var coverageFacts: [Fact] {
+    private var coverageFacts: [Fact] {
         let coverages = Coverage.Level.allCases.map(coverage)
         // All levels count the same values.
         let valueCount = coverages[0].valueCount

@@ -10,7 +10,7 @@ import Text
 struct RunResults {
     let report: RunReport
     /// The results of the groups of a latency map; nil if there are none.
-    private(set) var groups: GroupReport?
+    var groups: GroupReport?
     /// The results of failure detection; nil if there are none.
     private(set) var membership: MembershipReport?
 

@@ -276,7 +276,7 @@ struct TestSeriesReport {
 
     /// Returns the description of an anomaly with Maelstrom's name in parentheses, such as
     /// `a refused value was read (G1a)`. Other kinds of failure are returned unchanged.
-    static func description(ofFailure kind: String) -> String {
+    private static func description(ofFailure kind: String) -> String {
         // A variant such as `G1c-realtime` shares the description of `G1c`.
         var anomaly = kind
         for suffix in ["-realtime", "-process"] where anomaly.hasSuffix(suffix) {
