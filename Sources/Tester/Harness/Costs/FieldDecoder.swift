@@ -4,8 +4,8 @@ import Maelstrom
 
 /// Corrects the events of a logged run, once it is known where its messages carry their values.
 ///
-/// The *values* are the numbers 0, 1, 2, … that clients broadcast. A *field* is a message's type
-/// and the path to its values: in `{"type":"gossip","seen":3}`, the field `gossip.seen` holds 3.
+/// A *field* is a message's type and the path to its values: in `{"type":"gossip","seen":3}`, the
+/// field `gossip.seen` holds 3.
 ///
 /// If the run did not know that field, its log lists no values for the message, and the receiver
 /// seems to learn 3 only when a client reads it. After decoding, it learns 3 when the message
@@ -18,7 +18,6 @@ struct FieldDecoder: Sendable {
     }
 
     private let fields: Set<String>
-    /// Lists all numbers in a message's body, each group with its field.
     private let finder: NumberFinder
     /// The values that each node holds. Services such as `lin-kv` have IDs beyond the end.
     private var holdings: [ValueSet]

@@ -66,7 +66,6 @@ struct MessageHeading: Sendable {
     }
 }
 
-/// Properties of a string that is the `type` of a message.
 extension String {
     /// The type as a report shows it.
     var displayedTypeName: String { isEmpty ? "untyped" : self }

@@ -114,10 +114,10 @@ struct TrafficLog: Sendable {
     /// False if the oldest messages have been discarded.
     private(set) var isComplete = true
     /// The names of the clients that have sent a request.
-    var clients: Set<String> = []
-    var timing = Timing()
-    /// The number of values that clients have added to a set.
-    var addedValueCount = 0
+    private(set) var clients: Set<String> = []
+    private(set) var timing = Timing()
+    /// The number of values that clients have added to a set; 0 until `end`.
+    private(set) var addedValueCount = 0
     /// The latest message of each sender other than a client, however old it is.
     private(set) var latestMessages: [String: Message] = [:]
 
@@ -175,6 +175,15 @@ struct TrafficLog: Sendable {
         }
     }
 
+    /// Adds a client's request as it reaches its node.
+    mutating func recordRequest(
+        _ body: JSONObject, _ text: [UInt8], from client: String, to node: String,
+        at instant: Instant
+    ) {
+        clients.insert(client)
+        recordSend(body, text, from: client, to: node, at: instant)
+    }
+
     /// Adds the whole list to the latest message, a long reply to a read. The list counts towards
     /// the log's size with the length of its text, because the diagnosis examines each value.
     mutating func attachReadList(_ values: ValueSet, byteCount: Int) {
@@ -209,6 +218,22 @@ struct TrafficLog: Sendable {
     mutating func recordKill(_ node: String) {
         let position = takePosition()
         kills.append(Kill(node: node, position: position))
+    }
+
+    /// Records that a client has begun a final read. Only the first counts.
+    mutating func recordFinalRead(at instant: Instant) {
+        if timing.finalReadsStart == nil { timing.finalReadsStart = instant }
+    }
+
+    /// Completes the log for a diagnosis. `timeout` is the time that clients wait for a reply, and
+    /// `lastNodeFault` the latest time at which a node had a fault, or nil if none had.
+    mutating func end(
+        at end: Instant, timeout: TimeSpan, lastNodeFault: Instant?, addedValueCount: Int
+    ) {
+        timing.end = end
+        timing.timeout = timeout
+        timing.lastFault = [timing.lastFault, lastNodeFault].compactMap(\.self).max()
+        self.addedValueCount = addedValueCount
     }
 
     // MARK: Bookkeeping

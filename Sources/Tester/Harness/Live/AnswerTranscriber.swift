@@ -30,7 +30,6 @@ struct AnswerTranscriber: Sendable {
         highestPolledOffsets = Array(repeating: [:], count: nodeCount)
     }
 
-    /// Notes that a client begins an operation. `message` has the JSON of its request.
     mutating func begin(_ operation: ClientOperation, _ message: ClientMessage?) {
         if case .broadcast = operation.action { valueCount += 1 }
         if workload.hasKeys, case .request(let body, _)? = message {
@@ -103,12 +102,10 @@ struct AnswerTranscriber: Sendable {
     private mutating func keyedAnswer(
         in reply: JSONObject, to request: JSONObject, from node: NodeID
     ) -> KeyedAnswer? {
-        // The workload extracts the operation's result from the reply, and then interprets it.
         let result = workload.historyValue(of: reply, to: request)
         let answer = workload.keyedAnswer(result, to: request.type)
 
-        // Only answers about logs are reduced. A *sighting* is a message at an offset of a log,
-        // which the reply to a send or to a poll has shown.
+        // Only answers about logs are reduced.
         guard case .messages(let sightings)? = answer else { return answer }
 
         let keptSightings = sightings.filter { sighting in

@@ -10,9 +10,8 @@ import Synchronization
 /// `takeUpdates`. These calls only touch the shared state. In each turn of its event loop, the
 /// run's thread takes the commands and the speed from that state, and publishes a new `Status`.
 ///
-/// If possible, the nodes run in *virtual time*: while all of them sleep, their clock can be
-/// paused, slowed down or sped up. A *mistake* is a node's misbehaviour, such as an exit. An
-/// *anomaly* is a violation of the workload's guarantees, such as a lost write.
+/// If possible, the nodes run in virtual time, so that their clock can be paused, slowed down or
+/// sped up while all of them sleep.
 ///
 /// The nodes are killed when this object is deinitialized.
 package final class BackgroundTest: Sendable {
@@ -46,7 +45,6 @@ package final class BackgroundTest: Sendable {
         /// The reason why the run could not begin, or why its log is cut off; nil if there is none.
         package var failure: String?
 
-        /// Creates the state of a run that has not begun.
         package init() {}
     }
 
@@ -102,8 +100,7 @@ package final class BackgroundTest: Sendable {
             if !isReached, events.contains(where: step.isEnd) {
                 let end = min(step.limit, now + step.rest)
                 if now >= end { return .pausedAfterStep(isReached: true) }
-                let restOfStep = Step(until: end)
-                return .step(restOfStep, isReached: true)
+                return .step(Step(until: end), isReached: true)
             }
             return now >= step.limit ? .pausedAfterStep(isReached: isReached) : self
         }
@@ -143,18 +140,16 @@ package final class BackgroundTest: Sendable {
     private final class SharedState: Sendable {
         let mailbox = Mutex(Mailbox())
 
-        /// False if the caller has ended the run.
         var isWanted: Bool { mailbox.withLock { $0.isWanted } }
 
-        /// Updates the status and the pace after a turn of `run` that has returned `news`. The
-        /// `transcriber` converts the news into events for the dashboard.
+        /// Updates the status and the pace after a turn of `run` that has returned `news`.
         func publish(
             _ news: [ProcessRun.Notification], of run: TestRun,
             using transcriber: inout EventTranscriber
         ) {
             let events = news.flatMap { transcriber.transcribe($0) }
             let processRun = run.processRun
-            let now = processRun.timeOfRun
+            let now = processRun.clock.timeOfRun
             let realTimeReason = processRun.machine.virtualTimeObstacle
             let faults = processRun.simulation?.faults ?? []
             let isHealable = processRun.simulation?.isHealable ?? false
@@ -165,7 +160,6 @@ package final class BackgroundTest: Sendable {
                 for notification in news {
                     switch notification {
                     case .counterexample(let counterexample):
-                        // An anomaly triggers the breakpoint too.
                         mailbox.status.counterexample = counterexample
                         mailbox.noteMistake()
                     case .mistake where run.state == .running:
@@ -201,7 +195,6 @@ package final class BackgroundTest: Sendable {
         let queue = DispatchQueue(label: "nodes", qos: .userInteractive)
         queue.asyncWithSignalStack(group: work) { [shared] in
             do {
-                // First run the user's build command, if there is one.
                 try plan.build?.run(for: plan.program, while: { shared.isWanted })
                 Self.awaitProgram(at: plan.program, shared)
                 Self.perform(try TestRun(plan, storingIn: root), shared)
@@ -289,10 +282,8 @@ package final class BackgroundTest: Sendable {
     /// Runs turns until the run is over or no longer wanted, and then publishes its verdict.
     private static func perform(_ run: TestRun, _ shared: SharedState) {
         var transcriber = EventTranscriber(run.record.plan)
-        // Look for anomalies during the run, and report the cause of the first if it can be found.
         run.reportFirstAnomaly(checkInterval: .milliseconds(5), reportsCause: true)
 
-        // In thousandths of real time; nil for as fast as possible.
         var speed: Int?
         while run.state.isActive {
             let (commands, wantedSpeed, isWanted) = shared.mailbox.withLock { mailbox in

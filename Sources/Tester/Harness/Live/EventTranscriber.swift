@@ -6,11 +6,11 @@ import Workloads
 /// Converts the notifications from a run of real nodes into the events of a recording, which the
 /// dashboard shows.
 ///
-/// It adds each message's body and outcome, such as "redundant". It reduces each reply to a client
-/// to an *answer*, which has only the new content of the reply.
+/// It adds each message's body and outcome, such as "redundant", and reduces each reply to a client
+/// to an answer (see `AnswerTranscriber`).
 ///
-/// A *fault* kills, pauses, restarts or resumes nodes on purpose. A node's program may also *exit*
-/// on its own. The run reports an exit as a `Mistake`, and the recording shows it as a kill.
+/// A node's program may exit on its own. The run reports that as a `Mistake`, and the recording
+/// shows it as a kill.
 package struct EventTranscriber: Sendable {
     private let workload: any MaelstromWorkload
     private let nodeNames: [String]
@@ -18,7 +18,6 @@ package struct EventTranscriber: Sendable {
     /// The nodes that have exited. The simulated network takes them for running, so its events
     /// about them must be filtered. A node leaves the set when a fault kills or restarts it.
     private var exitedNodes = NodeSet()
-    /// Finds the values in each message between nodes, and decides its outcome.
     private var reader: MessageReader
 
     /// Creates the transcript of a new run, or of the finished run in the log at `path`.
@@ -44,16 +43,11 @@ package struct EventTranscriber: Sendable {
     ) -> RecordedEvent? {
         switch notification {
         case .event(let entry, let text, let message):
-            // `text` is the JSON body of a message between nodes. `message` is a client's request,
-            // or the reply to it.
             guard var event = basicEvent(for: entry, message) else { return nil }
             event.shortDescription = summary(of: entry.event, text: text, message)
             event.body = MessageBody(entry.event, text: text, message)
             event.outcome = outcome
 
-            // The value 3 is *hidden* if n1 shows that it has 3, but no request or message to n1
-            // was seen to carry 3. If several values are hidden, the reader evidently cannot find
-            // the values in these messages (they are *opaque*), so it cannot tell their outcomes.
             event.hasHiddenValues = !reader.hiddenValues.isEmpty
             event.areOutcomesKnown = !reader.areValuesOpaque
             return event

@@ -5,8 +5,8 @@ import Platform
 import Synchronization
 import Workloads
 
-/// Detects the first anomaly, such as a stale read, while a test of real nodes is in progress. It
-/// looks at the *history*: the requests of the clients and their outcomes.
+/// Detects the first `Anomaly` in the history, such as a stale read, while a test of real nodes is
+/// in progress.
 ///
 /// The run's thread hands over the clients' events with `observe`, and polls `firstAnomaly` or
 /// `isProvenInvalid`. The monitor checks in its own thread, because checking could delay the nodes'
@@ -36,7 +36,6 @@ final class AnomalyMonitor: Sendable {
     private static let maxEvents = 200_000
 
     private let state: Mutex<State>
-    /// Builds the history from the events, and runs the workload's checker on it.
     private let judge: Mutex<Judge>
     private let queue = DispatchQueue(label: "anomalies", qos: .utility)
     /// Returns real time in nanoseconds. The nodes' time may be virtual.

@@ -3,7 +3,7 @@ import Engine
 import Maelstrom
 import Workloads
 
-/// The values that each node has shown in its *final read*, the read after the recovery period.
+/// The values that each node has shown in its final read.
 ///
 /// A real node may ignore a value that it was sent, so only its reads prove what it lacks. If n0
 /// shows `[0, 1, 2]` and n1 shows `[0, 2]`, the value 1 is missing.

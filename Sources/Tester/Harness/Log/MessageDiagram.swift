@@ -74,8 +74,7 @@ extension MessageBody {
         case .request(let body, _), .reply(let body, _):
             self.init(body.bytes)
         case .values(let values, let key, var reply):
-            // The reply to a read, whose list of values is kept apart and belongs under `key`. A
-            // body is cut off after `maxLength` bytes, and a value with its comma takes at least
+            // A body is cut off after `maxLength` bytes, and a value with its comma takes at least
             // two, so further values would never be shown.
             let keptValues = values.prefix(Self.maxLength / 2)
             reply[key] = .array(keptValues.map { JSONValue($0.index) })

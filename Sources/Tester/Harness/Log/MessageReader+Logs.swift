@@ -3,8 +3,7 @@ import Formats
 import Maelstrom
 import Workloads
 
-/// Lets a `MessageReader`, which finds the broadcast values in the messages between nodes, work on
-/// the log of a finished run.
+/// Lets a `MessageReader` work on the log of a finished run.
 ///
 /// Nodes may carry values in fields that the tester infers only at the end of a run. The last line
 /// of the log lists these *value fields*, here the field `seen` of `gossip` messages:

@@ -2,9 +2,8 @@ import Checkers
 import Engine
 import Maelstrom
 
-/// Writes and reads three kinds of lines in the log of a run (see `docs/reference/traces.md`): a
-/// node's `mistake`, a mistake that is `withdrawn` as a false alarm, and a message that a node has
-/// `forwarded` under a client's name.
+/// The lines `mistake`, `withdrawn` and `forwarded` in the log of a run (see
+/// `docs/reference/traces.md`).
 extension ProcessRun.Notification {
     /// The log line for a mistake, a withdrawal or a forwarded message; nil for other
     /// notifications.

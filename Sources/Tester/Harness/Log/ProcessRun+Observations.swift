@@ -1,16 +1,9 @@
 import Engine
 import Workloads
 
-/// Gathers the observations for the report at the end of a run, while the nodes are still alive.
+/// Selects the observations for the report at the end of a run, while the nodes are still alive.
 ///
-/// An *observation* is a fact that names no cause, such as `the final reads lack values: 3 of 10 at
-/// n0, 2 at n1, 2 at n2`. The `Diagnosis` finds such facts in the run's messages, and this file
-/// selects those that are worth reporting.
-///
-/// A *stall* is a node that has stopped answering some type of request. A *stopped sender* has
-/// stopped sending some type of message, although clients kept it busy. Both count as *stuck*. A
-/// *message storm* is far more messages than any protocol needs. During the *setup*, the tester
-/// waits for the nodes' replies to `init` and `topology`.
+/// A node is *stuck* if it has a `Diagnosis.Stall`, or is a `Diagnosis.StoppedSender`.
 extension ProcessRun {
     /// Returns the observations that explain the result in `record`, in report order. A passing run
     /// in which all clients got replies has none, except about endless retransmissions.
@@ -29,8 +22,8 @@ extension ProcessRun {
         return Observation.Kind.allCases.flatMap { kind in found.filter { $0.kind == kind } }
     }
 
-    /// Returns the stalls. If the run `isJudged`, because it reached its end and no node exited,
-    /// this also returns the missing values, and a node that answers with errors.
+    /// Returns the stalls and, if the run `isJudged`, the missing values and a node that answers
+    /// with errors.
     private func observeSymptoms(
         _ diagnosis: Diagnosis, stalls: [Diagnosis.Stall], isJudged: Bool
     ) -> [Observation] {
@@ -43,8 +36,7 @@ extension ProcessRun {
         return symptoms
     }
 
-    /// Returns true if the run has failed, something proves the nodes broken (a *defect*), or a
-    /// client got no reply.
+    /// Returns true if the run has failed, the nodes have a defect, or a client got no reply.
     private func needsExplanation(_ record: TestRecord, symptoms: [Observation]) -> Bool {
         if record.hasEndedInFailure { return true }
         if record.defect != nil || symptoms.contains(where: \.isDefect) { return true }
@@ -62,9 +54,9 @@ extension ProcessRun {
         let stoppedSenders = diagnosis.stoppedSenders(among: nodesThatStillSend(despite: stalls))
         let stuckIndices = indicesOfStuckNodes(stalls: stalls, stoppedSenders: stoppedSenders)
 
-        let stuckOrExitedIndices = stuckIndices + monitor.exitsByNode.keys
+        let stuckOrExitedIndices = stuckIndices + programs.exitsByNode.keys
         var found = stderrObservations(ofNodesAt: stuckOrExitedIndices, isFailure: true)
-        if monitor.hasMessageStorm { return found }
+        if storms.hasEndedRun { return found }
 
         // After Ctrl-C there is no time for stacks.
         if !wasEndedEarly { found += takeStackObservations(ofNodesAt: Set(stuckIndices).sorted()) }
@@ -83,7 +75,6 @@ extension ProcessRun {
 
     /// Returns the running nodes, except those whose stall already says that they send nothing.
     private func nodesThatStillSend(despite stalls: [Diagnosis.Stall]) -> [String] {
-        // A stall has a `lastMessage` only if its node has been silent since then.
         let silentNodes = stalls.filter { $0.lastMessage != nil }.map(\.node)
         return runningNodes.filter { !silentNodes.contains($0) }
     }
@@ -103,7 +94,7 @@ extension ProcessRun {
     /// challenge, such as 30 messages per operation.
     private func observeTraffic(_ diagnosis: Diagnosis, in record: TestRecord) -> [Observation] {
         var found: [Observation] = []
-        if record.isJudged || monitor.hasMessageStorm,
+        if record.isJudged || storms.hasEndedRun,
             let retransmission = diagnosis.observationOfRetransmission()
         {
             found.append(retransmission)
@@ -111,7 +102,7 @@ extension ProcessRun {
 
         let isValid = record.exitStatus == 0
         let isValidButOverLimit = isValid && !record.judgement.exceededLimits.isEmpty
-        let areCostsRelevant = monitor.hasMessageStorm || isValidButOverLimit
+        let areCostsRelevant = storms.hasEndedRun || isValidButOverLimit
         if areCostsRelevant, let costs = diagnosis.observationOfCosts() { found.append(costs) }
         return found
     }
@@ -124,7 +115,7 @@ extension ProcessRun {
         let indices = plan.nodeNames.indices.filter { nodeIndex in
             guard let program = programs[nodeIndex] else { return false }
             return program.termination == nil && program.wantsOutput
-                && !pausedNodes.contains(NodeID(nodeIndex))
+                && !programs.isPaused(nodeIndex)
         }
         return indices.map { plan.nodeNames[$0] }
     }

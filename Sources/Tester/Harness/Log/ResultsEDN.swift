@@ -65,7 +65,6 @@ struct ResultsEDN {
 
     // MARK: Converting
 
-    /// Converts the whole results.
     init(_ results: JSONValue) { self.init(results, in: Notation()) }
 
     private init(_ value: JSONValue, in notation: Notation) {
@@ -101,7 +100,6 @@ struct ResultsEDN {
         self.length = length
     }
 
-    /// Converts the members of an object.
     private static func elements(of object: JSONObject, in notation: Notation) -> [Element] {
         // The keys are values: `"duplicated":{"7":2}` becomes `:duplicated {7 2}`.
         if notation.hasValuesAsKeys {

@@ -13,11 +13,9 @@ import Workloads
 extension TestPlan {
     private static let validClientCounts = 1...10_000_000
 
-    /// The header of the log.
     var json: JSONValue {
         let formatVersion: JSONValue = 1
         var members: [(String, JSONValue)] = [("trace", formatVersion)]
-        // The members `version` and `engine`.
         members += Provenance.current.jsonMembers
         members += [
             ("nodes", .array(nodeNames.map { .string($0) })),
@@ -37,9 +35,7 @@ extension TestPlan {
         if let topologyFormat { members.append(("topology-format", .string(topologyFormat))) }
         if isStressed { members.append(("stress", true)) }
         if isForgiving { members.append(("forgiving", true)) }
-        // With `--seq-kv correct`, the key-value service never goes back in time for a client.
         if hasMonotonicSeqKV { members.append(("seq-kv", "correct")) }
-        // The keys under which messages between nodes carry values, unless they are the default.
         if valueKeys != workload.valueKeys {
             let keys = valueKeys.sorted().map { JSONValue.string($0) }
             members.append(("value-keys", .array(keys)))
@@ -49,7 +45,6 @@ extension TestPlan {
             members.append(("arguments", .array(typedArguments.words.map { .string($0) })))
         }
 
-        // The engine draws the requests and the random faults from the scenario's seed.
         members.append(("scenario", scenario.json))
         return JSONValue(members: members)
     }

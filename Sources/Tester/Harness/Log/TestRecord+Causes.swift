@@ -1,11 +1,9 @@
 import Checkers
+import Engine
+import Formats
 import Workloads
 
-/// Selects the mistakes that a report shows, and the mistake that explains a failed run.
-///
-/// A *mistake* is something wrong that the tester saw a node do. A *decisive* mistake, such as a
-/// deadlock, explains a wrong result. A *consequence*, such as a missing reply, may merely follow
-/// from a decisive mistake. `Mistake.Kind` lists the kinds of mistakes, the worst first.
+/// The causes of a result: the mistakes of the nodes, or a busy machine.
 extension TestRecord {
     /// The mistakes to report, one of each kind, the worst first. Consequences are omitted if there
     /// is a decisive mistake. A missing reply is omitted if some reply came after its client's
@@ -43,5 +41,28 @@ extension TestRecord {
         if hasWrongResult && nodesShareData { return nil }
 
         return candidates.first
+    }
+
+    // MARK: A busy machine
+
+    /// A warning that a busy machine may have caused the run's failure. It is given if the run
+    /// `isJudged`, and the lost time is at least 10 % of the time limit and at least 1 s. A proven
+    /// anomaly rules the warning out, because no delay makes correct nodes show one.
+    var busyMachineWarning: String? {
+        guard isJudged, let lateness else { return nil }
+
+        let timeUntilLastEvent = end.sinceStart
+        let duration = plan.scenario.workload.timeLimit ?? timeUntilLastEvent
+        let hasLostMuchTime = lateness.total >= max(.seconds(1), duration / 10)
+        guard hasLostMuchTime, !hasProvenAnomaly else { return nil }
+
+        return "\(lateness.text). That can delay messages and fire the time-outs of correct nodes, "
+            + "so repeat the test on an idle machine"
+    }
+
+    /// True if a node waited for a CPU for over a quarter of the time in which clients worked.
+    var isCPUStarved: Bool {
+        guard let timeLimit = plan.scenario.workload.timeLimit else { return false }
+        return cpuWait.inSeconds > timeLimit.inSeconds / 4
     }
 }

@@ -6,18 +6,15 @@ import Workloads
 
 /// Judges a run in the challenges, and explains the limits that it has missed.
 ///
-/// A *challenge* is an exercise that prescribes a workload, a cluster and a load. A run's *own*
-/// challenge is the one for which the user has started it. Challenges 3d and 3e also have *limits*
-/// on the latency and on the messages per operation. A missed limit gets a cause such as `The nodes
-/// are too slow: the slowest value took 8 hops of 100 ms.`
+/// Challenges 3d and 3e have limits on the latency and on the messages per operation. A missed
+/// limit gets a cause such as `The nodes are too slow: the slowest value took 8 hops of 100 ms.`
 extension TestRecord {
     // MARK: Verdicts
 
     /// Returns the verdict in the run's own challenge. An undisturbed run with the cluster and the
     /// load of 3d and 3e also gets a verdict in each challenge that has limits for its workload.
     ///
-    /// `isValid` is Maelstrom's verdict, or nil if there is none. `findings` come from the checker
-    /// of the clients' operations.
+    /// `isValid` is Maelstrom's verdict, or nil if there is none.
     func challengeResults(isValid: Bool?, _ findings: Findings) -> [ChallengeResult] {
         let isUndisturbed = !plan.scenario.hasFaults && !plan.isStressed
         let doLimitsApply = ChallengeLimits.areMeant(for: plan.scenario) && isUndisturbed
@@ -26,7 +23,6 @@ extension TestRecord {
             return doLimitsApply && challenge.limits != nil
                 && challenge.workload.name == plan.workload.name
         }
-        // A run that did not reach its end, or in which a node exited, is not measured.
         let metrics = isJudged ? limitedMetrics(with: findings) : [:]
 
         return challenges.map { challenge in
@@ -39,10 +35,8 @@ extension TestRecord {
             evidence.lateness = lateness
             if doLimitsApply { evidence.longestPathTime = longestPathTime }
 
-            // A `defect` is a proof that the nodes are broken, so even a valid run fails with it.
             if isValid ?? false, defect != nil { evidence.failures.append(.defect) }
 
-            // A gap is a difference from the challenge's test, which keeps a run from passing.
             evidence.gaps += plan.options(differingFrom: challenge).map { .option($0) }
 
             let verdict = challenge.rules.verdict(on: evidence)
@@ -52,7 +46,7 @@ extension TestRecord {
     }
 
     /// Returns the measurements that limits apply to: the messages per operation, and the quantiles
-    /// of the *stable latency*, the time until a value appears in all reads.
+    /// of the stable latency.
     private func limitedMetrics(with findings: Findings) -> [Metric: Double] {
         var metrics: [Metric: Double] = [:]
         metrics[.messagesPerOperation] = measurements.traffic.messagesPerOperation
@@ -66,8 +60,7 @@ extension TestRecord {
     /// nodes have used. Nil if values may also travel through a service such as `lin-kv`, or in
     /// clients' requests that nodes have forwarded.
     private var longestPathTime: TimeSpan? {
-        // `receiversByNode[i]` holds all to whom node i has sent. Services are numbered after the
-        // nodes.
+        // Services are numbered after the nodes.
         let nodeCount = receiversByNode.count
         let usesServices = receiversByNode.joined().contains { $0.index >= nodeCount }
         guard !usesServices, forwardCount == 0 else { return nil }
@@ -91,7 +84,6 @@ extension TestRecord {
         let scenario = plan.scenario
         let arePartitionsRandom =
             scenario.faults.isEmpty && scenario.nemesis.families.contains(.partition)
-        // Clients work until `timeLimit`. `separation` is the period of the latest partition.
         guard arePartitionsRandom, let timeLimit = scenario.workload.timeLimit,
             let separation = measurements.disturbances.latestSeparation
         else { return true }
@@ -145,7 +137,7 @@ extension TestRecord {
         let messagesPerValue = measurements.traffic.serverSendCount.textPerValue(valueCount)
         let total = "sent \(messagesPerValue) messages per value"
 
-        // A role is "useful", "sent back" and so on. Roles are unknown if no values were found.
+        // Roles are unknown if no values were found.
         guard let trafficFindings, !trafficFindings.countsByRole.isEmpty else { return total }
         return "\(total): \(trafficFindings.breakdownText(per: valueCount))"
     }

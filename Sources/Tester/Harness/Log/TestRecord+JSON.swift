@@ -40,7 +40,6 @@ extension TestRecord {
             members.append((ChallengeResult.jsonKey, result.json))
         }
 
-        // A run that was aborted or ended early, or in which a node exited, is not judged.
         members.append(("valid?", isJudged ? verdict.validity.json : "unknown"))
         return JSONValue(members: members)
     }
@@ -49,11 +48,8 @@ extension TestRecord {
 
     /// The last line of the log. Keys that end in `-us` hold microseconds.
     ///
-    /// - `ends`: the nodes that exited on their own, such as `n0 ended with status 3`.
-    /// - `skipped-us`: the time that was skipped because all nodes were idle (*virtual time*).
-    /// - `real-time`: the reason why virtual time was unavailable.
-    /// - `observations`: facts for the report that name no cause.
-    /// - `slowest-path`: the hops of the slowest value, and the time that it waited on its way.
+    /// - `ends`: `nodeExits`.
+    /// - `real-time`: `virtualTimeObstacle`.
     var endJSON: JSONValue {
         [
             "at-us": JSONValue(end.microseconds),
@@ -70,9 +66,8 @@ extension TestRecord {
         ]
     }
 
-    /// The *lateness* is the time that the run lost to a busy machine. The `hidden` members are the
-    /// amounts by which the lost time may have lowered the measured latencies and messages per
-    /// operation. `timed-msgs-per-op` counts the messages that timers may have prompted.
+    /// The `hidden` members are the amounts by which the lost time may have lowered the measured
+    /// latencies and messages per operation.
     private var latenessJSON: JSONValue {
         guard let lateness else { return .null }
         let hidden = lateness.possibleUnderstatement
@@ -96,11 +91,11 @@ extension TestRecord {
 
     /// Reads the run's outcome from the last line of its log. Any member may be missing.
     mutating func readEndLine(_ line: JSONValue) {
-        lacksEndLine = false
-        failure = line.value(at: "failure")?.string
-        virtualTimeObstacle = line.value(at: "real-time")?.string
-        skippedTime = line.timeSpan(at: "skipped-us") ?? .zero
-        nodeExits = line.stringElements(at: "ends")
+        finish(
+            failure: line.value(at: "failure")?.string, nodeExits: line.stringElements(at: "ends"),
+            skippedTime: line.timeSpan(at: "skipped-us") ?? .zero,
+            virtualTimeObstacle: line.value(at: "real-time")?.string)
+
         observations =
             line.value(at: "observations")?.arrayOrEmpty.compactMap { Observation($0) } ?? []
         trafficFindings = TrafficFindings(line.value(at: "traffic"))

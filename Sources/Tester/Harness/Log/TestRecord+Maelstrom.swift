@@ -38,8 +38,6 @@ extension TestRecord {
     package var maelstromClosingText: String { "\(resultsEDNText)\n\n\n\(closingSentence)" }
 
     private var closingSentence: String {
-        // A run has no verdict if it could not start or continue, a node exited, or it was ended
-        // early.
         guard isJudged else { return failure ?? nodeExits.first ?? "The test was ended early." }
         return switch verdict.validity {
         case .valid: "Everything looks good! ヽ(‘ー`)ノ"

@@ -32,9 +32,7 @@ extension TestRecord {
             var plan = try TestPlan(header)
             change(&plan.options)
 
-            record = TestRecord(plan)
-            // `read` clears this flag when it gets the end line.
-            record.lacksEndLine = true
+            record = TestRecord(plan, isReadFromLog: true)
             trace = TraceReader(nodeNames: plan.addresses, scenario: plan.scenario)
         }
 
@@ -42,15 +40,12 @@ extension TestRecord {
         /// the line; nil for the end line, and for an unknown kind of line.
         package mutating func read(_ line: JSONValue) throws -> ProcessRun.Notification? {
             switch line.value(at: "event") {
-            // A node's mistake, a mistake that has proved false, or a message that a node has sent
-            // in a client's name.
             case "mistake", "withdrawn", "forwarded":
                 guard let notification = ProcessRun.Notification(line) else { return nil }
                 record.record(notification)
                 return notification
             case "end":
                 record.readEndLine(line)
-                record.finalizeVerdict()
                 return nil
             default:
                 guard let entry = try trace.readEvent(line) else { return nil }

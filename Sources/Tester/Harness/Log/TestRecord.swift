@@ -10,22 +10,23 @@ package import Workloads
 /// during the run and when the log is read back.
 ///
 /// The *verdict* (valid, invalid or unknown) is Maelstrom's. A *checker* derives it from the
-/// *history*, the clients' operations, in which it looks for *anomalies* such as a stale read. A
-/// *mistake* is something wrong that the tester saw a node do, such as printing a line that is not
-/// a message.
+/// history, in which it looks for anomalies such as a stale read.
 ///
-/// A run has three phases: clients operate, the nodes recover and answer the *final reads*, and the
-/// run is finished. It may use *virtual time*, which skips the periods in which all nodes are idle.
+/// A run has three phases: clients operate, the nodes recover and answer the final reads, and the
+/// run is finished.
 ///
 /// A run is not judged in three cases:
 ///
 /// - It could not start or continue (`failure`).
 /// - A node has exited (`nodeExits`).
 /// - It was ended early, for example by Ctrl-C (`isPartial`).
+///
+/// Only this file changes what the verdict depends on. `+Causes` selects the mistakes to report,
+/// `+Challenges` applies the limits, and `Judgement` puts both into words. `+JSON` and `+Maelstrom`
+/// write the results, and `Reader` reads a log.
 package struct TestRecord: Sendable {
     /// The plan of the run. Options that an old log lacks have their default values.
     package let plan: TestPlan
-    /// Turns the events into the clients' operations, and checks their history.
     private var judge: Judge
     /// The verdict after the last event; nil before it.
     private var finalVerdict: Verdict?
@@ -33,18 +34,6 @@ package struct TestRecord: Sendable {
     package private(set) var measurements: Measurements
     /// The mistakes so far, each kind once for each node.
     package private(set) var mistakes: [Mistake] = []
-    /// The facts that name no cause, such as a node's last output. They are gathered at the end of
-    /// the run, in report order.
-    package internal(set) var observations: [Observation] = []
-    /// A text for each node that exited on its own, such as `n0 ended with status 3`. Any entry
-    /// prevents a verdict.
-    package var nodeExits: [String] = []
-    /// The reason why the run could not start or continue; nil if there is none.
-    package var failure: String?
-    /// The idle time that virtual time skipped.
-    package var skippedTime = TimeSpan.zero
-    /// The reason for falling back from virtual to real time; nil if there was no fallback.
-    package var virtualTimeObstacle: String?
     package private(set) var eventCount = 0
     /// The time of the latest event.
     package private(set) var end = Instant.zero
@@ -53,6 +42,29 @@ package struct TestRecord: Sendable {
     package private(set) var forwardCount = 0
     /// The counts of injected kills and pauses for each node.
     package private(set) var outageCounts: [NodeChange: [NodeID: Int]] = [:]
+    private var finalReads = FinalReads()
+    /// Entry i holds the nodes and services to which node i has sent a message.
+    private(set) var receiversByNode: [NodeSet]
+
+    // MARK: Set by `finish`
+
+    /// A text for each node that exited on its own, such as `n0 ended with status 3`. Any entry
+    /// prevents a verdict.
+    package private(set) var nodeExits: [String] = []
+    /// The reason why the run could not start or continue; nil if there is none.
+    package private(set) var failure: String?
+    /// The idle time that virtual time skipped.
+    package private(set) var skippedTime = TimeSpan.zero
+    /// The reason for falling back from virtual to real time; nil if there was no fallback.
+    package private(set) var virtualTimeObstacle: String?
+    /// True if the record comes from a log whose end line has not been read. Only that line says
+    /// whether nodes have exited.
+    package private(set) var isCutOff: Bool
+
+    // MARK: Added by the diagnosis, after the verdict
+
+    /// The facts that name no cause, in report order.
+    package internal(set) var observations: [Observation] = []
     /// The hops of the slowest value; nil unless the run misses a latency limit and its messages
     /// show the hops.
     var slowestPath: DeliveryPath?
@@ -64,16 +76,12 @@ package struct TestRecord: Sendable {
     /// The number of messages that were useful, sent back and so on; nil before the end, in old
     /// logs, and without messages or values.
     package internal(set) var trafficFindings: TrafficFindings?
-    private var finalReads = FinalReads()
-    /// Entry i holds the nodes and services to which node i has sent a message.
-    private(set) var receiversByNode: [NodeSet]
 
-    /// True if the record comes from a log whose end line has not been read. Only that line says
-    /// whether nodes have exited.
-    var lacksEndLine = false
-
-    init(_ plan: TestPlan) {
+    /// Creates the record of a run without events. A record that `isReadFromLog` is partial until
+    /// `finish`.
+    init(_ plan: TestPlan, isReadFromLog: Bool = false) {
         self.plan = plan
+        isCutOff = isReadFromLog
         judge = plan.judge
         receiversByNode = Array(repeating: NodeSet(), count: plan.nodeNames.count)
         measurements = Measurements(nodeCount: plan.nodeNames.count)
@@ -164,8 +172,18 @@ package struct TestRecord: Sendable {
         finalVerdict = judge.verdict(obstacle: reason)
     }
 
-    /// Computes the verdict after the last event.
-    mutating func finalizeVerdict() { finalVerdict = verdict(isPartial: isCutShort) }
+    /// Records how the run has ended, and computes the verdict. Call it after the last event.
+    mutating func finish(
+        failure: String?, nodeExits: [String] = [], skippedTime: TimeSpan = .zero,
+        virtualTimeObstacle: String? = nil
+    ) {
+        self.failure = failure
+        self.nodeExits = nodeExits
+        self.skippedTime = skippedTime
+        self.virtualTimeObstacle = virtualTimeObstacle
+        isCutOff = false
+        finalVerdict = verdict(isPartial: isCutShort)
+    }
 
     /// Returns the history of a key in time order; nil if no client used the key, or if the
     /// workload has no keys.
@@ -199,7 +217,7 @@ package struct TestRecord: Sendable {
     // MARK: How the run has ended
 
     /// True if the run was ended early, or its log is cut off.
-    package var isPartial: Bool { failure == nil && (phase != .finished || lacksEndLine) }
+    package var isPartial: Bool { failure == nil && (phase != .finished || isCutOff) }
 
     /// True if the history has all operations of the run, or the run never started.
     var isHistoryComplete: Bool { phase == .finished || (eventCount == 0 && failure != nil) }

@@ -5,9 +5,8 @@ import Workloads
 /// A second run in real time, after a failure for which virtual time or the machine may be to
 /// blame.
 ///
-/// *Virtual time* skips the periods in which all nodes sleep. For that, the tester *traces* the
-/// nodes with ptrace, which denies them a few operations. A node must not fail because of the
-/// tester, so the second run has no tracing. See "Reruns without tracing" in
+/// Virtual time requires tracing the nodes, which denies them a few operations. A node must not
+/// fail because of the tester, so the second run has no tracing. See "Reruns without tracing" in
 /// `docs/development/tester.md`.
 package struct Rerun: Sendable {
     /// The suspected cause of the first run's result.
@@ -44,8 +43,8 @@ package struct Rerun: Sendable {
 }
 
 extension TestPlan {
-    /// Returns the same plan with nodes that are not traced. The report gives `reason`, if any, for
-    /// the use of real time. Real time cannot be *paced*: sped up or paused from the dashboard.
+    /// Returns the same plan with nodes that are not traced, and so cannot be paced. The report
+    /// gives `reason`, if any, for the use of real time.
     func untraced(because reason: String?) -> TestPlan {
         var plan = self
         plan.usesVirtualTime = false
@@ -55,12 +54,11 @@ extension TestPlan {
     }
 }
 
-/// Decides whether a finished run is repeated. A run *is judged* if it has a verdict: it reached
-/// its end, and no node exited.
+/// Decides whether a finished run is repeated.
 extension TestRun {
     /// The longest wait of a node for a CPU that is no excuse for a failure.
     ///
-    /// It is 0.1 s, because time-outs are seldom shorter. Under *stress*, the tester itself stalls
+    /// It is 0.1 s, because time-outs are seldom shorter. Under stress, the tester itself stalls
     /// nodes for up to 0.2 s, which they must tolerate, so the limit is 0.5 s.
     private var toleratedCPUWait: TimeSpan { .milliseconds(record.plan.isStressed ? 500 : 100) }
 
@@ -68,8 +66,6 @@ extension TestRun {
     package var rerun: Rerun? {
         guard let rerun = rerunWithoutTracing ?? rerunForLimits else { return nil }
 
-        // This package's own node, `maelstrom-broadcast`, can keep its values on disk. It must not
-        // find those of the first run.
         let plan = rerun.plan.usingDataSubfolder("again")
         return Rerun(plan: plan, cause: rerun.cause, followsRealTime: !record.plan.usesVirtualTime)
     }
@@ -125,17 +121,17 @@ extension TestRun {
     }
 
     /// True if a node has not replied to a setup request, such as `init` or `topology`.
-    private var isSetupUnanswered: Bool { !processRun.clientTracker.pendingSetupCalls.isEmpty }
+    private var isSetupUnanswered: Bool { !processRun.clients.tracker.pendingSetupCalls.isEmpty }
 
     /// True if a node exited after the tracer refused an operation, which calls for a rerun.
     var failedDueToTracing: Bool {
-        !processRun.monitor.exitsByNode.isEmpty && processRun.machine.tracingRefusal != nil
+        !processRun.programs.exitsByNode.isEmpty && processRun.machine.tracingRefusal != nil
     }
 
     /// True if the run may have failed only because the machine was busy. There are two ways:
     ///
     /// - The nodes were late. All of these hold: the run skipped idle time, a node waited long for
-    ///   a CPU, a request timed out, and no anomaly is *proven*, that is, beyond repair by waiting.
+    ///   a CPU, a request timed out, and no anomaly is proven.
     /// - The nodes had a *backlog*: work that kept them busy after the clients had stopped.
     ///
     /// Load never explains a crash, a malformed message or a deadlock.
@@ -144,7 +140,6 @@ extension TestRun {
 
         let hasSkippedIdleTime = record.skippedTime > .zero
         let wasStarved = hasSkippedIdleTime && longestCPUWait > toleratedCPUWait
-        // `rulesOutLateness` is true if no request timed out, or if an anomaly is proven.
         let mayHaveBeenLate = wasStarved && !record.rulesOutLateness
         guard mayHaveBeenLate || hasBacklog else { return false }
 
@@ -155,14 +150,12 @@ extension TestRun {
         return !record.mistakes.contains { unrelatedToLoad.contains($0.kind) }
     }
 
-    /// True if the nodes were busy for most of the *recovery period*, the quiet time before the
-    /// clients' final reads, and no anomaly is proven. This applies only after stress, whose stalls
-    /// slow traced nodes down on a busy machine.
+    /// True if the nodes were busy for most of the recovery period, and no anomaly is proven. This
+    /// applies only after stress, whose stalls slow traced nodes down on a busy machine.
     private var hasBacklog: Bool {
         let stayedInVirtualTime = record.virtualTimeObstacle == nil
         let wasStoppedAsInvalid = provenInvalidAt != nil
-        // `idleTimeSkippedUnderStress` is nil without stress, and before the recovery period.
-        guard let skippedBeforeRecovery = processRun.idleTimeSkippedUnderStress,
+        guard let skippedBeforeRecovery = processRun.stress.idleTimeSkippedBeforeRecovery,
             record.plan.workload.hasFinalReads, stayedInVirtualTime, !wasStoppedAsInvalid
         else { return false }
 

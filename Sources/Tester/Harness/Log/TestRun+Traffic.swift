@@ -2,9 +2,7 @@ import Engine
 
 /// Finds out where the messages of a finished run went, and what advice follows from that.
 ///
-/// Clients broadcast *values*, which the nodes pass on in messages. An *audit* gives each message a
-/// role, which the report shows as in `160 messages per value: 24 useful, 24 sent back, …`. For
-/// that, the audit must know in which JSON fields the messages carry values.
+/// A `TrafficAudit` must know in which JSON fields the messages carry values.
 ///
 /// Suppose that n1 returns 7 in a read, but no client gave it 7, and no message to n1 had 7 in
 /// these fields. Then 7 is *hidden*: it must have come in another field. The fields *explain the

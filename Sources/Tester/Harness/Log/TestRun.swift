@@ -12,16 +12,10 @@ import Workloads
 ///                                  ├─▶ store            the log and the history on disk
 ///                                  └─▶ anomalyMonitor   the first anomaly, before the run ends
 ///
-/// The *nodes* are the user's programs, to which the tester's *clients* send requests. The *setup*
-/// (the requests `init` and `topology`) comes before the first client operation.
-///
 /// The caller repeats `runTurn` while `state` is active, and then calls `endAndWriteResults`. Both
 /// return the new notifications, such as events and mistakes, for the caller to show.
 ///
-/// A *mistake* is something wrong that a node did, such as never retrying. An *anomaly*, such as a
-/// stale read, is a wrong result in the *history* of the clients' operations. A *cause* is a
-/// mistake that explains a failure. In *virtual time*, the nodes are traced with ptrace, so that
-/// the time in which all are idle can be skipped.
+/// A *cause* is a mistake that explains a failure.
 ///
 /// This is the entry to the module `Harness`: a `TestPlan` goes in, and a `TestRecord` comes out.
 /// The other parts are:
@@ -40,9 +34,7 @@ package final class TestRun {
     private var flushedAt = Instant.zero
     /// Shortens each read in the log to its difference from the node's previous read.
     private var readDeltas = ReadDeltaCodec()
-    /// Collects the first messages for `messages.svg`.
     private var diagram: MessageDiagram
-    /// Follows the values through the messages, to tell useful messages from redundant ones.
     private(set) var messageReader: MessageReader
     /// The monitor that detects the first anomaly; nil if no caller needs it.
     private var anomalyMonitor: AnomalyMonitor?
@@ -87,8 +79,7 @@ package final class TestRun {
         anomalyMonitor = plan.failsFast ? AnomalyMonitor(record.plan) : nil
 
         store.linkAsLatest()
-        let logHeader = plan.json
-        store.append(logHeader)
+        store.append(plan.json)
         store.flush()
     }
 
@@ -103,7 +94,6 @@ package final class TestRun {
 
     // MARK: Running
 
-    /// The progress of the run.
     package var state: ProcessRun.State { processRun.state }
 
     /// The time since the first operation.
@@ -172,7 +162,7 @@ package final class TestRun {
         store.checkDiskSpace()
         guard let obstacle = store.failureMessage else { return false }
 
-        processRun.state = .abandoned(obstacle)
+        processRun.abandon(because: obstacle)
         record.discard(because: obstacle)
         return true
     }
@@ -186,9 +176,9 @@ package final class TestRun {
 
     /// Returns the news about an anomaly, by the first rule that applies:
     ///
-    /// 1. A known mistake is *decisive*, so it already explains a wrong result: no news.
+    /// 1. A known mistake is decisive, so it already explains a wrong result: no news.
     /// 2. Causes may be named early, and some are found: these provisional causes.
-    /// 3. Otherwise: the *counterexample*, which lists the operations that show the anomaly.
+    /// 3. Otherwise: the counterexample.
     private func explain(_ anomaly: Anomaly) -> [ProcessRun.Notification] {
         if record.mistakes.contains(where: \.kind.isDecisive) { return [] }
 
@@ -226,7 +216,6 @@ package final class TestRun {
             diagram.record(entry, text: text, message)
             logEvent(entry, text: text, message, nodeNames: names)
 
-            // The record turns clients' events into the operations of the history.
             let (operations, mistakeInReply) = record.record(entry, message)
             store.append(operations)
             if let mistakeInReply {
@@ -260,7 +249,6 @@ package final class TestRun {
         case (.completed(let operation), .reply(let reply, _)) where operation.action == .read:
             return readDeltas.encode(reply, of: operation.node).bytes
         case (.completed(let operation), .values(let values, let key, let reply)):
-            // This is a read too. Its values are kept apart from the reply, and belong under `key`.
             return readDeltas.encode(reply, listing: values, as: key, of: operation.node).bytes
         case (_, .reply(let body, _)), (_, .request(let body, _)):
             return body.bytes
@@ -271,8 +259,7 @@ package final class TestRun {
 
     /// Adds a notification that is not an event to the record and the log.
     private func recordAndLog(_ notification: ProcessRun.Notification) {
-        // A *shrunk* run repeats a failure on a smaller scale. It may be too small to rule out a
-        // wrongly guessed cause, so its plan allows only the guesses that the full run made too.
+        // A shrunk run may be too small to rule out a wrongly guessed cause.
         if case .mistake(let mistake) = notification, !record.plan.mayReport(mistake.kind) {
             return
         }
@@ -285,16 +272,18 @@ package final class TestRun {
 
     /// Kills all programs, and writes the results. Returns the final notifications.
     package func endAndWriteResults() -> [ProcessRun.Notification] {
-        record.nodeExits = processRun.collectExits()
-        record.skippedTime = processRun.machine.skippedTime
+        let nodeExits = processRun.collectExits()
+        let skippedTime = processRun.machine.skippedTime
         longestCPUWait = processRun.machine.takeLongestCPUWait()
-        record.virtualTimeObstacle = virtualTimeObstacle
+
+        var news = takeUpdates()
+        record.finish(
+            failure: processRun.state.failure, nodeExits: nodeExits, skippedTime: skippedTime,
+            virtualTimeObstacle: virtualTimeObstacle)
 
         // The diagnosis comes before the kill, because it takes the stacks of running nodes.
-        var news = takeUpdates()
-        if case .abandoned(let reason) = processRun.state { record.failure = reason }
         news += diagnose()
-        processRun.killAllPrograms()
+        processRun.programs.killAll()
 
         // A full disk is not a node's fault, so check the disk before any node is blamed. A valid
         // run without mistakes keeps its verdict, with a note that its log is incomplete.
@@ -317,36 +306,32 @@ package final class TestRun {
         // This may be the untraced repetition of a run that failed under tracing. Its plan then has
         // a reason that blames tracing. But if the nodes do not complete the setup without tracing
         // either, tracing was not to blame, and that reason is dropped.
-        let isSetupComplete = processRun.clientTracker.pendingSetupCalls.isEmpty
+        let isSetupComplete = processRun.clients.tracker.pendingSetupCalls.isEmpty
         if isSetupComplete, let reason = record.plan.reasonForRealTime { return reason }
         return processRun.machine.virtualTimeObstacle
     }
 
-    /// Computes the verdict, its cause, and the other facts for the report. Returns the mistakes
+    /// Finds the cause of the verdict, and the other facts for the report. Returns the mistakes
     /// that it finds or withdraws.
     private func diagnose() -> [ProcessRun.Notification] {
-        record.finalizeVerdict()
         let verdict = record.verdict
         let diagnosis = processRun.diagnosis(of: verdict.findings, until: record.end)
-        // The lateness is the time that the run has lost to a busy machine.
         record.lateness = processRun.lateness(
             diagnosis, traffic: record.measurements.traffic, cpuWait: longestCPUWait)
 
-        // An aborted or interrupted run gets causes only after a message storm (far more messages
-        // than any protocol needs), or if provisional causes must be confirmed or withdrawn.
+        // An aborted or interrupted run gets causes only after a message storm, or if provisional
+        // causes must be confirmed or withdrawn.
         var news: [ProcessRun.Notification] = []
         let hasRunToEnd = processRun.state == .over
         let needsCauses =
-            hasRunToEnd || processRun.monitor.hasMessageStorm || !provisionalCauses.isEmpty
+            hasRunToEnd || processRun.storms.hasEndedRun || !provisionalCauses.isEmpty
         if needsCauses { news = settleCauses(in: diagnosis, isValid: verdict.validity == .valid) }
 
-        // Observations are facts that name no cause, such as a node's last output.
         record.observations = processRun.observe(diagnosis, in: record)
         let missesLatencyLimit = record.judgement.cause?.kind == .tooSlow
         if missesLatencyLimit {
             // Unlike `self.longestCPUWait`, this adds up a node's waits since the clients began.
-            let longestTotalCPUWait = processRun.longestCPUWait
-            record.cpuWait = longestTotalCPUWait
+            record.cpuWait = processRun.programs.longestCPUWait
             record.slowestPath = diagnosis.valueFlow?.slowestPath
         }
         record.trafficFindings = trafficFindings(diagnosis)

@@ -7,8 +7,7 @@ import Workloads
 /// `--consistency-models read-committed --key-count 5`.
 ///
 /// They set the keys and transactions that clients generate, and the consistency models against
-/// which the *history*, the record of the clients' operations, is checked. An option that
-/// the user does not give is nil.
+/// which the history is checked. An option that the user does not give is nil.
 package struct HistoryOptions: ParsableArguments {
     @Option(
         text: "names",
@@ -31,7 +30,6 @@ package struct HistoryOptions: ParsableArguments {
         "The number of writes after which a key is replaced. (default: 16)")
     var maxWritesPerKey: Int?
 
-    /// Creates an empty set of options.
     package init() {}
 
     /// The options that were given.
@@ -44,8 +42,8 @@ package struct HistoryOptions: ParsableArguments {
         return given
     }
 
-    /// Returns the workload's options. Omitted values come from `challenge`, the exercise that
-    /// `--challenge 6b` selects, or else are the defaults of the test harness Maelstrom.
+    /// Returns the workload's options. Omitted values come from `challenge`, or else are
+    /// Maelstrom's defaults.
     func workloadOptions(_ challenge: Challenge?) throws -> WorkloadOptions {
         var options = WorkloadOptions()
         if let names = consistencyModels ?? challenge?.consistencyModel {

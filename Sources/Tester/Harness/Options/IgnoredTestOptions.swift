@@ -1,7 +1,7 @@
 import ArgumentParser
 
-/// Options of the test harness Maelstrom that `gossip-lab test` accepts, but answers only with a
-/// warning. A property's name is that of its option: `noSsh` is `--no-ssh`.
+/// Options of Maelstrom that `gossip-lab test` accepts, but answers only with a warning. A
+/// property's name is that of its option: `noSsh` is `--no-ssh`.
 struct IgnoredTestOptions: ParsableArguments {
     @Flag var leaveDbRunning = false
     @Flag var loggingJson = false

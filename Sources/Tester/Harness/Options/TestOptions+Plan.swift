@@ -1,16 +1,14 @@
 import ArgumentParser
 import Engine
+import Files
 import Formats
 import Text
 import Workloads
 
 /// Checking the options against each other, and turning them into the `TestPlan` of a run.
 ///
-/// A *challenge* is an exercise of Gossip Glomers, and supplies defaults that other options
-/// override. `--challenge 5b --rate 50` has the workload, nodes and clients of 5b, at another rate.
-/// The *workload* says what clients request, and the *scenario* describes the network, the load and
-/// the faults. The options follow those of the test harness Maelstrom. Each is a property of the
-/// same name, such as `nodeCount` for `--node-count`, and is nil, false or empty unless given.
+/// A challenge supplies defaults that other options override. `--challenge 5b --rate 50` has the
+/// workload, nodes and clients of 5b, at another rate.
 extension TestOptions {
     /// The seeds from which one is drawn if `--seed` is not given.
     private static var randomSeeds: ClosedRange<UInt64> { 0...999_999 }
@@ -40,7 +38,6 @@ extension TestOptions {
         plan.arguments = try protocolArguments + arguments
         plan.build = build.map(Build.init)
         plan.challengeName = challenge?.name
-        // `history` groups the options for transactions and logs, such as `--key-count`.
         plan.options = try history.workloadOptions(challenge)
 
         // The plan records the format of the topology's file only if the user has chosen it.
@@ -136,7 +133,7 @@ extension TestOptions {
         base.nodeCount = nodeCount
         base.seed = .random(in: Self.randomSeeds)
 
-        // An *inactive* setting has no effect in this scenario. It is skipped, and is no error.
+        // A setting that has no effect in this scenario is skipped, and is no error.
         var scenario = try givenSettings().scenario(base: base, skipsInactive: true)
 
         // Without `--concurrency` or a challenge, the count is nil: one client for each node.
@@ -148,7 +145,7 @@ extension TestOptions {
 
     /// Returns the given options that are settings of a scenario.
     private func givenSettings() throws -> GivenSettings {
-        // `--nemesis` lists the kinds of random faults. As in Maelstrom, only the last list counts.
+        // As in Maelstrom, only the last `--nemesis` counts.
         var settings = [
             topology, topologyFormat, rate, timeLimit, latency, latencyDist, latencyMap,
             linkLatency, nemesis.last, nemesisInterval, seed, recovery,
@@ -198,14 +195,88 @@ extension TestOptions {
     }
 
     /// Returns true for `--seq-kv correct`; false if the option is not given.
-    ///
-    /// `seq-kv` is a key-value store that the tester offers to the nodes. With this option, a read
-    /// from it never returns an older state than the same reader has seen before.
     private func hasMonotonicSeqKV() throws -> Bool {
         guard let seqKv else { return false }
         guard seqKv == "correct" else {
             throw ValidationError("'--seq-kv' must be correct, or left out.")
         }
         return true
+    }
+
+    // MARK: The names of the nodes
+
+    /// Returns the names of the nodes, by the first rule that applies:
+    ///
+    /// 1. `--node-count` is given: that many numbered names.
+    /// 2. `--nodes-file`, `--nodes` or `--node` is given: the names in all of them.
+    /// 3. There is a `defaultCount`: that many numbered names.
+    /// 4. Otherwise n1 to n5, as in Maelstrom.
+    ///
+    /// Throws a `ValidationError` if the given names cannot be read or used.
+    func nodeNames(defaultCount: Int?) throws -> [String] {
+        if let nodeCount { return Self.numberedNames(count: nodeCount) }
+
+        // As in Maelstrom, the file comes first, then `--nodes`, and then each `--node`. Each list
+        // is a text such as `a,b` or `x y`.
+        var lists = try listsInNodesFile()
+        if let nodes { lists.append(nodes) }
+        lists += node
+        if !lists.isEmpty {
+            let names = lists.flatMap(\.listItems)
+            try Self.checkNodeNames(names)
+            return names
+        }
+
+        if let defaultCount { return Self.numberedNames(count: defaultCount) }
+        return ["n1", "n2", "n3", "n4", "n5"]
+    }
+
+    /// Returns the first `count` of the names n0, n1, n2 …
+    private static func numberedNames(count: Int) -> [String] {
+        (0..<count).map { "n\($0)" }
+    }
+
+    /// Returns the lines of `--nodes-file`, such as `x y # two`, without their comments; empty if
+    /// the option is not given.
+    private func listsInNodesFile() throws -> [String] {
+        guard let nodesFile else { return [] }
+
+        let text: String
+        do {
+            text = try TextFile(path: nodesFile).text
+        } catch {
+            throw ValidationError("'--nodes-file \(nodesFile)' cannot be read: \(error).")
+        }
+
+        let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+        return lines.map { line in String(line.prefix { $0 != "#" }) }
+    }
+
+    /// Throws unless there are names, and they are all distinct and allowed.
+    private static func checkNodeNames(_ names: [String]) throws {
+        guard !names.isEmpty else {
+            throw ValidationError("the list of nodes has no names: give some, such as n1,n2,n3.")
+        }
+
+        let occurrencesByName = Dictionary(grouping: names) { $0 }
+        let repeatedNames = occurrencesByName.filter { $0.value.count > 1 }.keys
+        if let name = repeatedNames.min() {
+            throw ValidationError(
+                "two nodes are called '\(name)': give each one a name of its own.")
+        }
+
+        if let name = names.first(where: isForbiddenNodeName) {
+            throw ValidationError(
+                "a node cannot be called '\(name)': clients are called c0, c1 …, services "
+                    + "\(Services.addresses.joined(separator: ", ")), and a name has no slash.")
+        }
+    }
+
+    /// Returns true for the name of a client (`c1`), that of one of the tester's services
+    /// (`lin-kv`), and a name with a slash (`a/b`).
+    private static func isForbiddenNodeName(_ name: String) -> Bool {
+        let isClient = name.hasPrefix("c") && Int(digits: name.dropFirst()) != nil
+        let isService = Services.addresses.contains(name)
+        return isClient || isService || name.unicodeScalars.contains("/")
     }
 }

@@ -3,16 +3,12 @@ import Workloads
 
 /// Warnings about a command that can be run, but may not do what the user expects. For example,
 /// `--nodes 5` starts one node called `5`, and not five nodes.
-///
-/// The options follow those of the test harness Maelstrom. Each is a property of the same name,
-/// such as `bin` for `--bin`, and `arguments` holds the words that belong to no option.
 extension TestOptions {
     /// Characters that resemble the `-` of an option, such as the en dash.
     private static let typographicDashes: Set<Character> = ["‐", "‑", "‒", "–", "—", "―", "−"]
 
     /// All warnings, such as "'--max-txn-length' has no meaning for this workload."
     package var warnings: [String] {
-        // `idle` has the options of Maelstrom that do nothing here, such as `--no-ssh`.
         var warnings = idle.warnings
         if let virtualEnvironmentWarning { warnings.append(virtualEnvironmentWarning) }
         if let numberAsNameWarning { warnings.append(numberAsNameWarning) }
@@ -63,9 +59,8 @@ extension TestOptions {
             + "give one list, such as '--nemesis partition,duplicate'."
     }
 
-    /// A warning for each given option that the workload does not use, as in
-    /// `-w kafka --max-txn-length 3`. Only the options for transactions and logs, which `history`
-    /// groups, are checked.
+    /// A warning for each given option that the workload does not use, as in `-w kafka
+    /// --max-txn-length 3`. Only the options in `history` are checked.
     private var unsupportedOptionWarnings: [String] {
         let workload = try? chosenWorkload(chosenChallenge())
         let supported = workload?.supportedOptions ?? []

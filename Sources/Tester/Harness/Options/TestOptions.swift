@@ -5,20 +5,16 @@ import Formats
 import Workloads
 
 /// The options of `gossip-lab test`, which runs a program as the nodes of a cluster and checks it.
-/// They have the names, units and defaults of the test harness Maelstrom, and there are a few more.
+/// They have the names, units and defaults of Maelstrom, and there are a few more.
 ///
 ///     gossip-lab test -w broadcast --bin ./node.py --node-count 5 --nemesis partition
 ///
-/// This file only declares them. A property's name is that of its option: `nodeCount` is
-/// `--node-count`. `plan()` checks the options against each other, and combines them into a
-/// `TestPlan`. A *challenge* is an exercise of Gossip Glomers, such as `3b`.
+/// This file only declares them, and only the parser sets them. A property's name is that of its
+/// option: `nodeCount` is `--node-count`. It is nil, false or empty unless the option is given.
+/// `+Plan` checks the options against each other, and combines them into a `TestPlan`. `+Program`
+/// finds the program to run, and `+Warnings` the options that may not do what the user expects.
 ///
-/// Three short forms declare an option that is nil unless it is given. Each ends with the help:
-///
-///     @Option(text: "file", …)              any text, shown as <file> in the help
-///     @Option(numberIn: 1...1_000, …)       a whole number in this range
-///     @Option(setting: "latency", "ms", …)  parsed into a `GivenSetting`, like the `--latency` of
-///                                           a simulated run, and shown as <ms>
+/// The short forms such as `@Option(text:)` are declared in `Option+Optional.swift`.
 package struct TestOptions: ParsableArguments {
     // MARK: Workload and program
 
@@ -194,14 +190,11 @@ package struct TestOptions: ParsableArguments {
             + "messages, value or values.")
     var valueKeys: String?
 
-    /// The options for workloads with transactions or logs, such as `--key-count`.
     @OptionGroup
     var history: HistoryOptions
 
-    /// Maelstrom's options that are accepted, but do nothing here, such as `--no-ssh`.
     @OptionGroup(visibility: .hidden)
     var idle: IgnoredTestOptions
 
-    /// Creates an empty set of options.
     package init() {}
 }

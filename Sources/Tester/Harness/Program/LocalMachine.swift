@@ -9,9 +9,9 @@ import VirtualTime
 /// The `Machine` on which the nodes' programs are real processes, with a pipe for their standard
 /// input and another for their standard output.
 ///
-/// In *virtual time*, a `VirtualClock` traces the programs with ptrace, and skips ahead while all
-/// of them sleep. The `ProcessReaper` kills the programs when this object is deinitialized.
-/// Functions with names such as `program_start` are our C code, from `CProcesses`.
+/// In virtual time, a `VirtualClock` traces the programs. The `ProcessReaper` kills them when this
+/// object is deinitialized. Functions with names such as `program_start` are our C code, from
+/// `CProcesses`.
 final class LocalMachine: Machine {
     /// A running program and our ends of its pipes, which are closed on deinitialization.
     private final class Process {
@@ -37,8 +37,7 @@ final class LocalMachine: Machine {
         }
     }
 
-    /// The system's folder for temporary files, in which the programs run, as they do under the
-    /// test harness Maelstrom.
+    /// The folder in which the programs run, as they do under Maelstrom.
     static let workingFolder = "/tmp"
 
     private let reaper: ProcessReaper
@@ -55,8 +54,7 @@ final class LocalMachine: Machine {
     var stackDumpTimeout = TimeSpan.milliseconds(900)
 
     /// Creates a machine for `count` programs. `name` distinguishes them from the programs of other
-    /// runs. `isPaced` allows virtual time to be slowed down or paused, and `isLowPriority` lowers
-    /// the programs' scheduling priority.
+    /// runs. `isPaced` allows virtual time to be slowed down or paused.
     init(
         programCount count: Int, name: String, usesVirtualTime: Bool = false, isPaced: Bool = false,
         isLowPriority: Bool = false
@@ -87,18 +85,14 @@ final class LocalMachine: Machine {
         max(.zero, .microseconds(virtualClock?.skippedMicroseconds ?? 0))
     }
 
-    /// The reason for falling back from virtual to real time, at the start or during the run.
     var virtualTimeObstacle: String? { systemObstacle ?? virtualClock?.obstacle }
 
     var isTraced: Bool { virtualClock != nil }
 
-    /// The first thing that a program could not do because it is traced, such as using io_uring.
     var tracingRefusal: String? { virtualClock?.tracingRefusal }
 
-    /// Sets the speed of idle time: 1,000 is real time, 0 pauses, and nil skips idle time.
     func setSpeed(thousandths: Int?) { virtualClock?.setSpeed(thousandths: thousandths) }
 
-    /// Prepares *stalls*, which hold threads at random to provoke data races.
     func allowStalls(seed: UInt64) { virtualClock?.allowStalls(seed: seed) }
 
     func setStalling(_ isOn: Bool) { virtualClock?.setStalling(isOn) }
@@ -113,8 +107,7 @@ final class LocalMachine: Machine {
         Launcher.isOptimized ? nil : .microseconds(Int64(ProcessorTime.ofThread / .microseconds(1)))
     }
 
-    /// Returns the longest time that a program waited for a CPU since the previous call. Only the
-    /// virtual clock measures it.
+    /// Only the virtual clock measures this wait.
     func takeLongestCPUWait() -> TimeSpan {
         .microseconds(virtualClock?.takeLatenessInMicroseconds() ?? 0)
     }
@@ -124,13 +117,10 @@ final class LocalMachine: Machine {
         return SystemProcess(id: process.id).selfAndDescendants.flatMap { $0.sampleThreads() }
     }
 
-    /// Returns the longest total time that one of a program's threads has waited for a CPU.
     func totalCPUWait(of nodeIndex: Int) -> TimeSpan {
         threads(of: nodeIndex).map(\.cpuWait).max() ?? .zero
     }
 
-    /// Returns the same as `totalCPUWait`, but counts only threads that are *starved*: they are
-    /// runnable, and have waited over three times as long as they have run.
     func starvedCPUWait(of nodeIndex: Int) -> TimeSpan {
         let starved = threads(of: nodeIndex).filter { thread in
             thread.isRunnable
@@ -139,7 +129,6 @@ final class LocalMachine: Machine {
         return starved.map(\.cpuWait).max() ?? .zero
     }
 
-    /// Has the programs print their stack traces, and kills them. Returns the dumps by node index.
     func takeStacks(of nodeIndices: [Int]) -> [Int: StackDump] {
         let requests = nodeIndices.compactMap { nodeIndex -> StackRequest? in
             guard let process = processes[nodeIndex] else { return nil }
@@ -199,7 +188,6 @@ final class LocalMachine: Machine {
         }
     }
 
-    /// Returns how a program has ended; nil if it still runs. Blocks until then if `waits` is true.
     func reap(at nodeIndex: Int, waits: Bool) -> Termination? {
         guard let process = processes[nodeIndex],
             let status = status(of: process.id, waits: waits)
@@ -222,8 +210,6 @@ final class LocalMachine: Machine {
 
     // MARK: Streams
 
-    /// Waits until a node in `readers` has output, or one in `writers` can take input. Returns the
-    /// `readers` that have output.
     func wait(
         forOutputOf readers: [Int], writableAt writers: [Int], atMost limit: TimeSpan
     ) -> [Int] {
@@ -249,7 +235,6 @@ final class LocalMachine: Machine {
         }
     }
 
-    /// Returns the number of bytes read: 0 at the end of the output, nil if there is nothing yet.
     func read(from nodeIndex: Int, into buffer: inout [UInt8]) -> Int? {
         guard let process = processes[nodeIndex] else { return 0 }
         return try? FileDescriptor(rawValue: process.output).read(into: &buffer)
@@ -260,7 +245,6 @@ final class LocalMachine: Machine {
         return stream_has_unread_bytes(process.input)
     }
 
-    /// Returns the number of bytes that the pipe took; nil if the program has closed its input.
     func write(_ line: [UInt8], from start: Int, to nodeIndex: Int) -> Int? {
         guard let process = processes[nodeIndex] else { return nil }
         letProgramsReact()

@@ -5,8 +5,8 @@ import Engine
 /// Programs are identified by node index. Only `start`, `wait`, `takeStacks` and
 /// `reap(at:waits: true)` block. `LocalMachine` runs real processes; other machines simulate them.
 ///
-/// In *virtual time*, the clock skips ahead while all programs sleep. That requires *tracing* them
-/// with ptrace. If a program gets in the way of virtual time, the clock falls back to real time.
+/// Virtual time requires *tracing* the programs with ptrace. If a program gets in the way of
+/// virtual time, the clock falls back to real time.
 protocol Machine: AnyObject {
     // MARK: Time
 

@@ -3,8 +3,8 @@ import Files
 /// Looks in a program's file for the reason why the program was started, but does not get ready.
 ///
 /// Create it when the program starts, so that `flaw` can tell whether the file has changed since. A
-/// text file without a *shebang*, a first line such as `#!/usr/bin/env python3`, does start: it is
-/// run as a shell script, which is rarely what its author meant.
+/// text file without a `Shebang` does start: it is run as a shell script, which is rarely what its
+/// author meant.
 struct ProgramFileCheck {
     private let path: String
     /// The file's identity, size and modification time at the start; nil if there was no file.

@@ -7,12 +7,9 @@ import Maelstrom
 ///
 ///     write ─▶ queue ─▶ flush ─▶ program ─▶ read ─▶ PrintedLines ─▶ nextLine
 final class RunningProgram {
-    /// The maximum number of queued input bytes.
     static let maxQueuedByteCount = 64 << 20
 
-    /// The operating system, real or simulated, which runs the program and has its pipes.
     private let machine: any Machine
-    /// The index of the program's node.
     private let nodeIndex: Int
     /// The lines of input. Those before `nextLineIndex` are written, and are removed in batches.
     private var queue: [[UInt8]] = []
@@ -127,7 +124,6 @@ final class RunningProgram {
     /// Reads what the program has printed, at most a buffer full. Returns false if there was
     /// nothing.
     func read(into buffer: inout [UInt8]) -> Bool {
-        // The count is nil if there is nothing yet, and 0 at the end of the output.
         guard let count = machine.read(from: nodeIndex, into: &buffer) else { return false }
         guard count > 0 else {
             hasClosedOutput = true

@@ -4,8 +4,8 @@ import Platform
 
 /// Asks the program of one node where it is stuck, and then kills it.
 ///
-/// The answer is a `StackDump`. It has two parts, both of which are also appended to the node's
-/// *log*, the file that receives its standard error:
+/// The answer is a `StackDump`. It has two parts, both of which are also appended to the node's log
+/// (see `NodeLogs`):
 ///
 /// - The system calls in which threads are blocked, which a `ThreadSampler` gets from the kernel.
 /// - The stacks that Go, the JVM, and Python with our `PythonHook` print on SIGQUIT. The JVM prints
@@ -24,7 +24,6 @@ final class StackRequest {
     private static let totalByteLimit = 8 << 20
 
     private let nodeIndex: Int
-    /// The path of the node's log, which is its standard error.
     private let errorPath: String
     private let workers: [Worker]
     /// The workers that got SIGQUIT.
@@ -62,7 +61,6 @@ final class StackRequest {
             return mainThread?.systemCall == .waitForChild
         }
 
-        // Any other process with children is a wrapper.
         return true
     }
 

@@ -48,7 +48,6 @@ struct SystemProcess {
         return ids.compactMap { pid_t($0) }.map(SystemProcess.init)
     }
 
-    /// The process and its descendants.
     var selfAndDescendants: [SystemProcess] { [self] + children.flatMap(\.selfAndDescendants) }
 
     /// The name of its program.

@@ -7,7 +7,6 @@ import Engine
 struct ThreadSampler {
     private typealias ThreadSample = SystemProcess.ThreadSample
 
-    /// The node's processes, without wrappers such as a shell.
     private let workers: [StackRequest.Worker]
     /// The threads of each worker in the first sample.
     private let firstSamples: [[ThreadSample]]
@@ -57,7 +56,6 @@ struct ThreadSampler {
     private static func state(of thread: ThreadSample, after earlier: ThreadSample?) -> ThreadState?
     {
         let id = Int(thread.id)
-        // The kernel counts how often a thread has blocked. A *steady* one has not blocked again.
         let isSteady = thread.blockCount == earlier?.blockCount
         guard thread.isRunnable else {
             return thread.systemCall.map { ThreadState(id: id, activity: $0, isSteady: isSteady) }

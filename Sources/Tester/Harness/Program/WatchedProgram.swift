@@ -5,8 +5,7 @@ import Synchronization
 /// A program, or its sources, watched for changes, so that the tests can run again after an edit.
 ///
 /// The caller repeats three steps: `build`, test until `hasChanged`, and `waitForChange`. Changes
-/// are found by *scans*, which compare the *version* of each file (its identity, size and
-/// modification time) with the known one.
+/// are found by *scans*, which compare each `FileVersion` with the known one.
 package final class WatchedProgram: Sendable {
     /// The versions of existing files, by path.
     private typealias Versions = [String: FileVersion]

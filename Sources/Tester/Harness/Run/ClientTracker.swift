@@ -3,7 +3,7 @@ import Engine
 import Maelstrom
 import Workloads
 
-/// The clients of a run, and their pending requests.
+/// The names of a run's clients, and their *calls*: the requests that wait for a reply.
 ///
 /// Clients are called `c0`, `c1` …. Each waits for one reply at a time, and numbers its requests
 /// from 1. A request belongs either to an *operation* of the test, such as a read, or to the

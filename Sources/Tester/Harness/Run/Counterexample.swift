@@ -2,11 +2,7 @@ package import Checkers
 package import Engine
 import Text
 
-/// The operations that prove an anomaly, as text.
-///
-/// An *anomaly* is a result that a checker has found to be wrong, such as a lost message. Its
-/// evidence is a list of the clients' steps that show it, each an `Evidence`. A *process* is a
-/// client, as the history of operations numbers it.
+/// The operations that prove an `Anomaly`, as text.
 package struct Counterexample: Hashable, Sendable {
     /// The anomaly in a few words, such as `a message was lost: key 7, offset 12`.
     package let summary: String
@@ -28,7 +24,6 @@ package struct Counterexample: Hashable, Sendable {
 }
 
 extension Counterexample {
-    /// Creates the counterexample for an anomaly in a run of `plan`.
     init(_ anomaly: Anomaly, in plan: TestPlan) {
         summary = anomaly.summary
         lines = Evidence.lines(of: anomaly.evidence, naming: plan.name(ofProcess:))

@@ -2,14 +2,11 @@ import Engine
 
 /// Estimates how a busy machine has changed the number of messages in a run of `broadcast`.
 ///
-/// A *value* is a number that a client has broadcast. A node may forward each value at once, or
-/// send a *batch* of new values at each tick of a timer. We assume that lost time affects only the
-/// messages that timers prompt: while the machine stalls, a node misses ticks, and so sends fewer
-/// and larger batches.
+/// A node may forward each value at once, or send a batch at each tick of a timer. We assume that
+/// lost time affects only the messages that timers prompt: while the machine stalls, a node misses
+/// ticks, and so sends fewer and larger batches.
 ///
-/// `peerMessages` are all messages between nodes. `valueFlow` infers which values each of them
-/// carries. It is trusted only if it `explainsAllReads`: the inferred messages account for every
-/// value that a client has read.
+/// `valueFlow` is trusted only if it `explainsAllReads`.
 extension Diagnosis {
     /// Returns the messages per operation that may be missing from `traffic`, because the machine
     /// was stalled for `stalledShare` of the run.
@@ -31,7 +28,7 @@ extension Diagnosis {
         let roughEstimate = measured * (growthFactor - 1)
 
         // Refining must search all messages for values, which takes time. So it is done only if the
-        // hidden messages could reach the limit of a *challenge* (an exercise), such as 30.
+        // hidden messages could reach the limit of a challenge, such as 30.
         let possibleRange = measured...measured + roughEstimate
         let mayReachLimit = ChallengeLimits.all.contains { limits in
             possibleRange.contains(limits.messagesPerOperation)
@@ -78,12 +75,11 @@ extension Diagnosis {
     ///     [2, 3]                    2, 2
     ///     [3, 4]                    none, because 3 is repeated
     private func batchSizes(in flow: ValueFlow) -> [Int] {
-        // A *carrier* is a message with values. Messages are identified by their `sendOrder`.
+        // Messages are identified by their `sendOrder`.
         let carrierIDs = Set(flow.carriers.map(\.message.sendOrder))
         let periodicTypes = Set(
             peerMessages.lazy.filter { !carrierIDs.contains($0.sendOrder) }.map(\.type))
 
-        // Find the batches, and note their sizes by `sendOrder`.
         var valuesSentOnLink: [NamedLink: ValueSet] = [:]
         var sizeOfBatch: [Int: Int] = [:]
         for carrier in flow.carriers where !periodicTypes.contains(carrier.message.type) {

@@ -1,8 +1,7 @@
 import Engine
 import Maelstrom
 
-/// A message to a client, or to a name that is neither a node's nor a service's. (A *service*,
-/// such as the key-value store `lin-kv`, is provided by the tester.) For example:
+/// A message to a client, or to a name that is neither a node's nor a service's. For example:
 /// `{"src":"n0","dest":"c3","body":{"type":"echo_ok","in_reply_to":2}}`.
 struct NodeReply {
     let body: JSONObject

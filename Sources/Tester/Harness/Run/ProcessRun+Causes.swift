@@ -3,38 +3,31 @@ import Engine
 import Maelstrom
 import Workloads
 
-/// The search for the cause of a failure, at the end of a run.
-///
-/// A mistake that is evident from one line of output is reported at once. Others, such as the
-/// reason why requests timed out, show only in the traffic of the whole run, which `Diagnosis`
-/// examines. A mistake is *decisive* if it explains a wrong result.
+/// The search for the cause of a failure that shows only in the traffic of the whole run, such as
+/// the reason why requests timed out.
 extension ProcessRun {
-    /// Returns the diagnosis of the run up to its latest event, at `end`. `findings` are the
-    /// results of the checker, which has judged the clients' operations.
+    /// Returns the diagnosis of the run up to its latest event, at `end`.
     func diagnosis(of findings: Findings, until end: Instant) -> Diagnosis {
-        // The neighbours that the `topology` message gives each node, if the workload sends one.
         let neighbors =
             plan.workload.hasTopology
             ? plan.scenario.overlay.neighbors(nodeCount: plan.nodeNames.count) : nil
 
         var log = trafficLog
-        log.timing.end = end
-        log.timing.timeout = clients.timeout
-        log.timing.lastFault = timeOfLastFault(until: end)
-        log.addedValueCount = valueCount  // the values that clients have broadcast or added
+        log.end(
+            at: end, timeout: clients.timeout, lastNodeFault: timeOfLastNodeFault(until: end),
+            addedValueCount: clients.valueCount)
 
         return Diagnosis(
             plan.nodeNames, plan.workload, log, neighbors: neighbors, findings: findings,
             clientCount: plan.clientCount)
     }
 
-    /// Returns the latest time at which a node was killed, restarted, paused or resumed, or a
-    /// dropped message was sent; nil if none of that has happened.
-    private func timeOfLastFault(until end: Instant) -> Instant? {
-        var times = Array(monitor.latestFaultTimes.values)
+    /// Returns the latest time at which a node was killed, restarted, paused or resumed; nil if
+    /// none was.
+    private func timeOfLastNodeFault(until end: Instant) -> Instant? {
+        var times = Array(programs.latestFaultTimes.values)
         // A pause that has not ended lasts to the end of the run.
-        if !pausedNodes.isEmpty { times.append(end) }
-        if let lastDrop = trafficLog.timing.lastFault { times.append(lastDrop) }
+        if !programs.pausedNodes.isEmpty { times.append(end) }
         return times.max()
     }
 
@@ -57,7 +50,7 @@ extension ProcessRun {
 
         // 3. Add each node's latest error reply that said "not the leader". Correct nodes send such
         // replies too, so they count only if the run is not valid.
-        if !isValid { causes += notLeaderErrors }
+        if !isValid { causes += reporter.notLeaderErrors }
 
         // 4. Add the first mistake that any other rule of the diagnosis proves.
         if let cause = diagnosis.findCause(isValid: isValid, excluding: known) {

@@ -1,24 +1,23 @@
 import Checkers
 import Engine
 
-/// Estimates how a busy machine has affected the measurements of a broadcast test. A *challenge*
-/// sets limits on them: on the messages per operation, and on the median and the maximum *latency*,
-/// the time until all reads show a broadcast value. See "Lateness" in `docs/development/tester.md`.
+/// Estimates how a busy machine has affected the measurements that a challenge limits: the messages
+/// per operation, and the median and the maximum stable latency. See "Lateness" in
+/// `docs/development/tester.md`.
 ///
-/// The tester *loses time* when the machine keeps its event loop from running. Lost time can raise
-/// a measurement, so that a good node misses a limit. It can also lower a measurement, so that a
-/// slow or costly node passes. Take a node that sends its new values in a batch every 50 ms:
+/// The tester *loses time* when the machine keeps its event loop from running (see
+/// `EventLoopDelays`). Lost time can raise a measurement, so that a good node misses a limit. It
+/// can also lower a measurement, so that a slow or costly node passes. Take a node that sends its
+/// new values in a batch every 50 ms:
 ///
-/// * The first 200 ms of each loss are a *stall*, in which the run's clock continues. The node's
-///   timer misses ticks, so one large batch replaces up to four small ones. That hides messages.
-/// * The rest is a *suspension*, which the run's clock leaves out, but the node's clock counts. A
-///   value may wait its 50 ms for the next batch while the run's clock stands still. That hides
-///   latency.
+/// - In a stall, the node's timer misses ticks, so one large batch replaces up to four small ones.
+///   That hides messages.
+/// - In a suspension, a value may wait its 50 ms for the next batch while the run's clock stands
+///   still. That hides latency.
 ///
 /// A run passes only if it keeps the limits with these hidden amounts added.
 extension ProcessRun {
     /// Returns the time that the finished run has lost, and the amounts that this may hide.
-    /// `diagnosis` has the run's messages and latencies, and `traffic` its totals of messages.
     /// `cpuWait` is the longest time that a node is known to have waited for a CPU.
     func lateness(_ diagnosis: Diagnosis, traffic: TrafficCounts, cpuWait: TimeSpan)
         -> MachineLateness
@@ -26,8 +25,7 @@ extension ProcessRun {
         // Clients work for `workTime`. The rest of the run is a period for the nodes to recover.
         let totalTime = diagnosis.trafficLog.timing.end.sinceStart
         let workTime = plan.scenario.workload.timeLimit ?? totalTime
-        // `eventLoopDelays` lists each loss of time, with its stall and its suspension.
-        let delaysInWork = eventLoopDelays.prefix(until: .zero + workTime)
+        let delaysInWork = clock.eventLoopDelays.prefix(until: .zero + workTime)
 
         var lateness = delaysInWork.lateness(maxLatency: diagnosis.maxLatency, cpuWait: cpuWait)
 
@@ -51,7 +49,7 @@ extension ProcessRun {
         // The messages that stalls hide. Timers also send in the recovery period, so use the
         // stalled share of the work time or of the whole run, whichever is higher.
         let shareOfWork = delaysInWork.stall.inSeconds / workTime.inSeconds
-        let shareOfRun = eventLoopDelays.stall.inSeconds / max(workTime, totalTime).inSeconds
+        let shareOfRun = clock.eventLoopDelays.stall.inSeconds / max(workTime, totalTime).inSeconds
         let stalledShare = max(shareOfWork, shareOfRun)
         lateness.possibleUnderstatement.messagesPerOperation = diagnosis.hiddenMessagesPerOperation(
             in: traffic, stalledShare: stalledShare)
@@ -141,13 +139,12 @@ extension Diagnosis {
         return .milliseconds(Int64(latencies[latencies.count / 2]))
     }
 
-    /// The hops of the values, from `valueFlow`, which infers the values in each message. Both
-    /// counts are 1 if the inferred messages do not account for every value that clients have read.
+    /// Both counts are 1 unless `valueFlow` explains all reads.
     fileprivate var hopCounts: LastHopCounts {
         guard let flow = valueFlow, flow.explainsAllReads else { return LastHopCounts() }
 
-        // A delivery is a value's first arrival at a node. It does not name its value, so group the
-        // deliveries by `start`, the time at which a client broadcast the value.
+        // A delivery does not name its value, so group the deliveries by `start`, the time at which
+        // a client broadcast the value.
         let deliveriesByValue = Dictionary(grouping: flow.deliveries, by: \.start)
         let lastDeliveries = deliveriesByValue.values.compactMap(\.last)
         let counts = lastDeliveries.map(\.path.hopCount).sorted()

@@ -6,14 +6,11 @@ import Workloads
 /// The way of a message through the simulated network: `send` hands it over, and when the network
 /// says that it is due, `deliverDueMessages` lets it `arrive` at its receiver. The same loop
 /// delivers the clients' requests, and the faults of nodes.
-///
-/// A receiver is a node or a *service*, such as the key-value store `lin-kv`, which the tester
-/// itself provides. The IDs of services follow those of the nodes. *Values* are the numbers that
-/// clients have broadcast (0 up to `valueCount`), which the simulation follows from node to node.
-/// `addresses` has the name for each ID, and `simulation` is nil until all nodes are ready.
 extension ProcessRun {
     /// Returns the position of a service among the services; nil if `id` is that of a node.
-    func serviceIndex(of id: NodeID) -> Int? { isNode(id) ? nil : id.index - plan.nodeNames.count }
+    private func serviceIndex(of id: NodeID) -> Int? {
+        isNode(id) ? nil : id.index - plan.nodeNames.count
+    }
 
     private func isNode(_ id: NodeID) -> Bool { id.index < plan.nodeNames.count }
 
@@ -26,14 +23,13 @@ extension ProcessRun {
         var values: [ValueID] = []
         collectValues(in: .object(body), into: &values)
 
-        // A run with *stress* now and then holds the messages on a link back for a random time.
-        if let hold = stressDelays?.nextHold(of: source, at: timeOfRun) {
+        if let hold = stress.nextHold(of: source) {
             simulation?.hold(from: source, to: destination, for: hold)
         }
         let number = simulation?.send(values, from: source, to: destination)
         trafficLog.recordSend(
             body, text, from: addresses[source.index], to: addresses[destination.index],
-            number: number, at: timeOfRun)
+            number: number, at: clock.timeOfRun)
 
         if let number {
             messageBodies.add(text, number: number, from: source)
@@ -47,22 +43,16 @@ extension ProcessRun {
     /// Gives a message to its receiver, a node or a service.
     private func arrive(_ text: [UInt8], from source: NodeID, at destination: NodeID) {
         guard let service = serviceIndex(of: destination) else {
-            // Count the traffic between nodes, so that the monitor can detect a flood of messages.
-            if isNode(source) {
-                monitor.deliveredCount += 1
-                let linkNumber = source.index * plan.nodeNames.count + destination.index
-                monitor.usedLinks.insert(linkNumber)
-            }
+            if isNode(source) { storms.recordDelivery(from: source, to: destination) }
             write(text, from: addresses[source.index], to: destination)
             return
         }
 
-        // A service answers at once, but its reply travels through the network. `remark` describes
-        // what is wrong with the request, if anything.
+        // A service answers at once, but its reply travels through the network.
         guard case .object(let request)? = try? JSONValue(parsing: text[...]) else { return }
         let (reply, remark) = services.reply(
             to: request, at: service, from: addresses[source.index])
-        if let remark, isNode(source) { report(.wrongCall, source.index, remark) }
+        if let remark, isNode(source) { reporter.report(.wrongCall, source.index, remark) }
         if let reply { send(reply, from: destination, to: source) }
     }
 
@@ -73,7 +63,9 @@ extension ProcessRun {
     ) {
         switch json {
         case .number(let number) where isUnderValueKey:
-            guard let value = number.integer, (0..<valueCount).contains(value) else { return }
+            guard let value = number.integer, (0..<clients.valueCount).contains(value) else {
+                return
+            }
             values.append(ValueID(value))
         case .array(let elements):
             for element in elements {
@@ -88,20 +80,58 @@ extension ProcessRun {
         }
     }
 
-    /// Begins or ends the stress: bursts of requests, held messages and stalled threads.
-    ///
-    /// The stress ends when the run enters the *recovery period*, in which the nodes may catch up.
-    func setStress(_ isOn: Bool) {
-        // The clock skips the time in which all nodes are idle. Note the total at the start of the
-        // recovery period: if it then hardly grows, the nodes were still busy with a backlog.
-        let wasOn = stressDelays != nil
-        let isStartOfRecovery = wasOn && simulation?.phase == .recovering
-        if isStartOfRecovery { idleTimeSkippedUnderStress = machine.skippedTime }
+    // MARK: Forwarded messages
 
-        simulation?.hasBursts = isOn
-        stressDelays =
-            isOn ? MessageDelays(seed: plan.scenario.seed, senderCount: addresses.count) : nil
-        machine.setStalling(isOn)
+    /// Sends a message that the node at `nodeIndex` has printed with a client's name as `src`.
+    func forward(_ message: PrintedMessage, from nodeIndex: Int, to destination: NodeID) {
+        let node = plan.nodeNames[nodeIndex]
+        let forwarded = ForwardedMessage(
+            node: node, client: message.source, receiver: message.destination, body: message.body,
+            at: clock.timeOfRun)
+        reporter.post(.forwarded(forwarded))
+
+        // The log keeps both the node that really sent it and the client in its `src`.
+        trafficLog.recordSend(
+            message.body, message.body.bytes, from: node, source: message.source,
+            to: message.destination, at: clock.timeOfRun)
+
+        let number = forwards.add(forwarded)
+        // Before the first operation there is no network yet.
+        if simulation == nil {
+            deliverForwarded(number, at: destination)
+        } else {
+            simulation?.forward(number, to: destination)
+        }
+    }
+
+    /// Delivers the forwarded message with this number. Returns false if there is none.
+    @discardableResult
+    private func deliverForwarded(_ number: Int, at destination: NodeID) -> Bool {
+        guard let message = forwards.take(number) else { return false }
+
+        if let service = serviceIndex(of: destination) {
+            answer(message, byService: service)
+        } else {
+            write(message.body.bytes, from: message.client, to: destination)
+        }
+        return true
+    }
+
+    /// Lets a service reply to the client. The node that forwarded the request is responsible for
+    /// any mistake.
+    private func answer(_ message: ForwardedMessage, byService service: Int) {
+        let (reply, remark) = services.reply(to: message.body, at: service, from: message.client)
+        let nodeIndex = plan.nodeNames.firstIndex(of: message.node) ?? 0
+        if let remark { reporter.report(.wrongCall, nodeIndex, remark) }
+
+        // A reply that the client no longer waits for is dropped silently.
+        guard let reply,
+            case .reply = clients.tracker.disposition(of: reply, sentTo: message.client)
+        else { return }
+        handleReply(
+            NodeReply(
+                body: reply, source: message.receiver, client: message.client, nodeIndex: nodeIndex,
+                line: reply.bytes[...]))
     }
 
     // MARK: Deliveries
@@ -112,9 +142,8 @@ extension ProcessRun {
         guard simulation != nil else { return }
         let now = now
 
-        // A reply that is printed but not yet read is not late. So requests time out only up to
-        // `outputReadUntil`, the time up to which all output has been read.
-        while let deadline = clientTracker.nextDeadline, deadline <= min(now, outputReadUntil) {
+        // A reply that is printed but not yet read is not late.
+        while let deadline = clients.tracker.nextDeadline, deadline <= min(now, outputReadUntil) {
             deliver(until: deadline)
             timeOutRequests(dueBy: deadline)
         }
@@ -136,8 +165,7 @@ extension ProcessRun {
 
     /// Handles the events and the inputs of one advance of the simulation.
     private func process(_ events: [TimedEvent], andPerform inputs: [LiveSimulation.DueInput]) {
-        // 1. Begin the operations whose start an event reports. `beginOperation` returns something
-        // only for an operation that needs no request, and so can end at once.
+        // 1. Begin the operations whose start an event reports.
         let immediateEnds = events.compactMap { beginOperation($0) }
 
         // 2. Record the events. Recording a delivery frees its body, so copy the bodies first.
@@ -164,17 +192,14 @@ extension ProcessRun {
             trafficLog.recordArrival(number: number, at: now)
             arrive(text, from: source, at: destination)
         case .request(let operation):
-            // A node may pass a client's request on to another node, with the client as its `src`.
-            // The simulation carries such a *forwarded* message as a request too.
+            // The simulation carries a forwarded message as a request too.
             let wasForwardedMessage = deliverForwarded(operation.number, at: operation.node)
             if wasForwardedMessage { return }
 
-            // The request is missing if its client has timed out meanwhile.
-            if let (call, line) = requestsInFlight.removeValue(forKey: operation.number) {
+            if let (call, line) = clients.takeRequestInFlight(of: operation) {
                 sendRequest(call, line)
             }
         case .change(let nodes, let change):
-            // The nodes are killed, restarted, paused or resumed.
             for node in nodes { perform(change, at: node.index) }
         }
     }
@@ -201,8 +226,7 @@ extension ProcessRun {
                 trafficLog.recordDrop(number: dropped.number, because: reason)
                 messageBodies.removeCopy(dropped.number)
             case .invoked(let operation), .completed(let operation), .failed(let operation, _):
-                // The request that began the operation, or the reply that ended it.
-                clientMessage = clientMessages.removeValue(forKey: operation.number)
+                clientMessage = clients.takeMessage(of: operation)
             case .entered(let phase) where phase != .operating:
                 // The phase of operations and faults is over. End the stress too, so that the nodes
                 // recover undisturbed.
@@ -210,7 +234,72 @@ extension ProcessRun {
             default: break
             }
 
-            pendingNotifications.append(.event(entry, text: text, clientMessage))
+            reporter.post(.event(entry, text: text, clientMessage))
         }
+    }
+
+    // MARK: Faults
+
+    private func perform(_ change: NodeChange, at nodeIndex: Int) {
+        programs.beginFault(at: nodeIndex)
+        // A fault may make the node lose values, so its next read is not compared with its last.
+        readListParser.forget(nodeIndex)
+
+        switch change {
+        case .killed: killProgram(at: nodeIndex)
+        case .restarted: restartProgram(at: nodeIndex)
+        case .paused: programs.pause(at: nodeIndex)
+        case .resumed: programs.resume(at: nodeIndex)
+        }
+    }
+
+    private func killProgram(at nodeIndex: Int) {
+        trafficLog.recordKill(plan.nodeNames[nodeIndex])
+
+        // The kill must not hide that the program has just exited on its own.
+        if let program = programs[nodeIndex], program.termination == nil {
+            checkForExit(of: program, at: nodeIndex)
+        }
+        programs.kill(at: nodeIndex)
+    }
+
+    private func restartProgram(at nodeIndex: Int) {
+        do throws(ProgramFailure) {
+            try programs.restart(at: nodeIndex)
+            sendInit(to: nodeIndex)
+        } catch {
+            reportExit(of: nodeIndex, "could not be started again: \(error)")
+        }
+    }
+
+    // MARK: The programs' input
+
+    /// Logs a client's request, and gives it to its node. `line` is the encoded request, if already
+    /// available.
+    func sendRequest(_ call: ClientTracker.PendingCall, _ line: [UInt8]? = nil) {
+        let body = call.body
+        let text = body.bytes
+        let line = line ?? makeInputLine(text, from: call.clientName, to: call.node)
+
+        trafficLog.recordRequest(
+            body, text, from: call.clientName, to: addresses[call.node.index], at: clock.timeOfRun)
+        programs[call.node.index]?.write(line)
+    }
+
+    /// Gives a message to a node, without adding it to the `trafficLog`. `body` is JSON text.
+    private func write(_ body: [UInt8], from source: String, to node: NodeID) {
+        let line = makeInputLine(body, from: source, to: node)
+        programs[node.index]?.write(line)
+    }
+
+    /// Returns the line for a node's input. Also queues a notification of a client's message, if
+    /// the plan asks for that.
+    func makeInputLine(_ body: [UInt8], from source: String, to node: NodeID) -> [UInt8] {
+        let destination = addresses[node.index]
+        if plan.reportsClientMessages && clients.tracker.isKnownClient(source) {
+            reporter.post(.clientMessage(from: source, to: destination, body: body))
+        }
+
+        return programs.makeInputLine(body, from: source, to: destination)
     }
 }

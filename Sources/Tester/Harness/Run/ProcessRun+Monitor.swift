@@ -1,38 +1,70 @@
 import Engine
 import Maelstrom
-import Text
-import Workloads
 
-/// The periodic checks for programs that exit, hang or flood. They find mistakes that no single
-/// message shows, such as `n1 has not read its input for two seconds`.
+/// Checks on the nodes, and reports programs and threads that have ended, with the error that they
+/// printed to standard error: "n0 ended with KeyError: 'echo' (line 9 of node.py)".
 ///
-/// Each *node* is a running program under test, and the *tester* is this process. `monitor` holds
-/// what one check remembers for the next. `report` takes the kind of a mistake, the node, and the
-/// words that follow its name; it ignores a kind that was already reported for that node.
-///
-/// A run is *unattended* if no user watches it on a dashboard. Such a run ends by itself when all
-/// nodes have exited, or in a *message storm*: far more messages than any protocol needs.
+/// An unattended run ends by itself when all nodes have exited, or in a message storm.
 extension ProcessRun {
-    /// Checks all nodes, at most once per `NodeMonitor.interval`.
+    /// The bytes at the end of a log that are searched for the error that ended a program.
+    private static let exitErrorSearchLength: Int64 = 1 << 18
+    /// The lines at the end of a log that are searched for a missing file.
+    private static let missingFileSearchLineCount = 20
+    /// The ways to end that no error in the log explains: success, `SIGKILL` and `SIGSEGV`.
+    private static let endsUnrelatedToErrors: [Termination] = [
+        .exited(status: 0), .killed(signal: 9), .killed(signal: 11),
+    ]
+    /// The advice for an exit whose cause is unknown.
+    private static let ruleAgainstExits = "A node must run until it is killed."
+
+    // MARK: Periodic checks
+
+    /// Checks all nodes, if a check is due.
     func monitorNodes() {
         let now = now
-        guard now >= monitor.nextCheckTime else { return }
-        monitor.nextCheckTime = now + NodeMonitor.interval
+        guard monitor.beginCheckIfDue(at: now) else { return }
 
-        for (nodeIndex, program) in programs.enumerated() {
+        for (nodeIndex, program) in programs.all.enumerated() {
             guard let program else { continue }
             if program.termination == nil { checkForExit(of: program, at: nodeIndex) }
-            // `checkForExit` may have set `termination`, which is nil while the program runs.
-            if program.termination == nil {
-                checkUnfinishedLine(of: program, at: nodeIndex, now: now)
-                checkInputBacklog(of: program, at: nodeIndex, now: now)
-            }
-            checkErrorLogSize(of: nodeIndex)
-            checkOutputRate(of: nodeIndex, now: now)
+            // `checkForExit` may have set `termination`.
+            if program.termination == nil { checkForHang(of: program, at: nodeIndex, now: now) }
+            monitor.checkErrorLogSize(of: nodeIndex)
+            monitor.checkOutputRate(of: nodeIndex, now: now, trafficLog: trafficLog)
         }
 
         if plan.isUnattended && state == .running { checkForMessageStorm(now: now) }
         if shouldEndBecauseOfExits { endSimulation() }
+    }
+
+    private func checkForHang(of program: RunningProgram, at nodeIndex: Int, now: Instant) {
+        monitor.checkUnfinishedLine(
+            of: program, at: nodeIndex, now: now,
+            isBlocked: isBlockedByTester(program, at: nodeIndex))
+
+        // A node that catches up while clients are still active was not overloaded.
+        if program.queuedByteCount == 0 && simulation?.phase == .operating {
+            reporter.withdraw(.tooMuchInput, of: nodeIndex)
+        }
+        // The first check may have silenced the node, which blocks it.
+        monitor.checkInputBacklog(
+            of: program, at: nodeIndex, now: now,
+            isBlocked: isBlockedByTester(program, at: nodeIndex))
+    }
+
+    /// Returns true if the tester itself blocks the program: it ignores the program's output, has
+    /// stopped reading because too many bytes are in flight (backpressure), or has paused it.
+    func isBlockedByTester(_ program: RunningProgram, at nodeIndex: Int) -> Bool {
+        !program.wantsOutput || messageBodies.isBackpressured(nodeIndex)
+            || programs.isPaused(nodeIndex)
+    }
+
+    private func checkForMessageStorm(now: Instant) {
+        let reason = storms.check(
+            at: now, operationCount: clients.operationCount,
+            areNodesOverloaded: monitor.areNodesOverloaded,
+            isTesterSaturated: testerLoad?.isSaturated == true)
+        if let reason { abandon(because: reason) }
     }
 
     // MARK: Exits
@@ -43,7 +75,7 @@ extension ProcessRun {
         guard let termination = program.termination else { return }
 
         receiveRemainingOutput(of: program, at: nodeIndex)
-        monitor.exitsByNode[nodeIndex] = "\(termination)"
+        programs.recordExit(of: nodeIndex, termination)
         reportExit(of: nodeIndex, "\(termination)")
     }
 
@@ -58,10 +90,10 @@ extension ProcessRun {
     }
 
     private var shouldEndBecauseOfExits: Bool {
-        // A run that *fails fast* ends once it can no longer be valid, and one exit rules that out.
-        if plan.failsFast && !monitor.exitsByNode.isEmpty { return true }
+        // A run that fails fast ends once it can no longer be valid, and one exit rules that out.
+        if plan.failsFast && !programs.exitsByNode.isEmpty { return true }
 
-        let haveAllExited = monitor.exitsByNode.count == programs.count
+        let haveAllExited = programs.exitsByNode.count == programs.all.count
         return plan.isUnattended && haveAllExited && !restartsNodes
     }
 
@@ -75,192 +107,124 @@ extension ProcessRun {
         return false
     }
 
-    // MARK: Nodes that hang
+    /// Checks all programs one last time, also for text after a message and for uncaught errors in
+    /// threads. Returns a description of each unexpected exit, such as `n0 ended with status 1`.
+    func collectExits() -> [String] {
+        for (nodeIndex, program) in programs.all.enumerated() {
+            if let program, program.termination == nil { checkForExit(of: program, at: nodeIndex) }
+            invalidLines.reportTrailingText(from: nodeIndex)
+        }
+        reportThreadErrors()
 
-    /// Returns true if the tester itself blocks the program: it ignores the program's output, has
-    /// stopped reading because too many bytes are in flight (backpressure), or has paused it.
-    func isBlockedByTester(_ program: RunningProgram, at nodeIndex: Int) -> Bool {
-        !program.wantsOutput || messageBodies.isBackpressured(nodeIndex) || isPaused(nodeIndex)
+        let exits = programs.exitsByNode.sorted { $0.key < $1.key }
+        return exits.map { nodeIndex, termination in "\(plan.nodeNames[nodeIndex]) \(termination)" }
     }
 
-    /// Reports a node that does not end its line, and rejects a line that is already too long.
+    /// Reports the uncaught errors of all programs that are still running.
+    private func reportThreadErrors() {
+        for (nodeIndex, program) in programs.all.enumerated() {
+            guard let program, program.termination == nil else { continue }
+            guard let errors = programs.threadErrors(of: nodeIndex) else { continue }
+            reporter.report(
+                errors.mistake(errors.kind, of: plan.nodeNames[nodeIndex], at: clock.timeOfRun))
+        }
+    }
+
+    // MARK: The cause of an exit
+
+    /// Reports that a program has exited, or could not be restarted. `end` says how, as in
+    /// `ended with status 1`.
+    func reportExit(of nodeIndex: Int, _ end: String) {
+        // A program that could not be restarted has neither a termination nor a log to examine.
+        guard let termination = programs[nodeIndex]?.termination else {
+            reporter.report(.ended, nodeIndex, end, advice: Self.ruleAgainstExits)
+            return
+        }
+
+        let log = ErrorLog(
+            programs.errorLines(of: nodeIndex, length: Self.exitErrorSearchLength).lines)
+
+        // While the nodes start, a flaw of the program's file, such as being empty, explains the
+        // exit. The text of the flaw includes advice.
+        if state == .starting, let flaw = programFileCheck.flaw {
+            let lastLines = log.lines.suffix(2).joined(separator: "\n")
+            reporter.report(.ended, nodeIndex, end, evidence: [lastLines], advice: flaw)
+            return
+        }
+
+        let arrivals = trafficLog.arrivals(at: plan.nodeNames[nodeIndex])
+        var finding = end
+        var unknownReply: TrafficLog.Message?
+
+        // If the log ends with an error or a warning (`finalEntry`), the finding names it. It is a
+        // crash if the runtime has reported it as uncaught, and has exited accordingly.
+        if let entry = log.finalEntry, !Self.endsUnrelatedToErrors.contains(termination) {
+            let error = log.error(of: entry)
+            let hasCrashed = log.isCrashReport(entry, before: termination)
+            finding = hasCrashed ? "ended with \(error)" : "\(end) after it printed \(error)"
+
+            let errorText = String(log.lines[entry.errorLineIndex]) + error.message
+            unknownReply = Self.unknownReply(namedBy: errorText, among: arrivals)
+        }
+
+        var evidence: [String] = []
+        if let unknownReply {
+            evidence = ["the last \(unknownReply.type) delivered to it: \(unknownReply.line)"]
+        } else if let lastArrival = arrivals.last {
+            evidence = ["the last message delivered to it: \(lastArrival.line)"]
+        }
+
+        let advice = adviceOnExit(log: log, unknownReply: unknownReply)
+        reporter.report(.ended, nodeIndex, finding, evidence: evidence, advice: advice)
+    }
+
+    /// Returns the most specific advice for a program that has exited. `unknownReply` is a reply
+    /// whose type the program's last error calls unknown.
+    private func adviceOnExit(log: ErrorLog, unknownReply: TrafficLog.Message?) -> String {
+        if state == .starting, missesRelativePath(in: log) {
+            return
+                "As in Maelstrom, nodes run in \(LocalMachine.workingFolder), so that is the working "
+                + "directory in which relative paths are looked up."
+        }
+        if let unknownReply {
+            return "Nodes get replies to what they send: handle \(unknownReply.type), or ignore it."
+        }
+        if log.lines.isEmpty {
+            return "It printed nothing to standard error. " + Self.ruleAgainstExits
+        }
+        return Self.ruleAgainstExits
+    }
+
+    /// Returns true if the log ends with a missing file whose path may be relative, as in
+    /// `open node.log: no such file or directory`.
+    private func missesRelativePath(in log: ErrorLog) -> Bool {
+        let lastLines = log.lines.suffix(Self.missingFileSearchLineCount)
+        guard let file = lastLines.compactMap(MissingFile.init).last else { return false }
+        return file.mayBeRelative(among: plan.arguments)
+    }
+
+    /// Returns the last reply whose type the text `error` calls unknown; nil if there is none.
+    /// `arrivals` are the messages that have reached the node.
     ///
-    /// * Symptom: the node's output stops in the middle of a line.
-    /// * Evidence: the line has not grown for a second.
-    /// * Ruled out while the tester blocks the node.
-    private func checkUnfinishedLine(of program: RunningProgram, at nodeIndex: Int, now: Instant) {
-        let line = program.unfinishedLine
-        guard !line.isEmpty, !isBlockedByTester(program, at: nodeIndex) else {
-            monitor.unfinishedLines[nodeIndex] = nil
-            return
+    /// * Symptom: an error such as `unknown message broadcast_ok`, or `KeyError: 'broadcast_ok'`.
+    /// * Evidence: a reply of that type has arrived at the node.
+    /// * Ruled out if the error contains several such types: it may list those that the program
+    ///   knows.
+    private static func unknownReply(
+        namedBy error: String, among arrivals: [TrafficLog.Message]
+    ) -> TrafficLog.Message? {
+        // `No handler for …`, `unknown message …`, `unhandled type …`, `unknown variant …`
+        let complaint =
+            /(?i)no handler|(unknown|unhandled|unexpected|unsupported) (mess|msg|type|var)/
+        let hasComplaint = error.contains(complaint)
+
+        // The types that end in `_ok`, such as `broadcast_ok`.
+        let replyTypes = Set(arrivals.filter(\.isOk).map(\.type))
+        let namedTypes = replyTypes.filter { type in
+            (hasComplaint && error.contains(type)) || error.hasPrefix("KeyError: '\(type)'")
         }
 
-        let byteCount = program.unfinishedLength
-        if byteCount > Packet.lineLimit {
-            rejectLine(from: nodeIndex, byteCount: byteCount)
-            return
-        }
-
-        // If the line is new or has grown, the one-second wait begins now.
-        guard let earlier = monitor.unfinishedLines[nodeIndex], earlier.byteCount == byteCount
-        else {
-            monitor.unfinishedLines[nodeIndex] = NodeMonitor.UnfinishedLine(
-                byteCount: byteCount, since: now)
-            return
-        }
-        guard now - earlier.since >= .seconds(1) else { return }
-
-        report(
-            .unfinishedLine, nodeIndex, "printed a line that has not ended for a second",
-            evidence: [line.excerpt()],
-            advice: "End each message with a newline, and flush the output after it.")
-    }
-
-    /// Reports a node that reads its input too slowly, or not at all.
-    ///
-    /// * Symptom: input is queued for the node.
-    /// * Evidence: for two seconds, the queue has not fallen below its size at their start.
-    /// * Ruled out while the tester blocks the node.
-    private func checkInputBacklog(of program: RunningProgram, at nodeIndex: Int, now: Instant) {
-        let queuedByteCount = program.queuedByteCount
-        // A node that catches up while clients are still active was not overloaded.
-        if queuedByteCount == 0 && simulation?.phase == .operating {
-            withdraw(.tooMuchInput, of: nodeIndex)
-        }
-        guard queuedByteCount > 0, !isBlockedByTester(program, at: nodeIndex) else {
-            monitor.inputBacklogs[nodeIndex] = nil
-            return
-        }
-
-        // If the backlog is new or has shrunk, the two-second wait begins now.
-        guard let earlier = monitor.inputBacklogs[nodeIndex],
-            queuedByteCount >= earlier.queuedByteCount
-        else {
-            monitor.inputBacklogs[nodeIndex] = NodeMonitor.InputBacklog(
-                since: now, queuedByteCount: queuedByteCount,
-                writtenByteCount: program.writtenByteCount)
-            return
-        }
-        guard now - earlier.since >= .seconds(2) else { return }
-
-        // `writtenByteCount` counts the bytes that the tester could write to the program's input.
-        let hasReadNothing = program.writtenByteCount == earlier.writtenByteCount
-        let backlog = "\(queuedByteCount >> 10) KB wait for it; more than 64 MB are dropped."
-        if hasReadNothing {
-            report(
-                .notReading, nodeIndex, "has not read its input for two seconds",
-                advice: "\(backlog) Read standard input all the time, and do not wait for a reply "
-                    + "in the same thread." + busyMachineAdvice(for: nodeIndex))
-        } else {
-            report(
-                .tooMuchInput, nodeIndex, "gets more messages than it can read",
-                advice: "\(backlog) Let the nodes send fewer messages, or handle them faster."
-                    + busyMachineAdvice(for: nodeIndex))
-        }
-    }
-
-    // MARK: Nodes that flood
-
-    /// Truncates a node's standard error log if it is too long, and reports that.
-    private func checkErrorLogSize(of nodeIndex: Int) {
-        guard NodeLogs.truncateIfTooLong(stderrPath(of: nodeIndex)) else { return }
-        let megabytes = NodeLogs.maxByteCount >> 20
-        report(
-            .errorFlood, nodeIndex, "has printed \(megabytes) MB to standard error",
-            advice: "Its log keeps the first \(megabytes / 2) MB and the latest lines. Print less.")
-    }
-
-    /// Reports a node that prints more than `maxLinesPerSecond`, measured over at least a second.
-    private func checkOutputRate(of nodeIndex: Int, now: Instant) {
-        // `lines.since` is on the machine's clock. `now` is on the run's clock, which starts at
-        // zero and leaves out the time in which the tester was suspended.
-        guard let lines = monitor.recentLineCounts[nodeIndex],
-            machine.time - lines.since >= .seconds(1)
-        else { return }
-        // After an interruption, wait another second, because the node prints its backlog.
-        if wasInterruptedWithinSecond(nodeIndex, now: now) { return }
-
-        monitor.recentLineCounts[nodeIndex] = nil
-        let linesPerSecond = Double(lines.count) / (machine.time - lines.since).inSeconds
-        guard linesPerSecond > maxLinesPerSecond else { return }
-
-        report(
-            .flood, nodeIndex, "prints \(Int(linesPerSecond)) lines a second",
-            advice: adviceOnFlood(from: plan.nodeNames[nodeIndex]))
-    }
-
-    /// Returns the advice for a node that prints too much. It names repetitions only if most of the
-    /// node's latest messages are repetitions.
-    private func adviceOnFlood(from node: String) -> String {
-        let sampleSize = 500
-        let latest = trafficLog.messages.reversed().lazy.filter { $0.sender == node && !$0.isReply }
-        let sample = Array(latest.prefix(sampleSize))
-        let byReceiver = Dictionary(grouping: sample, by: \.destination)
-        let distinctCounts = byReceiver.values.map { Set($0.map(\.bodyWithoutMessageID)).count }
-
-        let repetitionCount = sample.count - distinctCounts.reduce(0, +)
-        guard repetitionCount * 2 > sample.count else { return "Send fewer messages." }
-        return
-            "\(repetitionCount) of its last \(sample.count) requests repeat an earlier one to the "
-            + "same receiver. Send a message again only as a retry, after a wait such as 1 s."
-    }
-
-    /// Returns true if, in the last second, the tester was suspended (as by Ctrl-Z), or the node
-    /// was paused, resumed, killed or restarted.
-    private func wasInterruptedWithinSecond(_ nodeIndex: Int, now: Instant) -> Bool {
-        let second = TimeSpan.seconds(1)
-        if now - monitor.lastSuspension < second || isPaused(nodeIndex) { return true }
-        guard let faultTime = monitor.latestFaultTimes[nodeIndex] else { return false }
-        return now - faultTime < second
-    }
-
-    /// The output rate that no sensible protocol exceeds: 20 lines per client operation and node,
-    /// plus a margin.
-    private var maxLinesPerSecond: Double {
-        20 * plan.scenario.workload.rate * Double(plan.nodeNames.count) + 5_000
-    }
-
-    // MARK: Message storms
-
-    /// A storm has more messages between nodes than this in total.
-    private static var stormMessageCount: Int { 100_000 }
-    /// A storm also has more messages than this per second.
-    private static var stormMessagesPerSecond: Int { 2_000 }
-
-    /// Ends the run without a verdict if the nodes send far more than any protocol needs, because
-    /// such a run takes minutes and gigabytes. Checks at most once per second.
-    private func checkForMessageStorm(now: Instant) {
-        let earlier = monitor.latestDeliverySample
-        let elapsed: TimeSpan = now - earlier.time
-        guard elapsed >= .seconds(1) else { return }
-        let count = monitor.deliveredCount
-        monitor.latestDeliverySample = NodeMonitor.DeliverySample(count: count, time: now)
-
-        let perSecond = Int(Double(count - earlier.count) / elapsed.inSeconds)
-        let perOperation = count / max(1, operationCount)
-        let isHeavyTraffic =
-            count > Self.stormMessageCount && perSecond > Self.stormMessagesPerSecond
-        let isStorm = isHeavyTraffic && perOperation > maxMessagesPerOperation
-        // An unoptimized tester gives up sooner, and the diagnosis decides whose fault that is.
-        guard isStorm || testerLoad?.isSaturated == true else { return }
-
-        monitor.hasMessageStorm = true
-        state = .abandoned(
-            "a message storm ended the run at \(now.secondsText): the nodes sent each other "
-                + "\(perSecond.grouped) messages a second, \(perOperation.grouped) per operation so far"
-        )
-    }
-
-    /// The most messages per operation that are not a storm.
-    ///
-    /// Flooding needs two messages per link and value, including acknowledgements. The limit is
-    /// twice that, plus a margin, which is small if the nodes cannot keep up.
-    private var maxMessagesPerOperation: Int {
-        let hasTimeouts = !monitor.timeoutCounts.isEmpty
-        let hasTooMuchInput = monitor.reportedKinds.values.contains { $0.contains(.tooMuchInput) }
-        let areNodesOverloaded = hasTimeouts || hasTooMuchInput
-        let margin = areNodesOverloaded ? 100 : 2_000
-        let floodingMessageCount = 2 * monitor.usedLinks.count
-        return 2 * floodingMessageCount + margin
+        guard namedTypes.count == 1 else { return nil }
+        return arrivals.last { namedTypes.contains($0.type) }
     }
 }

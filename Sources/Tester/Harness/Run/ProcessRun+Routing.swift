@@ -3,25 +3,18 @@ import Engine
 import Maelstrom
 import Workloads
 
-/// Routing: parses the lines that the nodes print, checks their senders, and passes them on.
+/// Parses the lines that the nodes print, checks their senders, and passes them on.
 ///
-/// A *node* is a program under test. The tester provides the *clients*, which send it requests, and
-/// the *services*, such as the key-value store `lin-kv`. A node prints a line such as
-/// `{"src":"n0","dest":"n1","body":{"type":"gossip"}}`. Its `src` and `dest` decide on its way:
+/// A node prints a line such as `{"src":"n0","dest":"n1","body":{"type":"gossip"}}`. Its `src` and
+/// `dest` decide on its way:
 ///
 ///     src                 dest                way
 ///     node or service     node or service     `send`: the simulated network, and later `arrive`
 ///     client              node or service     `forward`: without latency
 ///     any                 client              `handleReply`: at once
 ///
-/// In the second row, a node passes a client's request on, under the client's name. Nodes and
-/// services are in `idsByAddress`, and any other address is taken for a client's.
-///
-/// A bad line is *reported* as the node's mistake. A *rejected* line is also dropped, and nothing
-/// more is read from the node, as in the Maelstrom test bench, unless the user gave `--forgiving`.
-///
-/// A very long line comes with an *outline*: the same message without the nested contents of its
-/// body. It shows the receiver without megabytes being parsed.
+/// In the second row, a node passes a client's request on, under the client's name. Any address
+/// that is not in `idsByAddress` is taken for a client's.
 extension ProcessRun {
     /// Handles all whole lines that the node at `nodeIndex` has printed. Stops if a bad line
     /// turns `wantsOutput` off.
@@ -29,19 +22,17 @@ extension ProcessRun {
         while let program = programs[nodeIndex], program.wantsOutput,
             let (line, outline) = program.nextLine()
         {
-            // Count the line, for the check of whether the node prints too many lines per second.
-            monitor.recentLineCounts[nodeIndex, default: NodeMonitor.Lines(since: machine.time)]
-                .count += 1
+            monitor.countLine(from: nodeIndex)
 
             switch line {
             case .whole(let bytes): receiveLine(bytes, outline: outline, from: nodeIndex)
-            case .tooLong(let count): rejectLine(from: nodeIndex, byteCount: count)
+            case .tooLong(let count): reporter.rejectLine(from: nodeIndex, byteCount: count)
             }
 
             // While this line was incomplete, the node may have been reported for not ending it.
             // The report stands if the output again stops mid-line, as when a node does not flush.
             let hasUnfinishedLine = program.unfinishedLength > 0
-            if !hasUnfinishedLine { withdraw(.unfinishedLine, of: nodeIndex) }
+            if !hasUnfinishedLine { reporter.withdraw(.unfinishedLine, of: nodeIndex) }
         }
     }
 
@@ -52,7 +43,7 @@ extension ProcessRun {
         do throws(PrintedLineError) {
             route(try message(in: line, outline), from: nodeIndex, line)
         } catch {
-            reject(nodeIndex, error, line)
+            invalidLines.reject(nodeIndex, error, line)
         }
     }
 
@@ -63,11 +54,11 @@ extension ProcessRun {
     /// value twice, as in `1234567,1234567,`. The 1 MiB leaves room for more copies.
     var maxReplyLength: Int {
         let bytesPerOperation = 16
-        return PrintedLines.outlineThresholdBytes + bytesPerOperation * operationCount
+        return PrintedLines.outlineThresholdBytes + bytesPerOperation * clients.operationCount
     }
 
-    /// Returns the message in a line, or only its outline if it is a reply to a client that is
-    /// longer than `maxReplyLength`.
+    /// Returns the message in a line, or only its outline (see `PrintedLines`) if it is a reply to
+    /// a client that is longer than `maxReplyLength`.
     private func message(
         in line: ArraySlice<UInt8>, _ outline: [UInt8]?
     ) throws(PrintedLineError) -> PrintedMessage {
@@ -82,16 +73,10 @@ extension ProcessRun {
 
     /// Passes a message on by the table above, if `checkSender` accepts it.
     private func route(_ message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>) {
-        // Text after a message, as in `{…}{…}`, is a mistake, but its cause is not known yet: if an
-        // empty line follows, two threads have printed at the same time. So keep the node's first
-        // such line for a later report, as a copy that does not hold on to the output buffer.
-        if message.hasTrailingText && monitor.firstMultiMessageLines[nodeIndex] == nil {
-            monitor.firstMultiMessageLines[nodeIndex] = Array(line)[...]
-        }
+        if message.hasTrailingText { invalidLines.keepMergedLine(line, from: nodeIndex) }
         guard checkSender(of: message, from: nodeIndex, line) else { return }
 
         guard let destination = idsByAddress[message.destination] else {
-            // The message is for a client.
             let reply = NodeReply(
                 body: message.body, source: message.source, client: message.destination,
                 nodeIndex: nodeIndex, line: line)
@@ -101,7 +86,6 @@ extension ProcessRun {
         if let source = idsByAddress[message.source] {
             send(message.body, from: source, to: destination)
         } else {
-            // The message has a client's name as its `src`.
             forward(message, from: nodeIndex, to: destination)
         }
     }
@@ -116,13 +100,14 @@ extension ProcessRun {
         of message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>
     ) -> Bool {
         let isOwnName = message.source == plan.nodeNames[nodeIndex]
-        if isOwnName || clientTracker.isActiveClient(message.source) { return true }
+        if isOwnName || clients.tracker.isActiveClient(message.source) { return true }
 
         // A node learns its name from the request `init`.
-        let isSentBeforeInit = awaitsInitialization(nodeIndex) && message.body["type"] != "init_ok"
+        let isSentBeforeInit =
+            clients.awaitsInitialization(nodeIndex) && message.body["type"] != "init_ok"
         let advice =
             isSentBeforeInit
-            ? Self.initializationAdvice
+            ? InvalidLineReporter.initializationAdvice
             : "'src' must be the node's own name, which 'init' gives as 'node_id'."
         let source = JSONValue.string(message.source).summary
 
@@ -132,21 +117,87 @@ extension ProcessRun {
             let isToClient = idsByAddress[message.destination] == nil
             if isToClient {
                 let remark = ReplyMistake("signed a message as \(source)", advice: advice)
-                report(.unknownSender, nodeIndex, remark, line)
+                reporter.report(.unknownSender, nodeIndex, remark, line)
             }
             return true
         }
 
-        if clientTracker.isKnownClient(message.source) {
-            reject(
+        if clients.tracker.isKnownClient(message.source) {
+            reporter.reject(
                 nodeIndex, .lateReply,
                 "signed a message as the client \(source), which had given up", line,
-                advice: "Clients wait \(clientTimeoutText) for a reply. Pass requests on sooner.")
+                advice: "Clients wait \(clients.timeoutText) for a reply. Pass requests on sooner.")
         } else {
-            reject(
+            reporter.reject(
                 nodeIndex, .unknownSender, "signed a message as \(source), which does not exist",
                 line, advice: advice)
         }
         return false
+    }
+
+    // MARK: Long replies to reads
+
+    /// Handles a long, well-formed reply to a read, with the same effect as the general path,
+    /// `handleReply`. Returns false for any other line, which the caller must then parse in full.
+    ///
+    /// This is a fast path. In a workload such as `broadcast`, each read lists the whole set, so
+    /// the replies grow throughout a run. `readListParser` reads the list, and only the rest of the
+    /// line is parsed as JSON:
+    ///
+    ///     {"src":"n0","dest":"c3","body":{"type":"read_ok","in_reply_to":7,"messages":[0,1,2,…]}}
+    private func receiveLongReadReply(_ line: ArraySlice<UInt8>, from nodeIndex: Int) -> Bool {
+        // Only the general path can pass on a reply's whole text, or report that it is too long.
+        let needsWholeText = plan.reportsClientMessages
+        guard plan.workload.spreadsValues, !needsWholeText, line.count <= maxReplyLength else {
+            return false
+        }
+
+        // 1. Split the line into its list, `0,1,2,…`, and the rest, `{…"messages":[]}}`. The rest
+        // must be a message from this node to a client.
+        guard let parts = ReadListParser.Parts(line) else { return false }
+        let lineWithEmptyList = parts.rest[...]
+        guard let message = try? PrintedMessage(parsing: lineWithEmptyList),
+            !message.hasTrailingText, message.source == plan.nodeNames[nodeIndex]
+        else { return false }
+        let isToNodeOrService = idsByAddress[message.destination] != nil
+        if isToNodeOrService { return false }
+
+        // 2. The message must be a well-formed reply to that client's pending read.
+        let body = message.body
+        let disposition = clients.tracker.disposition(of: body, sentTo: message.destination)
+        guard case .reply(let call) = disposition, let job = call.job, job.operation.action == .read
+        else { return false }
+        let request = call.request
+        guard case .ok = plan.workload.check(body, to: request.type) else { return false }
+
+        // 3. The list must have been cut from the only field that the workload expects in the
+        // reply, such as `messages`. The rest has just one list, so that field must now be `[]`.
+        guard let resultKey = plan.workload.replyFieldsByType[request.type]?.first?.name else {
+            return false
+        }
+        let isListTheResult = body[resultKey] == []
+        guard isListTheResult else { return false }
+
+        // 4. The list must have distinct values, all among the `valueCount` values added so far.
+        guard
+            let values = readListParser.values(
+                in: parts.list, of: nodeIndex, below: clients.valueCount)
+        else { return false }
+
+        // 5. Log the reply. The logged text has only the list's beginning, which is enough to quote
+        // in a report. The whole list is attached as a set.
+        trafficLog.recordSend(
+            body, parts.shortText(of: body), from: message.source, to: message.destination,
+            at: clock.timeOfRun)
+        trafficLog.attachReadList(values, byteCount: parts.list.count)
+
+        // 6. End the read as a success. The simulation gets only the values that the node's
+        // previous read lacked.
+        clients.succeed(job, ending: call, with: .values(values, key: resultKey, in: body))
+        planNextFinalRead(after: job)
+        let newValues = readListParser.takeNewValues(in: values, of: nodeIndex)
+        simulation?.complete(job.operation, showing: newValues, by: NodeID(nodeIndex))
+        queueSimulationEvents()
+        return true
     }
 }

@@ -1,13 +1,11 @@
 import Engine
 import Text
 
-/// Chooses the lines of the nodes' standard error logs that the final report of a test shows.
+/// The observations from the nodes' standard error, such as
+/// `n0 (and similarly n1, n2) printed to standard error`, and from their stack dumps.
 ///
-/// An *observation* is a fact for the final report that names no cause, such as
-/// `n0 (and similarly n1, n2) printed to standard error`, followed by the lines.
-///
-/// Lines are *similar* if they differ only in numbers or in a quoted message, as `retry 3` and
-/// `retry 17` do. Similar lines have the same *key*, their `deduplicationKey`.
+/// Lines are *similar* if they have the same *key*, their `ErrorLog.deduplicationKey`, as `retry 3`
+/// and `retry 17` do.
 extension ProcessRun {
     /// The maximum number of observations of standard error.
     private static let observationLimit = 3
@@ -32,7 +30,7 @@ extension ProcessRun {
         let excerpts = (endings.excerpts + errors.excerpts).prefix(Self.observationLimit)
         return excerpts.map { excerpt in
             Observation(
-                .standardError, at: timeOfRun, "\(excerpt.subject) printed to standard error",
+                .standardError, at: clock.timeOfRun, "\(excerpt.subject) printed to standard error",
                 evidence: excerpt.lines)
         }
     }
@@ -82,10 +80,10 @@ extension ProcessRun {
     /// consequence of another mistake, unless that kind is the worst that occurred.
     private var textOfReportedMistakes: String {
         // The kinds are declared with the worst first.
-        let worstKind = Mistake.Kind.allCases.first { firstMistakes[$0] != nil }
+        let worstKind = Mistake.Kind.allCases.first { reporter.firstMistakes[$0] != nil }
 
         var lines: [String] = []
-        for mistake in firstMistakes.values {
+        for mistake in reporter.firstMistakes.values {
             let mayBeLeftOut = mistake.kind.isConsequence && mistake.kind != worstKind
             if mayBeLeftOut { continue }
             lines.append(mistake.finding)
@@ -97,7 +95,7 @@ extension ProcessRun {
     /// Returns the end of a node's log, plus its start if the log is long, because many errors
     /// appear only once.
     private func errorLog(of nodeIndex: Int) -> ErrorLog {
-        let path = stderrPath(of: nodeIndex)
+        let path = programs.stderrPath(of: nodeIndex)
         let lastLines = StderrLines(endOf: path, length: Self.logPartLength).lines
 
         // Count the bytes before those last lines. A stack dump that the tester has appended to the
@@ -109,6 +107,36 @@ extension ProcessRun {
         let start = FilePart(of: path, atMost: min(Self.logPartLength, remainingLength))
         let firstLines = StderrLines(start.bytes).lines.dropLast()
         return ErrorLog(firstLines + lastLines)
+    }
+
+    // MARK: Stacks
+
+    /// The maximum number of observations of stacks.
+    private static let stackObservationLimit = 3
+    /// The maximum number of nodes that are asked for their stacks.
+    private static let stackRequestLimit = 32
+
+    /// Collects the stacks of those nodes at `nodeIndices` that still run, and kills these nodes.
+    /// Nodes with similar stacks share an observation.
+    func takeStackObservations(ofNodesAt nodeIndices: [Int]) -> [Observation] {
+        // If the tester has paused a node or does not read its output, its stack would show that,
+        // and not the node's own bug.
+        let candidates = Set(nodeIndices).sorted().filter { nodeIndex in
+            guard let program = programs[nodeIndex] else { return false }
+            let isRunning = program.termination == nil
+            return isRunning && !isBlockedByTester(program, at: nodeIndex)
+        }
+        let askedIndices = Array(candidates.prefix(Self.stackRequestLimit))
+        if askedIndices.isEmpty { return [] }
+
+        let instant = clock.timeOfRun
+        let dumps = machine.takeStacks(of: askedIndices)
+        let namedDumps = askedIndices.compactMap { nodeIndex in
+            dumps[nodeIndex].map { dump in (plan.nodeNames[nodeIndex], dump) }
+        }
+
+        let summaries = StackSummary.all(of: namedDumps).prefix(Self.stackObservationLimit)
+        return summaries.map { $0.observation(at: instant) }
     }
 }
 

@@ -5,12 +5,8 @@ import Workloads
 
 /// Reports a client's request that got no reply in time: `n1 did not answer read`.
 ///
-/// A *node* is a program under test. Only the causes that are evident at once are found here. The
-/// others are diagnosed at the end of the run.
-///
-/// `report` takes the kind of a mistake, the node, and the words that follow its name. `trafficLog`
-/// has the messages of the run, and links each reply with its request. A *fault* is a failure that
-/// the test causes on purpose, such as a partition or a killed node.
+/// Only the causes that are evident at once are found here. The others are diagnosed at the end of
+/// the run.
 extension ProcessRun {
     /// Reports that a request timed out, by the first rule that applies:
     ///
@@ -27,20 +23,18 @@ extension ProcessRun {
         guard let program = programs[nodeIndex], program.termination == nil else { return }
         // If a node's output is ignored, its mistake was already reported.
         let isOutputIgnored = !program.wantsOutput
-        if hasRecentFault(at: nodeIndex) || isOutputIgnored { return }
+        if programs.hasRecentFault(at: nodeIndex) || isOutputIgnored { return }
 
         let name = plan.nodeNames[nodeIndex]
-        // The log's entry for the request; nil if the log does not have it.
         let request = trafficLog.recordTimeout(pending.messageID, of: pending.clientName, at: name)
-        let timeoutCount = monitor.timeoutCounts[nodeIndex, default: 0] + 1
-        monitor.timeoutCounts[nodeIndex] = timeoutCount
+        let timeoutCount = monitor.countTimeout(of: nodeIndex)
 
         // Later time-outs may reveal more, but each search costs more, so search at powers of two.
         let isPowerOfTwo = timeoutCount.nonzeroBitCount == 1
         guard isPowerOfTwo else { return }
 
-        if let errors = threadErrors(of: nodeIndex) {
-            report(errors.mistake(.threadEnded, of: name, at: request?.sentAt ?? .zero))
+        if let errors = programs.threadErrors(of: nodeIndex) {
+            reporter.report(errors.mistake(.threadEnded, of: name, at: request?.sentAt ?? .zero))
             return
         }
         if let request, let reply = misdirectedReply(to: request, ofType: pending.request.replyType)
@@ -50,7 +44,7 @@ extension ProcessRun {
         }
 
         if isTimeoutExcused(at: nodeIndex) { return }
-        if let receiver = forwardingTarget(of: pending) {
+        if let receiver = forwards.receiver(of: pending) {
             reportUnanswered(pending, forwardedTo: receiver)
         } else {
             reportSilence(of: program, to: pending)
@@ -60,14 +54,16 @@ extension ProcessRun {
     /// Returns true if a time-out needs no report: the node's silence or unusable reply was already
     /// reported, or a recent fault may explain it.
     private func isTimeoutExcused(at nodeIndex: Int) -> Bool {
-        let reported = monitor.reportedKinds[plan.nodeNames[nodeIndex]] ?? []
-        if reported.contains(.noReply) || reported.contains(.unexpectedReply) { return true }
+        if reporter.hasReported(.noReply, of: nodeIndex) { return true }
+        if reporter.hasReported(.unexpectedReply, of: nodeIndex) { return true }
 
         // A fault anywhere counts, because nodes that need others may be right to wait for them.
-        if let faultTime = trafficLog.timing.lastFault, now - faultTime < Self.recentFaultPeriod {
+        if let faultTime = trafficLog.timing.lastFault,
+            now - faultTime < NodePrograms.recentFaultPeriod
+        {
             return true
         }
-        return plan.nodeNames.indices.contains(where: hasRecentFault)
+        return plan.nodeNames.indices.contains(where: programs.hasRecentFault)
     }
 
     // MARK: Wrong receivers
@@ -106,7 +102,7 @@ extension ProcessRun {
 
     private func reportMisdirected(_ reply: TrafficLog.Message, from nodeIndex: Int) {
         let receiver = reply.destination == plan.nodeNames[nodeIndex] ? "itself" : reply.destination
-        report(
+        reporter.report(
             .misdirectedReply, nodeIndex,
             "sent \(reply.type) to \(receiver), and not to the client that had asked",
             evidence: [reply.line], advice: Self.addressAdvice)
@@ -124,12 +120,12 @@ extension ProcessRun {
         // A message from the client to the node itself is a reply with `src` and `dest` not
         // swapped.
         if receiver == plan.nodeNames[nodeIndex] {
-            report(
+            reporter.report(
                 .misdirectedReply, nodeIndex,
                 "sent its answer to \(request.type) to itself, and not to the client",
                 evidence: evidence, advice: Self.addressAdvice)
         } else {
-            report(
+            reporter.report(
                 .noReply, nodeIndex,
                 "passed \(request.type) on to \(receiver), which did not answer",
                 evidence: evidence,
@@ -156,10 +152,10 @@ extension ProcessRun {
 
         let hint =
             hintFromStreams(of: program) ?? hintFromEarlierReplies(to: request, at: nodeIndex)
-        report(
+        reporter.report(
             kind, nodeIndex, "did not answer \(request.type)",
             evidence: [request.body.bytes[...].excerpt()],
-            advice: hint + busyMachineAdvice(for: nodeIndex))
+            advice: hint + programs.busyMachineAdvice(for: nodeIndex))
     }
 
     /// Returns debugging hints for a program that is in the middle of a line, or has printed

@@ -6,14 +6,8 @@ import Workloads
 /// Reports the replies to clients that are wrong: they come too late, go to the wrong client, do
 /// not match their request, or are errors.
 ///
-/// A report reads like "n2 answered c7 too late", where n2 is a node under test and c7 a client.
-/// After a *reported* reply, the run goes on as before. After a *rejected* reply, nothing more is
-/// read from the node, as in the Maelstrom test bench, unless the user has given `--forgiving`.
-///
 /// A reply is *misrouted* if a node sends c1 the reply to a request of c2. That request of c2 is
-/// the reply's *owner*. A client is *retired* once a new client has replaced it, so that messages
-/// to it have no receiver. In `trafficLog`, which has the messages of the run, the `answerIndex` of
-/// a request is the index of its first reply, or nil if it has none.
+/// the reply's *owner*.
 extension ProcessRun {
     /// The number of a node's latest requests to search for the owner of a reply.
     private static let maxSearchedRequests = 200
@@ -27,14 +21,14 @@ extension ProcessRun {
 
     /// Reports a reply to a request that has timed out, unless a fault may have delayed it.
     func reportLateReply(_ reply: NodeReply) {
-        if hasRecentFault(at: reply.nodeIndex) { return }
+        if programs.hasRecentFault(at: reply.nodeIndex) { return }
         if reportIfMisrouted(reply) { return }
 
-        report(
+        reporter.report(
             .lateReply, reply.nodeIndex, "answered \(reply.client) too late",
             evidence: [reply.line.excerpt()],
             advice:
-                "Clients wait \(clientTimeoutText) for a reply. This one drops what comes later.")
+                "Clients wait \(clients.timeoutText) for a reply. This one drops what comes later.")
     }
 
     /// Reports a reply to no known request: "answered c3 without in_reply_to".
@@ -56,17 +50,18 @@ extension ProcessRun {
         if startOfLine.ranges(of: "\"in_reply_to\"").count > 1 {
             advice += " The line has it twice, and the last one counts."
         }
-        report(
+        reporter.report(
             .unexpectedReply, reply.nodeIndex, "answered \(pending.clientName) \(found)",
             evidence: [reply.line.excerpt()], advice: advice)
     }
 
     /// Rejects a reply to a retired client whose request had timed out.
     func rejectReplyAfterTimeout(_ reply: NodeReply) {
-        reject(
+        reporter.reject(
             reply.nodeIndex, .lateReply, "answered \(reply.client) after that client had given up",
             reply.line,
-            advice: "Clients wait \(clientTimeoutText) for a reply. Answer sooner, or not at all.")
+            advice: "Clients wait \(clients.timeoutText) for a reply. Answer sooner, or not at all."
+        )
     }
 
     /// Rejects a message to a retired client that already had its answer.
@@ -78,7 +73,7 @@ extension ProcessRun {
         }
 
         let type = (reply.body["type"] ?? .null).summary
-        reject(
+        reporter.reject(
             reply.nodeIndex, .unexpectedReply,
             "sent \(type) to \(reply.client), which had its answer and is gone", reply.line,
             advice: "Answer each request once.")
@@ -88,7 +83,7 @@ extension ProcessRun {
         let name = JSONValue.string(reply.client).summary
         let nodeNames = plan.nodeNames.joined(separator: ", ")
         let serviceNames = Services.addresses.joined(separator: ", ")
-        reject(
+        reporter.reject(
             reply.nodeIndex, .unknownReceiver, "sent a message to \(name), which does not exist",
             reply.line, advice: "There are \(nodeNames), \(serviceNames), and the clients that ask."
         )
@@ -109,7 +104,7 @@ extension ProcessRun {
         let requests = latestRequests(toNodeAt: reply.nodeIndex)
         let owner = requests.last { request in
             request.source != reply.client && request.id == id && request.answerIndex == nil
-                && timeOfRun - request.sentAt < Self.maxOwnerAge
+                && clock.timeOfRun - request.sentAt < Self.maxOwnerAge
         }
         guard let owner else { return false }
 
@@ -122,7 +117,7 @@ extension ProcessRun {
         }
         guard wasAnsweredBefore else { return false }
 
-        report(
+        reporter.report(
             .foreignReply, reply.nodeIndex,
             "answered \(reply.client) twice, and never \(owner.source), whose request has the same "
                 + "msg_id",
@@ -140,12 +135,12 @@ extension ProcessRun {
         }
 
         if let owner = owner(ofMismatched: reply, to: call) {
-            report(
+            reporter.report(
                 .foreignReply, reply.nodeIndex,
                 "answered \(call.clientName) with the transaction of another client, \(owner.source)",
                 evidence: [reply.line.excerpt()], advice: "Keep the result of each request apart.")
         } else {
-            report(.malformedReply, reply.nodeIndex, mismatch, reply.line)
+            reporter.report(.malformedReply, reply.nodeIndex, mismatch, reply.line)
         }
     }
 
@@ -168,11 +163,25 @@ extension ProcessRun {
         trafficLog.requests(to: plan.nodeNames[nodeIndex], limit: Self.maxSearchedRequests)
     }
 
+    // MARK: Long replies
+
+    /// Reports a reply that is longer than `maxReplyLength`. The lists and objects in its body were
+    /// not parsed, and count as empty.
+    func reportLongReply(to request: ClientRequest, _ nodeIndex: Int, _ line: ArraySlice<UInt8>) {
+        let kilobytes = line.count >> 10
+        reporter.report(
+            .longReply, nodeIndex, "answered \(request.type) with \(kilobytes) KB",
+            evidence: [line.excerpt()],
+            advice:
+                "That is much more than clients have sent, so it counts as empty, and there is no "
+                + "verdict. Maelstrom would read it.\nOf the values in a reply, list each only once; "
+                + "a poll may return a few at a time.")
+    }
+
     // MARK: Errors
 
     /// Reports an error reply such as `{"type":"error","code":13,"text":"oops"}`, unless correct
-    /// nodes send it too. `job` is the client's operation, to which `request` belongs. `isDefinite`
-    /// is true if the code says that the operation had no effect.
+    /// nodes send it too. `isDefinite` is true if the code says that the operation had no effect.
     func reportErrorReply(
         _ reply: NodeReply, to request: ClientRequest, of job: ClientTracker.Job, isDefinite: Bool
     ) {
@@ -190,18 +199,16 @@ extension ProcessRun {
 
         if request.type == "commit_offsets" {
             // In the Kafka workload, a client polls messages and then commits their offsets.
-            report(
+            reporter.report(
                 .refusedCommit, reply.nodeIndex, finding,
                 advice: "The poll before it then counts as failed, too, and its messages as not "
                     + "read. Try the commit again in the node.")
         } else if isNotLeader {
-            // Followers reply that they are not the leader. That matters only if the run is not
-            // valid, so keep the node's latest such error for the end.
             let node = plan.nodeNames[reply.nodeIndex]
-            notLeaderErrors.removeAll { $0.node == node }
-            notLeaderErrors.append(Mistake(.errorReply, of: node, at: now, finding, advice: advice))
+            reporter.deferNotLeaderError(
+                Mistake(.errorReply, of: node, at: now, finding, advice: advice))
         } else {
-            report(.errorReply, reply.nodeIndex, finding, advice: advice)
+            reporter.report(.errorReply, reply.nodeIndex, finding, advice: advice)
         }
     }
 
@@ -223,7 +230,9 @@ extension ProcessRun {
             return "In this workload, errors mean nothing: the outcome counts as unknown."
         }
         if isDefinite { return "The operation counts as failed." }
-        if isReadOnly(job) { return "The operation changes nothing, so it counts as failed." }
+        if clients.isReadOnly(job) {
+            return "The operation changes nothing, so it counts as failed."
+        }
         return "With this code, the operation may have taken place all the same: the outcome "
             + "counts as unknown."
     }

@@ -1,29 +1,35 @@
 package import Engine
 import Maelstrom
-package import Workloads
+import Workloads
 
 /// A run of real nodes on the simulated network: starts their programs, routes their messages, and
-/// kills them.
+/// kills them. It also plays the clients and the services.
 ///
 ///     programs ◀── lines of JSON ──▶ ProcessRun ◀── sends, deliveries ──▶ simulation
 ///
-/// A *node* is a user's program under test, which speaks the protocol of the Maelstrom test bench.
-/// The run plays the *clients*, which send requests to the nodes, and the *services*, key-value
-/// stores that the nodes may use. A *mistake* is something that a node does wrong.
-///
-/// The `machine` provides the processes and the clock, which may be virtual and skip idle time. The
-/// `simulation` decides when messages arrive, when clients begin operations, and when faults
-/// strike.
+/// The `machine` provides the processes and the time, which may be virtual. The `simulation`
+/// decides when messages arrive, when clients begin operations, and when faults strike.
 ///
 /// The run is an event loop. Call `runTurn` repeatedly until `state` is `over` or `abandoned`, and
 /// collect the results with `takeUpdates`.
 ///
 /// Time zero follows the *setup*, in which all nodes get ready. Messages between nodes during the
-/// setup arrive at once and are not counted. If the clients make final reads, a *recovery period*
-/// without faults precedes them, in which the nodes can catch up.
+/// setup arrive at once and are not counted. If the clients make final reads, a recovery period
+/// without faults precedes them.
 ///
-/// This file has the loop, the clock and the programs' input. It also declares the state of the
-/// extensions, which handle messages, clients and mistakes.
+/// The state is kept by *parts*, none of which calls the run or the simulation:
+///
+/// - `RunClock`: the time of the run, without suspensions.
+/// - `NodePrograms`: the programs, their faults and their exits.
+/// - `RunClients`: the operations in progress, and their requests.
+/// - `RunReporter`: the notifications, and the mistakes reported so far.
+/// - `NodeMonitor`, `StormDetector`, `InvalidLineReporter`: checks that need a memory.
+/// - `Stress`, `MessageBodies`, `ForwardTracker`: what happens to messages on their way.
+///
+/// This file has the loop and the setup, and makes every change of `state`. The extensions connect
+/// the parts. A printed line enters at `+Routing`, and goes to another node through `+Messages`, or
+/// to a client through `+Clients`. `+Timeouts`, `+WrongReplies` and `+Monitor` report mistakes as
+/// they happen. `+Causes`, `+Lateness`, `+Observations` and `+StandardError` explain a result.
 package final class ProcessRun {
     /// The progress of a run.
     package enum State: Hashable, Sendable {
@@ -36,123 +42,56 @@ package final class ProcessRun {
 
         /// True before the end.
         package var isActive: Bool { self == .starting || self == .running }
+
+        /// The reason why the run was abandoned; nil if it was not.
+        var failure: String? {
+            if case .abandoned(let reason) = self { reason } else { nil }
+        }
     }
 
-    /// A notification from the run: an event or a finding.
-    package enum Notification: Sendable {
-        /// An event of the simulation. If it concerns a message between nodes, `text` is the body.
-        /// If it concerns a client's operation, the `ClientMessage` is the request or the reply.
-        case event(TimedEvent, text: [UInt8]?, ClientMessage?)
-        case mistake(Mistake)
-        /// The operations that show the first violation of consistency, if no mistake explains it.
-        case counterexample(Counterexample)
-        /// A mistake that has proved false.
-        case withdrawn(Mistake)
-        /// A message that a node sent in a client's name.
-        case forwarded(ForwardedMessage)
-        /// A message to or from a client, if `TestPlan.reportsClientMessages` is true.
-        case clientMessage(from: String, to: String, body: [UInt8])
-    }
-
-    /// The maximum time that a turn counts for. Turns are shorter unless the machine is overloaded.
-    /// Any time beyond it is a *suspension*, which the run's clock leaves out.
-    private static let maxTurnDuration = TimeSpan.milliseconds(200)
+    /// The time that the nodes have to answer `init`.
+    private static let initializationTimeout = TimeSpan.seconds(10)
+    /// The time that the nodes have to answer `topology`.
+    private static let topologyTimeout = TimeSpan.seconds(5)
 
     package let plan: TestPlan
-    package internal(set) var state = State.starting
-    /// The notifications that the next call of `takeUpdates` returns.
-    var pendingNotifications: [Notification] = []
-
-    // MARK: Nodes
-
     let machine: any Machine
     /// The program's file, which may explain why a node does not get ready.
     let programFileCheck: ProgramFileCheck
-    /// The folder for the nodes' standard error logs.
-    let errorFolder: String
-    /// The program of each node; nil if it could not be restarted.
-    var programs: [RunningProgram?] = []
     /// The names of the nodes and then of Maelstrom's services, such as `n0`, `n1`, `lin-kv`.
     let addresses: [String]
     /// The ID of each address, which is its index in `addresses`.
     let idsByAddress: [String: NodeID]
-    var services: Services
-    var pausedNodes = NodeSet()
 
-    // MARK: Messages
-
-    /// The simulated network; nil until all nodes are ready.
-    var simulation: LiveSimulation?
-    /// The texts of the messages between nodes that are in flight.
-    var messageBodies = MessageBodies()
-    /// The source of message delays; nil unless stress is active. *Stress* disturbs the schedule
-    /// with bursts of requests, held messages and stalled threads, until the recovery period.
-    var stressDelays: MessageDelays?
-    /// The idle time that the machine's virtual clock had skipped when the recovery period began;
-    /// nil before that, and without stress.
-    var idleTimeSkippedUnderStress: TimeSpan?
-    /// The messages in flight that nodes have *forwarded* in a client's name, by number. The
-    /// numbers are negative, so that they do not collide with operation numbers.
-    var forwardsInFlight: [Int: ForwardedMessage] = [:]
-    /// The number of messages that have been forwarded so far.
-    var forwardCount = 0
-    /// The latest forwarded message of each client.
-    var latestForwards: [String: ForwardedMessage] = [:]
-    /// The messages of the run, from which mistakes are diagnosed.
-    var trafficLog = TrafficLog()
-    /// The number of lines given to nodes.
-    private var inputLineCount = 0
-    private var readBuffer = [UInt8](repeating: 0, count: 1 << 18)
-
-    // MARK: Clients
-
-    /// The logic of the clients, which chooses the requests of each operation.
-    var clients: any WorkloadClients
-    /// The names of the clients, and their *calls*: the requests that wait for a reply.
-    var clientTracker = ClientTracker()
-    /// The requests that have not reached their nodes, each with its line, by the number of the
-    /// operation.
-    var requestsInFlight: [Int: (call: ClientTracker.PendingCall, line: [UInt8])] = [:]
-    var readListParser = ReadListParser()
-    /// The request or reply to attach to an operation's next `Notification.event`, by the number of
-    /// the operation.
-    var clientMessages: [Int: ClientMessage] = [:]
-    /// The number of values that clients have broadcast.
-    var valueCount = 0
-    /// The number of operations that clients have begun.
-    var operationCount = 0
-
-    // MARK: Time
-
-    /// The time zero of the run, on the machine's clock. A suspension moves it forward.
-    var start: Instant
-    /// The time of the latest call of `checkClock`, on the machine's clock.
-    private var latestClockCheck: Instant
-    /// The record of how late this process has been in its turns.
-    private(set) var eventLoopDelays = EventLoopDelays()
+    /// The run never returns to an earlier state.
+    package private(set) var state = State.starting
+    /// True once all nodes have answered their first `init`.
+    private var areNodesInitialized = false
+    /// The time of the run up to which all output of the nodes has been read.
+    private(set) var outputReadUntil = Instant.zero
     /// The work of an unoptimized tester since the first operation; nil for an optimized tester,
     /// and unless the run is unattended.
     private(set) var testerLoad: TesterLoad?
-    /// The time that each node waited for a CPU while it started; empty unless the run may be
-    /// judged by its latencies.
-    var initialCPUWaits: [TimeSpan] = []
-    /// The time of the run up to which all output of the nodes has been read.
-    var outputReadUntil = Instant.zero
-    /// The deadline for replies to setup requests, on the machine's clock. If a node misses it, the
-    /// run is abandoned.
-    var setupDeadline: Instant
-    /// True once all nodes have answered their first `init`.
-    var areNodesInitialized = false
+    private var readBuffer = [UInt8](repeating: 0, count: 1 << 18)
 
-    // MARK: Mistakes
+    // MARK: Parts
 
-    /// The memory of the checks for nodes that exit, hang or flood.
-    var monitor = NodeMonitor()
-    /// The first mistake of each kind that was noticed while the nodes ran.
-    var firstMistakes: [Mistake.Kind: Mistake] = [:]
-    /// The latest "not the leader" error of each node. Correct nodes send these too, so they are
-    /// reported only if the run is not valid.
-    var notLeaderErrors: [Mistake] = []
+    let clock: RunClock
+    let programs: NodePrograms
+    let clients: RunClients
+    let reporter: RunReporter
+    let monitor: NodeMonitor
+    let storms: StormDetector
+    let invalidLines: InvalidLineReporter
+    let stress: Stress
+    let forwards = ForwardTracker()
+
+    /// The simulated network; nil until all nodes are ready.
+    var simulation: LiveSimulation?
+    var messageBodies = MessageBodies()
+    var services: Services
+    var trafficLog = TrafficLog()
+    var readListParser = ReadListParser()
 
     // MARK: Start and end
 
@@ -162,27 +101,24 @@ package final class ProcessRun {
         self.plan = plan
         self.machine = machine
         programFileCheck = ProgramFileCheck(path: plan.program)
-        self.errorFolder = errorFolder
         addresses = plan.addresses
         idsByAddress = Dictionary(
             zip(addresses, addresses.indices.map(NodeID.init)),
             uniquingKeysWith: { first, _ in first })
-        clients = plan.workload.makeClients(plan.setup)
         services = Services(seed: plan.scenario.seed, isSequential: plan.hasMonotonicSeqKV)
 
-        start = machine.time
-        latestClockCheck = start
-        setupDeadline = start + Self.initializationTimeout
+        clock = RunClock(on: machine, setupTimeout: Self.initializationTimeout)
+        programs = NodePrograms(plan, on: machine, clock: clock, errorFolder: errorFolder)
+        clients = RunClients(plan, clock: clock)
+        reporter = RunReporter(plan, clock: clock, programs: programs)
+        monitor = NodeMonitor(
+            plan, on: machine, clock: clock, programs: programs, reporter: reporter)
+        storms = StormDetector(nodeCount: plan.nodeNames.count)
+        invalidLines = InvalidLineReporter(reporter: reporter, clients: clients)
+        stress = Stress(plan, on: machine, clock: clock)
 
-        if plan.isStressed { machine.allowStalls(seed: plan.scenario.seed) }
-        for nodeIndex in plan.nodeNames.indices { programs.append(try startProgram(at: nodeIndex)) }
+        try programs.startAll()
         for nodeIndex in plan.nodeNames.indices { sendInit(to: nodeIndex) }
-    }
-
-    /// Starts a program for the node at `nodeIndex`. The caller stores it in `programs`.
-    func startProgram(at nodeIndex: Int) throws(ProgramFailure) -> RunningProgram {
-        try RunningProgram(
-            plan.command, on: machine, at: nodeIndex, errorPath: stderrPath(of: nodeIndex))
     }
 
     /// Ends the run at once. The outcome of open requests stays unknown.
@@ -191,40 +127,30 @@ package final class ProcessRun {
         queueSimulationEvents()
     }
 
-    /// Checks all programs one last time, also for text after a message and for uncaught errors in
-    /// threads. Returns a description of each unexpected exit, such as `n0 ended with status 1`.
-    func collectExits() -> [String] {
-        for (nodeIndex, program) in programs.enumerated() {
-            if let program, program.termination == nil { checkForExit(of: program, at: nodeIndex) }
-            reportTrailingText(from: nodeIndex)
-        }
-        reportThreadErrors()
-
-        let exits = monitor.exitsByNode.sorted { $0.key < $1.key }
-        return exits.map { nodeIndex, termination in "\(plan.nodeNames[nodeIndex]) \(termination)" }
-    }
-
-    /// Kills all programs, and waits until they have terminated.
-    func killAllPrograms() {
-        for program in programs { program?.send(.kill) }
-        for program in programs { program?.checkTermination(waits: true) }
+    /// Ends the run without a verdict.
+    func abandon(because reason: String) {
+        state = .abandoned(reason)
+        clock.abandonSetup()
     }
 
     // MARK: The event loop
+
+    /// The time since the first operation or, during the setup, since the programs started.
+    package var now: Instant { clock.now }
 
     /// Runs one turn of the event loop, waiting at most `limit` for something to happen.
     package func runTurn(atMost limit: TimeSpan = .milliseconds(50)) {
         guard state.isActive else { return }
 
         // 1. Give the nodes everything that is due.
-        checkClock(afterWaiting: .zero)
+        clock.check(afterWaiting: .zero, isRunning: state == .running)
         deliverDueMessages()
-        flushInput()
+        programs.flushInput()
 
         // 2. Wait until a node prints, or the next event is due.
         let wait = timeUntilNextEvent(atMost: limit)
         let nodesWithOutput = waitForOutput(atMost: wait)
-        checkClock(afterWaiting: wait)
+        clock.check(afterWaiting: wait, isRunning: state == .running)
         let endOfWait = now
 
         // 3. Read the output. Advance the network first, because output is timestamped when it is
@@ -238,7 +164,7 @@ package final class ProcessRun {
 
         // 4. Give the nodes what has become due meanwhile, and check on them.
         deliverDueMessages()
-        flushInput()
+        programs.flushInput()
         monitorNodes()
 
         if state == .starting { advanceSetup() }
@@ -246,59 +172,40 @@ package final class ProcessRun {
     }
 
     /// Returns everything that has happened since the last call, in order.
-    package func takeUpdates() -> [Notification] {
-        defer { pendingNotifications.removeAll(keepingCapacity: true) }
-        return pendingNotifications
-    }
+    package func takeUpdates() -> [Notification] { reporter.takeNotifications() }
 
     /// Returns the time until the simulation's next event or a client's next deadline.
     private func timeUntilNextEvent(atMost limit: TimeSpan) -> TimeSpan {
         var wait = limit
         if let event = simulation?.nextInstant { wait = min(wait, max(.zero, event - now)) }
-        if let deadline = clientTracker.nextDeadline {
+        if let deadline = clients.tracker.nextDeadline {
             wait = min(wait, max(.zero, deadline - now))
         }
         return wait
     }
 
-    // MARK: The clock
-
-    // The run's clock leaves out suspensions. Suppose that this process is stopped for 5 s right
-    // after `checkClock`. `now` advances by only 0.2 s, the `maxTurnDuration`. The next check moves
-    // `start` forward by the other 4.8 s, so that `now` continues from there.
-
-    /// The time since the first operation or, during setup, since the programs started.
-    package var now: Instant {
-        let machineTime = min(machine.time, latestClockCheck + Self.maxTurnDuration)
-        return .zero + (machineTime - start)
-    }
-
-    /// The same as `now`, except that it stays at zero during the setup.
-    var timeOfRun: Instant { state == .starting ? .zero : now }
-
-    /// Skips any suspension since the last call, and records how late this process is. `wait` is
-    /// the longest that the loop meant to sleep since that call, so only time beyond it is
-    /// lateness.
-    private func checkClock(afterWaiting wait: TimeSpan) {
-        let time = machine.time
-        let elapsed: TimeSpan = time - latestClockCheck
-        latestClockCheck = time
-
-        let suspension = max(.zero, elapsed - max(wait, Self.maxTurnDuration))
-        skipSuspension(suspension)
-        if state == .running {
-            eventLoopDelays.record(elapsed - wait, suspension: suspension, endingAt: now)
+    /// Waits until a node has output or can take input. Returns the nodes that have output.
+    private func waitForOutput(atMost limit: TimeSpan) -> [Int] {
+        var readers: [Int] = []
+        var writers: [Int] = []
+        for (nodeIndex, program) in programs.all.enumerated() {
+            guard let program else { continue }
+            if program.isReadable && !messageBodies.isBackpressured(nodeIndex) {
+                readers.append(nodeIndex)
+            }
+            if program.hasQueuedInput { writers.append(nodeIndex) }
         }
-    }
 
-    /// Excludes time in which this process was suspended, as after Ctrl-Z or on a busy machine.
-    /// Otherwise requests would time out before their nodes had seen them.
-    private func skipSuspension(_ suspension: TimeSpan) {
-        guard suspension > .zero else { return }
-        start = start + suspension
-        setupDeadline = setupDeadline + suspension
-        // After a long suspension, nodes print their backlog, which must not count as a flood.
-        if suspension > .seconds(1) { monitor.lastSuspension = now }
+        if state == .running, plan.isUnattended, let time = machine.unoptimizedProcessorTime {
+            if testerLoad == nil { testerLoad = TesterLoad() }
+            testerLoad?.beginWait(atProcessorTime: time, now: now)
+        }
+        defer {
+            if let time = machine.unoptimizedProcessorTime {
+                testerLoad?.endWait(atProcessorTime: time)
+            }
+        }
+        return machine.wait(forOutputOf: readers, writableAt: writers, atMost: limit)
     }
 
     // MARK: Commands
@@ -324,68 +231,121 @@ package final class ProcessRun {
         deliverDueMessages()
     }
 
-    // MARK: Input and output of the programs
-
-    private func flushInput() {
-        for program in programs { program?.flush() }
+    /// Begins or ends the stress.
+    func setStress(_ isOn: Bool) {
+        simulation?.hasBursts = isOn
+        stress.setActive(isOn, isRecovering: simulation?.phase == .recovering)
     }
 
-    /// Waits until a node has output or can take input. Returns the nodes that have output.
-    private func waitForOutput(atMost limit: TimeSpan) -> [Int] {
-        var readers: [Int] = []
-        var writers: [Int] = []
-        for (nodeIndex, program) in programs.enumerated() {
-            guard let program else { continue }
-            // Backpressure: while too many bytes are in flight, nodes that send much are not read.
-            if program.isReadable && !messageBodies.isBackpressured(nodeIndex) {
-                readers.append(nodeIndex)
+    // MARK: The setup
+
+    /// Takes the next step of the setup, once all nodes have replied to the current request. After
+    /// `init` comes `topology`, if the workload has that request, and then the simulation starts.
+    private func advanceSetup() {
+        // Sorted, so that every run blames the same one of several silent nodes.
+        let pendingCalls = clients.tracker.pendingSetupCalls.sorted { $0.node < $1.node }
+        if let firstCall = pendingCalls.first {
+            let isOverdue = clock.isSetupOverdue
+            if let unanswerableCall = pendingCalls.first(where: { !canAnswer($0.node) }) {
+                abandon(becauseOf: unanswerableCall)
+            } else if isOverdue {
+                abandon(becauseOf: firstCall)
             }
-            if program.hasQueuedInput { writers.append(nodeIndex) }
+            return
         }
 
-        if state == .running, plan.isUnattended, let time = machine.unoptimizedProcessorTime {
-            if testerLoad == nil { testerLoad = TesterLoad() }
-            testerLoad?.beginWait(atProcessorTime: time, now: now)
+        if !areNodesInitialized {
+            areNodesInitialized = true
+            clock.beginSetupStep(timeout: Self.topologyTimeout)
+            let awaitsReplies = sendTopology(in: plan.scenario.overlay)
+            if awaitsReplies { return }
         }
-        defer {
-            if let time = machine.unoptimizedProcessorTime {
-                testerLoad?.endWait(atProcessorTime: time)
-            }
+
+        // A workload may refuse the number of nodes or clients: `lin-kv needs 10 nodes or fewer`.
+        if let problem = plan.workload.setupProblem(in: plan.setup) {
+            abandon(because: problem)
+            return
         }
-        return machine.wait(forOutputOf: readers, writableAt: writers, atMost: limit)
+        restartMeasurements()
+        startSimulation()
     }
 
-    /// Logs a client's request, and gives it to its node. `line` is the encoded request, if already
-    /// available.
-    func sendRequest(_ call: ClientTracker.PendingCall, _ line: [UInt8]? = nil) {
-        let body = call.body
-        let text = body.bytes
-        let line = line ?? makeInputLine(text, from: call.clientName, to: call.node)
-
-        trafficLog.clients.insert(call.clientName)
-        trafficLog.recordSend(
-            body, text, from: call.clientName, to: addresses[call.node.index], at: timeOfRun)
-        programs[call.node.index]?.write(line)
+    /// Sends `init` to a node that has just started.
+    func sendInit(to nodeIndex: Int) {
+        let ownName = JSONValue.string(plan.nodeNames[nodeIndex])
+        let allNames = JSONValue.array(plan.nodeNames.map { .string($0) })
+        let request = ClientRequest("init", [("node_id", ownName), ("node_ids", allNames)])
+        sendRequest(clients.beginSetupCall(request, at: NodeID(nodeIndex)))
     }
 
-    /// Gives a message to a node, without adding it to the `trafficLog`. `body` is JSON text.
-    func write(_ body: [UInt8], from source: String, to node: NodeID) {
-        let line = makeInputLine(body, from: source, to: node)
-        programs[node.index]?.write(line)
-    }
+    /// Sends each node its neighbours. Returns false if the workload has no `topology` request.
+    private func sendTopology(in overlay: Overlay) -> Bool {
+        let names = plan.nodeNames
+        let neighborIDs = overlay.neighbors(nodeCount: names.count)
+        let neighborNames = neighborIDs.map { ids in ids.map { names[$0.index] } }
+        guard let request = plan.workload.setupRequest(neighbors: Array(zip(names, neighborNames)))
+        else { return false }
 
-    /// Returns the line for a node's input: `body` in a JSON envelope with the next line number,
-    /// the source and the destination. Also queues a notification of a client's message, if the
-    /// plan asks for that.
-    func makeInputLine(_ body: [UInt8], from source: String, to node: NodeID) -> [UInt8] {
-        let destination = addresses[node.index]
-        if plan.reportsClientMessages && clientTracker.isKnownClient(source) {
-            pendingNotifications.append(.clientMessage(from: source, to: destination, body: body))
+        for nodeIndex in names.indices {
+            sendRequest(clients.beginSetupCall(request, at: NodeID(nodeIndex)))
         }
+        return true
+    }
 
-        let number = inputLineCount
-        inputLineCount += 1
-        return PrintedMessage.line(number: number, from: source, to: destination, body: body)
+    /// Sets time zero, and forgets the times, the counts and the waits of the setup.
+    private func restartMeasurements() {
+        // Waiting for a CPU distorts the latencies that a challenge limits, so it is measured.
+        let mayJudgeLatencies = ChallengeLimits.areMeant(for: plan.scenario)
+        if mayJudgeLatencies { programs.beginMeasuringCPUWaits() }
+
+        clock.restartAfterSetup()
+        outputReadUntil = .zero
+        monitor.restart()
+        storms.restart()
+        _ = machine.takeLongestCPUWait()
+    }
+
+    private func startSimulation() {
+        var scenario = plan.scenario
+        scenario.workload.hasRandomTurns = clients.arePickedAtRandom
+
+        simulation = LiveSimulation(scenario, serviceCount: Services.addresses.count)
+        // The clients' deadlines are kept by `clients`, and not by the simulation.
+        simulation?.doClientsTimeOut = false
+        setStress(plan.isStressed)
+        state = .running
+    }
+
+    /// Returns true if the node's program is running, and its output is still read.
+    private func canAnswer(_ node: NodeID) -> Bool {
+        guard let program = programs[node.index] else { return false }
+        return program.wantsOutput && program.termination == nil
+    }
+
+    /// Abandons the run because `call` got no reply. The reason is one of:
+    ///
+    ///     n1 ended with status 1 before it answered init
+    ///     n1 gave no usable answer to init
+    ///     n1 did not answer init
+    private func abandon(becauseOf call: ClientTracker.PendingCall) {
+        // `reportTimeout` may report a `.misdirectedReply`, which is looked for below.
+        reportTimeout(of: call)
+
+        // A node that is no longer read, or whose reply was dropped, may have answered.
+        let name = plan.nodeNames[call.node.index]
+        let hasDroppedReply =
+            reporter.hasReported(.unexpectedReply, of: call.node.index)
+            || reporter.hasReported(.misdirectedReply, of: call.node.index)
+        let mayHaveAnswered = !canAnswer(call.node) || hasDroppedReply
+
+        let type = call.request.type
+        if let termination = programs[call.node.index]?.termination {
+            abandon(because: "\(name) \(termination) before it answered \(type)")
+        } else if mayHaveAnswered {
+            abandon(because: "\(name) gave no usable answer to \(type)")
+        } else {
+            abandon(because: "\(name) did not answer \(type)")
+        }
     }
 }
 

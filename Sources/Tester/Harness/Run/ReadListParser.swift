@@ -3,9 +3,9 @@ import Maelstrom
 
 /// Parses the long lists in nodes' replies to reads, without creating a `JSONValue` per element.
 ///
-/// In a test such as `broadcast`, clients add the *values* 0, 1, 2, … to a set that the nodes
-/// share, and a node answers a read with a list of all values that it has. Most nodes keep their
-/// order, so a list is parsed only from its first difference to the node's previous list:
+/// In a test such as `broadcast`, a node answers a read with a list of all values that it has. Most
+/// nodes keep their order, so a list is parsed only from its first difference to the node's
+/// previous list:
 ///
 ///     previous: 0,1,2,3,4,7
 ///     new:      0,1,2,3,4,5,6,7

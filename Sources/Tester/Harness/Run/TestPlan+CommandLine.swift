@@ -3,11 +3,7 @@ import Engine
 import Formats
 import Workloads
 
-/// Turns the plan of a test back into the options of `gossip-lab test`, so that a user can repeat
-/// the run. The options and their defaults follow those of the Maelstrom test bench.
-///
-/// The plan's `scenario` describes the network and the faults, and its `workload` is the kind of
-/// test, such as `broadcast`.
+/// Turns a plan back into the options of `gossip-lab test`, so that a user can repeat the run.
 extension TestPlan {
     /// The words after `gossip-lab test` that repeat the run, such as
     /// `-w broadcast --node-count 5 --seed 7 --bin ./node.py`. Most options are left out if they
@@ -79,7 +75,6 @@ extension TestPlan {
 
         var words: [String] = []
         for name in Self.settingNames {
-            // A `Setting` reads its value from a scenario, and writes it as `--rate 10`.
             guard let setting = Setting.named(name) else { continue }
             let value = setting.value(scenario)
             if name == "seed" || value != setting.value(defaults) {

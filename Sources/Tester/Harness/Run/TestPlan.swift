@@ -10,18 +10,14 @@ package import Workloads
 /// `gossip-lab test -w broadcast --node-count 5 --seed 7 --bin ./node.py`, and `commandLine` turns
 /// it back into options.
 ///
-/// The tester imitates the Maelstrom test bench. A *workload* is a kind of test, such as
-/// `broadcast`, and a *challenge* is an exercise with fixed options. A run may use *virtual time*,
-/// a clock that skips the time in which all nodes are idle. For that, the tester *traces* the
-/// nodes' system calls.
+/// A plan is a plain record that its maker fills in. `+JSON` stores it as the header of a log.
 package struct TestPlan: Sendable {
     /// The path of the program that each node runs.
-    package var program: String
+    package private(set) var program: String
     /// The arguments of the program.
     package var arguments: [String] = []
-    /// The names of the nodes.
-    package var nodeNames: [String]
-    package var workload: any MaelstromWorkload
+    package private(set) var nodeNames: [String]
+    package private(set) var workload: any MaelstromWorkload
     /// The challenge whose options these are, such as `3c`; nil for none.
     package var challengeName: String?
     /// The JSON keys, such as `messages`, under which messages between nodes carry the clients'
@@ -41,15 +37,15 @@ package struct TestPlan: Sendable {
     package var isForgiving = false
     /// True if clients of the service `seq-kv` never see it go back in time (monotonic reads).
     package var hasMonotonicSeqKV = false
-    /// True if the seed disturbs the schedule, with bursts of requests, held messages and, if the
-    /// nodes are traced, stalled threads.
+    /// True if the seed disturbs the schedule (see `Stress`). Threads are stalled only if the nodes
+    /// are traced.
     package var isStressed = false
     /// The command that builds the program; nil for none, and in a plan from a run's log.
     package var build: Build?
     /// The command line from which the user started the test; nil if it is not known. The run may
     /// differ from it, as the runs of a series or a shrunk run do.
     package var typedArguments: TestArguments?
-    /// The kinds of *hypotheses*, mistakes that a rule infers, that the run may report; nil for
+    /// The kinds of hypotheses (see `Mistake.Kind.isHypothesis`) that the run may report; nil for
     /// all.
     ///
     /// A failing run may be *shrunk* to a smaller run. The smaller run lacks evidence that could
@@ -67,7 +63,7 @@ package struct TestPlan: Sendable {
     /// none.
     package var reasonForRealTime: String?
     /// True if the run has no dashboard, so that it ends when its last node exits, or in a message
-    /// storm.
+    /// storm (see `StormDetector`).
     package var isUnattended = false
     /// True if the run replaces an attempt that a busy machine has spoiled.
     var isSecondAttempt = false
@@ -100,7 +96,7 @@ package struct TestPlan: Sendable {
     /// True if the program is the node that this package builds.
     var runsOwnNode: Bool { program.hasSuffix("maelstrom-broadcast") }
 
-    /// True if the program is our node with a *protocol file*, a user's protocol in Python.
+    /// True if the program is our node with a protocol file.
     ///
     /// Such a run uses real time, without tracing: the node's time-outs rule out virtual time, and
     /// tracing its Python processes would only make it too slow to pass.
@@ -133,8 +129,8 @@ package struct TestPlan: Sendable {
 
     /// Returns the node to which a process sends its requests.
     ///
-    /// The *history* of operations calls a client a *process*, and renumbers it when it is
-    /// replaced. With 5 clients, client 2 is process 2, then 7, then 12.
+    /// The history calls a client a *process*, and renumbers it when it is replaced. With 5
+    /// clients, client 2 is process 2, then 7, then 12.
     func node(ofProcess process: Int) -> NodeID {
         let client = process % clientCount
         return NodeID(client % nodeNames.count)
@@ -155,7 +151,7 @@ package struct TestPlan: Sendable {
         return challenge.requiresPartitions && nodeNames.count > 1
     }
 
-    /// A new judge, which checks the results of the clients' operations.
+    /// A new judge for the run.
     var judge: Judge { Judge(workload, options, clientCount: clientCount) }
 
     /// Returns true if the run may name a mistake of this kind.
@@ -164,7 +160,7 @@ package struct TestPlan: Sendable {
         return allowedHypotheses.contains(kind)
     }
 
-    // MARK: Other scenarios
+    // MARK: Plans for further runs
 
     /// Returns the same plan for another scenario. A scenario's own `workload` is the load that its
     /// clients create. Of the new load, only the rate and the time limit are used.
@@ -194,5 +190,23 @@ package struct TestPlan: Sendable {
             number += 1
         }
         return names
+    }
+
+    /// Returns the plan with the subfolder `name` as the data folder, for a further run that the
+    /// tester adds by itself. The plan of any other program than our own node is unchanged.
+    ///
+    /// Our own node, `maelstrom-broadcast`, stores the broadcast values in its `--data-dir`. A
+    /// second run in that folder would start with values that none of its clients has sent, and
+    /// fail. With the name `again`, `--data-dir values` becomes `--data-dir values/again`.
+    package func usingDataSubfolder(_ name: String) -> TestPlan {
+        guard runsOwnNode else { return self }
+
+        var plan = self
+        for (index, argument) in arguments.enumerated() {
+            let followsOption = index > 0 && arguments[index - 1] == "--data-dir"
+            let endsInFolder = followsOption || argument.hasPrefix("--data-dir=")
+            if endsInFolder { plan.arguments[index] += "/\(name)" }
+        }
+        return plan
     }
 }

@@ -7,9 +7,8 @@ package import Search
 import Text
 import Workloads
 
-/// Minimal runs of real nodes, which run the user's program. A *minimal run* is the smallest
-/// failing test that `TestShrinker` has found. This file describes it for the report, and repeats
-/// it after the user has changed the program.
+/// Describes a minimal run that `TestShrinker` has found, and repeats it after the user has changed
+/// the program.
 ///
 /// Real programs are not deterministic, so a minimal run stands for several runs with the same
 /// options and seed. Of these `runCount` runs, `failureCount` have failed. If only some have, the
@@ -30,8 +29,6 @@ extension MinimalRun {
         var plan = record.plan
         plan.scenario.recovery = recovery
 
-        // *Virtual time* skips the periods in which all nodes are idle. It could hide a race that
-        // the run has hit under `--stress`, which disturbs the schedule.
         let usesVirtualTime = !record.isStressedInRealTime
         var arguments = plan.argumentsOfThisRun
         if !usesVirtualTime { arguments = arguments.adding(["--real-time"]) }
@@ -77,7 +74,7 @@ extension MinimalRun {
 
     /// Takes the evidence and the advice from the checker's counterexample, or else from the
     /// diagnosed cause. If there is neither evidence nor a cause, the evidence is the first two
-    /// *observations*: things that the tester has noticed about the run.
+    /// observations.
     private mutating func setEvidenceAndAdvice(from judgement: Judgement, of record: TestRecord) {
         if let counterexample = judgement.counterexample {
             // The timeline already shows how a lost value spread.
@@ -111,7 +108,6 @@ extension MinimalRun {
         // Runs that were stopped have no outcome.
         let outcomes = pool.run(plans, while: shouldContinue).outcomes.compactMap(\.self)
         if let reason = pool.reasonForOptimizedTester { throw TesterTooSlow(reason: reason) }
-        // An obstacle is a reason why nothing can be run.
         if let obstacle = pool.obstacle { throw InputFailure("\(obstacle).") }
 
         let failed = outcomes.filter { $0.failure != nil }
@@ -141,8 +137,6 @@ extension MinimalRun {
         plan.scenario = scenario
         plan.usesVirtualTime = usesVirtualTime
 
-        // Hypotheses are inferred mistakes, such as `no-retry`. A shrunk run may report only those
-        // that the full run supported.
         plan.allowedHypotheses = hypotheses.map { Set($0.compactMap(Mistake.Kind.init)) }
         return plan
     }

@@ -4,8 +4,7 @@ import Maelstrom
 
 /// A machine whose nodes are correct by construction: they share their data, and reply at once.
 ///
-/// A `Machine` runs the nodes' programs for the tester, and carries their input and output. This
-/// one starts no process, and only simulates time.
+/// It starts no process, and only simulates time.
 ///
 /// One `SequentialModel` answers the requests to all nodes. Even these nodes do not pass a run with
 /// too few requests to be judged, such as a broadcast run without a broadcast, or a run in which no
@@ -40,7 +39,6 @@ final class ReferenceMachine: Machine {
         programs[nodeIndex] = Program()
     }
 
-    /// Queues the request in `line`. Returns the number of bytes taken: all from `start` on.
     func write(_ line: [UInt8], from start: Int, to nodeIndex: Int) -> Int? {
         let withoutNewline = line.dropLast()
         if let message = try? PrintedMessage(parsing: withoutNewline) {
@@ -73,7 +71,6 @@ final class ReferenceMachine: Machine {
         programs[nodeIndex].input = []
     }
 
-    /// Moves a node's output into `buffer`. Returns the number of bytes; nil if there are none yet.
     func read(from nodeIndex: Int, into buffer: inout [UInt8]) -> Int? {
         let count = min(buffer.count, programs[nodeIndex].output.count)
         buffer.replaceSubrange(..<count, with: programs[nodeIndex].output[..<count])

@@ -4,10 +4,8 @@ import Maelstrom
 import Search
 import Workloads
 
-/// The timeline of a run of real nodes, which a minimal run shows as one event per line.
-///
-/// It is built from the run's log. A test of a set or a counter ends with a *recovery period* and
-/// then the final reads. The timeline leaves out *early* reads, which begin before that period.
+/// The timeline of a run of real nodes, built from its log. For a set or a counter, it leaves out
+/// *early* reads, which begin before the recovery period.
 extension RunTimeline {
     /// The lines of a log that a timeline may show.
     private struct LogContents {
@@ -22,7 +20,6 @@ extension RunTimeline {
 
     /// Reads the record and the timeline of a run of real nodes from the lines of its log.
     static func read(_ lines: [JSONValue]) throws -> (record: TestRecord, timeline: RunTimeline) {
-        // The first line has the test's options.
         var reader = try TestRecord.Reader(lines.first ?? .null)
         let contents = try readContents(of: lines.dropFirst(), with: &reader)
         let record = reader.record
@@ -59,7 +56,6 @@ extension RunTimeline {
                 let body = clientMessage?.reply ?? line.value(at: "body")?.object
                 contents.steps.append(Step(entry: event, body: body.map(Body.init)))
             case .mistake(let mistake)? where mistake.kind == .ended:
-                // A node's program has exited.
                 contents.exits.append(TimelineEntry(mistake.at, mistake.clause))
             case .forwarded(let message)? where message.body.type != "read":
                 // For example: n1 passes it on to n0: write "n" 3

@@ -1,8 +1,7 @@
 import Engine
 import Workloads
 
-/// Variants of a test for *challenges* (the Gossip Glomers exercises) that require network
-/// partitions. A scenario's `faults` are scheduled, and its `nemesis` injects random faults.
+/// Variants of a test for challenges that require network partitions.
 ///
 /// A *separation* is a period in which a partition leaves no path between some two nodes. The seed
 /// decides when random partitions begin and end, and a run with too little separation proves
@@ -40,7 +39,6 @@ extension TestPlan {
 
         for offset in 0..<Self.seedCountForLongSeparation {
             let seed = scenario.seed &+ offset
-            // These are the faults that a run with this seed has.
             let disturbances = Disturbances(reconstructing: probe.seeded(seed))
             if disturbances.longestSeparation >= ChallengeRules.minSeparation { return seed }
         }

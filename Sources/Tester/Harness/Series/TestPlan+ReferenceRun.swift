@@ -18,7 +18,6 @@ extension TestPlan {
         let isValid = record.exitStatus == 0
         if isValid { return nil }
 
-        // `failure` is set if the run was abandoned before its verdict.
         return record.failure ?? record.verdict.reason
     }
 
@@ -38,8 +37,7 @@ extension TestPlan {
             }
         }
 
-        if case .abandoned(let reason) = nodes.state { record.failure = reason }
-        record.finalizeVerdict()
+        record.finish(failure: nodes.state.failure)
         return record
     }
 }

@@ -1,12 +1,9 @@
 package import Engine
 
-/// The results that a pool of concurrent test runs keeps of each run.
+/// The results that a pool keeps of each run.
 ///
-/// A run is *valid* if Maelstrom would accept it. It *passes* only if there is also no `Objection`
-/// to it, such as a deadlock. With `--must-pass`, a valid run with an objection counts as failed.
-///
-/// A run may be judged in a *challenge*: an exercise, such as `3d`, that prescribes the test's
-/// conditions and may limit messages and latency.
+/// A valid run passes only if there is no `Objection` to it, such as a deadlock. With
+/// `--must-pass`, a valid run with an objection counts as failed.
 extension TestPool {
     /// A proven mistake or an exceeded limit, which Maelstrom's verdict need not show.
     package struct Objection: Hashable, Sendable {
@@ -32,7 +29,7 @@ extension TestPool {
         package let failures: [String]
         /// The folder of the run.
         package let path: String
-        /// The idle time that was skipped. In *virtual time*, the clock jumps while nodes sleep.
+        /// The idle time that virtual time skipped.
         package var skippedTime = TimeSpan.zero
         /// The reason for falling back from virtual to real time; nil if there was no fallback.
         package var virtualTimeObstacle: String?
@@ -83,8 +80,7 @@ extension TestPool.Outcome {
     package init(_ run: TestRun, mustPass: Bool) {
         let record = run.record
         let path = run.store.path
-        let reasonForAbort = record.failure
-        let errorLine = Self.startupErrorLine(of: record, in: path) ?? reasonForAbort
+        let errorLine = Self.startupErrorLine(of: record, in: path) ?? record.failure
         let objection = record.objection
         let judgement = record.judgement
         let longestSeparation = record.measurements.disturbances.longestSeparation

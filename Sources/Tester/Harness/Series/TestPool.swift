@@ -4,14 +4,13 @@ import Files
 import Platform
 import Synchronization
 
-/// Runs tests of the user's program concurrently. A *plan* has the options of one run, and a
-/// *batch* is the plans of one call to `run`.
+/// Runs tests of the user's program concurrently. A *batch* is the plans of one call to `run`.
 ///
-/// In *virtual time*, the clock jumps ahead while the nodes sleep. Such a run is CPU-bound, so
-/// there is one run per CPU. In real time, runs mostly sleep, so all run at once.
+/// A run in virtual time is CPU-bound, so there is one run per CPU. In real time, runs mostly
+/// sleep, so all run at once.
 ///
-/// Virtual time relies on *tracing* the nodes' system calls, which does not work for every program.
-/// It can go wrong in two ways, and the pool remembers each for later runs:
+/// Virtual time relies on tracing the nodes, which does not work for every program. It can go wrong
+/// in two ways, and the pool remembers each for later runs:
 ///
 /// * The clock cannot skip time, so the run *falls back*: it goes on in real time, and its result
 ///   stands. Later batches then start all their runs at once (`hasFallenBack`).
@@ -30,13 +29,11 @@ package final class TestPool: Sendable {
         var failedCount = 0
         /// True if a run has fallen back from virtual to real time.
         var hasFallenBack = false
-        /// The reason why the nodes are no longer traced; nil while they are.
         var reasonForRealTime: String?
         /// The reason why the program cannot be run, or the store cannot be used.
         var obstacle: String?
         /// True if the obstacle is that this tester is not optimized.
         var needsOptimizedTester = false
-        /// True if a low-priority run was discarded, because the machine was busy.
         var wasBusy = false
     }
 

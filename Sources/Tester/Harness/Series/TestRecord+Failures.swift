@@ -3,16 +3,11 @@ import Engine
 import Formats
 import Workloads
 
-/// The ways in which test runs fail. Failed runs are counted by them, and *shrinking* searches for
-/// a smaller run that fails in the same way.
+/// The ways in which test runs fail. Failed runs are counted by them, and `TestShrinker` searches
+/// for a smaller run that fails in the same way.
 ///
 /// A *kind* of failure is a few words without the details of one run, such as `a wrong sum` or
 /// `no answer to any read`. Two runs fail in the same way if they share a kind.
-///
-/// The `verdict` is the one that the test tool Maelstrom would give. A run has one (`isJudged`) if
-/// it reached its end and no node exited. An *anomaly* is a wrong result that the checker finds in
-/// the clients' replies; it makes the run invalid if it `isForbidden`. A *mistake* is wrong
-/// behaviour that the tester finds in a node, such as a deadlock.
 extension TestRecord {
     /// The kind of failure of a program that does not even start.
     static let neverReadyKind = "nodes did not get ready"
@@ -63,10 +58,7 @@ extension TestRecord {
     }
 
     /// The reason why the run does not pass, whatever Maelstrom's verdict is; nil if there is none.
-    ///
-    /// 1. The run has a `defect`: a clause that describes a proven fault of the program.
-    /// 2. The run is valid, but is too slow or too costly for a *challenge*, an exercise with
-    ///    limits on latency and messages.
+    /// Either the run has a `defect`, or it is valid, but too slow or too costly for a challenge.
     var objection: TestPool.Objection? {
         if let defect { return TestPool.Objection(kind: kind(ofDefect: defect), text: defect) }
 
@@ -79,8 +71,8 @@ extension TestRecord {
             text: "the run exceeds limits of \(challengeNames)")
     }
 
-    /// Returns the kind of `defect`, such as `deadlock`. The defect is the text of a mistake, or of
-    /// an *observation*, a fact that names no cause. If it is neither, the checker has found it.
+    /// Returns the kind of `defect`, such as `deadlock`. The defect is the text of a mistake or of
+    /// an observation. If it is neither, the checker has found it.
     private func kind(ofDefect defect: String) -> String {
         if let mistake = mistakesToReport.first(where: { $0.clause == defect }) {
             return mistake.kind.rawValue.replacing("-", with: " ")
@@ -95,9 +87,8 @@ extension TestRecord {
     /// its cluster small. A program that relies on the size of its challenge's cluster may crash or
     /// time out in such a run, and still pass the full test.
     ///
-    /// An anomaly `isCertain` if no later operation could disprove it, and then always counts. Any
-    /// other counts only if no request timed out, and all mistakes are *hypotheses*: inferred by a
-    /// rule rather than observed.
+    /// A certain anomaly always counts. Any other counts only if no request timed out, and all
+    /// mistakes are hypotheses.
     var hasConclusiveAnomaly: Bool {
         guard isJudged else { return false }
 
@@ -127,18 +118,14 @@ extension TestRecord {
         return hasUnansweredType || mistakesToReport.first?.kind == .noReplication
     }
 
-    /// True if an attempt to reproduce this run must use real time, and not *virtual time*, which
-    /// skips idle periods and may hide a race condition.
+    /// True if an attempt to reproduce this run must use real time, because virtual time may hide a
+    /// race condition.
     ///
-    /// This holds for a run with a deliberately disturbed schedule (*stress*) that took real time.
-    /// Two kinds of run do not count: an aborted run, and a run that was meant to use virtual time
-    /// but could not (`virtualTimeObstacle` has the reason).
+    /// This holds for a run with stress that took real time. Two kinds of run do not count: an
+    /// aborted run, and a run that was meant to use virtual time but could not.
     var isStressedInRealTime: Bool {
         let tookRealTime = skippedTime == .zero
         let wasForcedIntoRealTime = virtualTimeObstacle != nil
         return plan.isStressed && tookRealTime && !wasForcedIntoRealTime && !wasAborted
     }
-
-    /// True if this record was read from a log that lacks its last line.
-    package var isCutOff: Bool { lacksEndLine }
 }

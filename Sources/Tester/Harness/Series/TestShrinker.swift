@@ -14,9 +14,6 @@ import Workloads
 /// candidate is run with several seeds.
 ///
 /// Only runs that a correct node passes are tried, so that a minimal run can confirm a fix.
-///
-/// A scenario's *recovery period* is the pause after the clients' requests, in which the nodes can
-/// catch up before the last reads. A *mistake* is something wrong that the tester saw a node do.
 package struct TestShrinker: Sendable {
     /// A scenario with its seed, and a run of it that failed in the same way.
     private struct Reproduction {
@@ -58,8 +55,7 @@ package struct TestShrinker: Sendable {
     /// The reason why nothing can be run; nil if it can.
     package var reasonForNoRuns: String? { pool.obstacle }
 
-    /// The reason why new runs cannot use *virtual time*, which skips idle periods by tracing the
-    /// nodes; nil while the nodes are traced.
+    /// The reason why the nodes of new runs are no longer traced; nil while they are.
     package var reasonForRealTime: String? { pool.reasonForRealTime }
 
     /// The reason why a search that was not stopped has found no minimal run, as a clause.
@@ -74,8 +70,8 @@ package struct TestShrinker: Sendable {
         // The failure to reproduce depends on the verdict:
         //
         // - Not valid: the first kind of failure, such as `a wrong sum`.
-        // - Valid, but with a *defect*, a proven mistake: the tester's `objection` to it, such as
-        //   `not passed (deadlock)`. `mustPass`, below, makes new runs fail for such a defect.
+        // - Valid, but with a defect: the tester's `objection` to it, such as `not passed
+        //   (deadlock)`. `mustPass`, below, makes new runs fail for such a defect.
         // - Valid, but too slow or too costly: none, since those limits do not fit smaller runs.
         let isValid = record.exitStatus == 0
         let isValidWithDefect = isValid && record.defect != nil
@@ -83,11 +79,8 @@ package struct TestShrinker: Sendable {
         guard let failureKind, !record.plan.command.isEmpty else { return nil }
 
         var plan = record.plan
-        // A small run has less evidence against a wrong diagnosis, so it may suggest only the
-        // mistakes of the recorded run.
         plan.allowedHypotheses = Set(record.mistakes.map(\.kind))
 
-        // A run with a disturbed schedule may have hit a race that virtual time would hide.
         plan.usesVirtualTime = !record.isStressedInRealTime
         plan.isLowPriority = isLowPriority
 
@@ -251,7 +244,7 @@ package struct TestShrinker: Sendable {
     }
 
     /// Returns the number of seeds to try for a candidate: 9 if its run is short and has no final
-    /// reads (the last reads, after the recovery period), and otherwise 3.
+    /// reads, and otherwise 3.
     private static func seedCount(for scenario: Scenario) -> Int {
         let length = (scenario.workload.timeLimit ?? .zero) + scenario.recovery
         let maxShortLength = TimeSpan.seconds(12)
@@ -382,8 +375,8 @@ extension TestShrinker {
 }
 
 extension Scenario {
-    /// Returns true if shrinking `other` to this scenario has changed its size, its scheduled
-    /// `faults`, its random faults (`nemesis`) or its network.
+    /// Returns true if shrinking `other` to this scenario has changed its size, its faults or its
+    /// network.
     fileprivate func isReduced(from other: Scenario) -> Bool {
         nodeCount < other.nodeCount || workload.rate < other.workload.rate
             || workload.timeLimit != other.workload.timeLimit || faults != other.faults
