@@ -1,7 +1,6 @@
-/// Selects a stretch of a run from a list of its events, such as messages.
-///
-/// A *position* is the number of an event in the order of all events. Of messages that were sent at
-/// the positions 2, 5 and 9, `messages.between(2, and: 9, by: \.sendOrder)` has only the second.
+/// Selects a stretch of a run from a list of its events, by their positions in the `TrafficLog`. Of
+/// messages that were sent at the positions 2, 5 and 9, `messages.between(2, and: 9, by:
+/// \.sendOrder)` has only the second.
 extension Array {
     /// Returns the elements whose position is after `start` and before `end`. They must be sorted
     /// by position. O(log count).

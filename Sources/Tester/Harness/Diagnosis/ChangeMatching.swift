@@ -4,13 +4,9 @@ import Text
 
 /// A node's changes, matched in order with its clients' adds until a change does not fit.
 ///
-/// Clients *add* numbers, the *deltas*, to a counter, which the node keeps in a key-value service.
-/// A *change* is the node's write to the service, and its `attemptedIncrement` is the amount that
-/// it adds there. A node may batch several adds into one change: the adds 1, 2, 4 match the changes
-/// 3, 4.
-///
-/// An add's `start`, like a message's `sendOrder` and `arrivalOrder`, is a position in one order of
-/// all sends and arrivals.
+/// The node keeps the counter of a `CounterFailure` in a key-value service. A *change* is the
+/// node's write to the service. A node may batch several adds into one change: the adds 1, 2, 4
+/// match the changes 3, 4.
 struct ChangeMatching {
     private var lastMatch: StoreAccess?
     /// The first change that does not fit; nil if all do.

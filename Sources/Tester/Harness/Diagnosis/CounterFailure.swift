@@ -5,13 +5,10 @@ import Workloads
 
 /// The adds and the reads of a counter that has ended with a wrong sum.
 ///
-/// Clients add numbers, called *deltas*, at any node. At the end, each *final read* must return one
+/// Clients add numbers, called *deltas*, at any node. At the end, each final read must return one
 /// of the sums that the checker accepts. If clients added 3 and 4, and n1 finally reads 4, that
 /// read is wrong, and its *deviation* is -3. Several sums may be acceptable, because an add without
 /// a reply may or may not have taken effect.
-///
-/// A *position*, such as a message's `sendOrder` or `arrivalOrder`, is the place of an event in the
-/// order of all sends and arrivals.
 struct CounterFailure {
     /// A client's request to add a number.
     struct Add {
@@ -26,7 +23,7 @@ struct CounterFailure {
         var isAcknowledged: Bool { answer?.isOk ?? false }
     }
 
-    /// A client's read: the request with its reply (`call`), and the sum that it returned.
+    /// A client's read, and the sum that it returned.
     struct Read {
         let call: CompletedCall
         let value: Int

@@ -8,8 +8,6 @@ import Maelstrom
 /// their total. For example, if n1 sends it `{"sum":3}` and then `{"sum":5}`, its number for n1 is
 /// 5 under the rule `replacing`, and 8 under `adding`. `explainsReads` tests the guess against the
 /// reads of the real node.
-///
-/// A *position* is the place of a send or an arrival in the order of all such events.
 struct CounterModel {
     /// The rule for merging a received number with the number already known for its owner.
     enum MergeRule {

@@ -3,8 +3,8 @@ import Text
 
 /// The way by which a value first reached a node, which explains why it took so long.
 ///
-/// A value that goes from n0 through n1 to n2 takes two *hops*. It also *waits* at n0 and at n1
-/// until they send it on, such as in their next batch.
+/// A value that goes from n0 through n1 to n2 takes two hops. It also *waits* at n0 and at n1 until
+/// they send it on, such as in their next batch.
 struct DeliveryPath: Hashable, Sendable {
     var hopCount = 0
     /// The time between the value's arrival at a node and its departure, summed over the path.
@@ -19,9 +19,7 @@ struct DeliveryPath: Hashable, Sendable {
     }
 }
 
-/// The paths of the values in one run. The flow has the clients' `additions`, which are the
-/// requests that added each value at its *origin*, and the `carriers`, which are the messages with
-/// values.
+/// The paths of the values in one run.
 extension ValueFlow {
     /// The first arrival of a value at a node other than its origin.
     struct Delivery {

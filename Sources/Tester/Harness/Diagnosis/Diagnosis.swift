@@ -19,16 +19,21 @@ import Workloads
 /// of them contradicts it. The cause must also explain the direction of the error. For example,
 /// double counting is never blamed for a sum that is too low.
 ///
-/// A rule that models a node's logic must reproduce the node's replies. Each `ResultRule` is tested
-/// on its bug and on a near miss.
+/// A rule's comment gives the *symptom* that it explains, the *evidence* for its cause, and what
+/// rules that cause out. A rule that models a node's logic must reproduce the node's replies. Each
+/// `ResultRule` is tested on its bug and on a near miss.
 ///
 /// This is the entry to the folder `Diagnosis`. `ProcessRun+Causes.swift` passes in the
 /// `TrafficLog` and the checker's `Findings`. The diagnosis runs at the end, while the nodes are
-/// still alive, and has no influence on whether the run is valid. Read `TrafficLog.swift` next, and
-/// then `ResultRule.swift`.
+/// still alive, and has no influence on whether the run is valid. Read `TrafficLog.swift` next,
+/// because all rules use its messages and their *positions*, and then `ResultRule.swift`.
 ///
 /// The folder `Rules` has the extensions of this class. `Stderr` reads the errors that nodes print,
-/// and `Stacks` the stacks of their threads.
+/// and `Stacks` the stacks of their threads. The rules use the terms of the views that they read:
+///
+/// - `ValueFlow`, for sets: carriers and additions.
+/// - `CounterFailure` and `CounterModel`, for counters: adds, deltas, updates and owners.
+/// - `StoreAccess`, for key-value services, and `KeyOperations`, for registers: reads and changes.
 final class Diagnosis {
     typealias Message = TrafficLog.Message
 
@@ -46,8 +51,7 @@ final class Diagnosis {
 
     // MARK: Views of the record, computed on first use
 
-    /// The messages that nodes have sent to other nodes, under their own names. The `sender` is the
-    /// program that printed a message, and the `source` is its `src`, which may name a client.
+    /// The messages that nodes have sent to other nodes, under their own names.
     private(set) lazy var peerMessages = trafficLog.messages.filter {
         isNode($0.sender) && isNode($0.destination) && $0.sender == $0.source
     }
@@ -129,7 +133,6 @@ final class Diagnosis {
 
     // MARK: Queries
 
-    /// Returns true if `name` is the name of a node.
     func isNode(_ name: String) -> Bool { nodeNames.contains(name) }
 
     /// Returns the requests of clients to a node that have one of `types`, each with the reply.
@@ -159,7 +162,7 @@ final class Diagnosis {
     }
 }
 
-/// A request of a client with its reply.
+/// A *call*, the request of a client, with its reply.
 struct CompletedCall {
     let request: TrafficLog.Message
     let answer: TrafficLog.Message
@@ -168,8 +171,7 @@ struct CompletedCall {
     var node: String { request.destination }
     /// The key in the request; null if there is none. Each use parses the request's body.
     var key: JSONValue { request.body["key"] ?? .null }
-    /// The places, in the log's order of all sends and arrivals, between which the node handled the
-    /// request.
+    /// The positions between which the node handled the request.
     var start: Int { request.arrivalOrder ?? request.sendOrder }
     var end: Int { answer.sendOrder }
 

@@ -3,8 +3,8 @@ import Maelstrom
 
 /// A clock whose time occurs in all identifiers, such as the milliseconds in `"n0-1700000000040"`.
 ///
-/// The identifiers are those that nodes give to clients in the workload `unique-ids`. A *call* is a
-/// client's request for an identifier, with the reply. A *tick* is one unit of the clock.
+/// The identifiers are those that nodes give to clients in the workload `unique-ids`. A *tick* is
+/// one unit of the clock.
 struct IdentifierClock {
     enum Unit: String, CaseIterable {
         case second, millisecond, microsecond, nanosecond

@@ -50,7 +50,7 @@ extension JSONObject {
 // MARK: - Keys that are not content
 
 extension JSONObject {
-    /// Returns true for a key that the test protocol, Maelstrom, defines for all bodies.
+    /// Returns true for a key that Maelstrom defines for all bodies.
     static func isReserved(_ key: String) -> Bool { key == "type" || isMessageID(key) }
 
     /// Returns true for a key whose value is the ID of a message.

@@ -7,8 +7,6 @@ import Workloads
 ///
 /// A *change* is a `write`, a `cas` (compare-and-set) or an append. Each step of a transaction
 /// counts on its own, so `[["r", 7, 3], ["w", 8, 4]]` is a read of key 7 and a change of key 8.
-/// A *position* is a place in the traffic log's order of all sends and arrivals. A *call* is a
-/// client's request with its reply, and lasts from the position `start` to the position `end`.
 struct KeyOperations {
     /// A `write` or `cas` that may or may not have taken effect.
     struct IndeterminateChange {
@@ -42,8 +40,8 @@ struct KeyOperations {
         // The binary search goes by `end`, and no change ends more than `maxCallSpan` after it
         // began.
         let endBound = position + maxCallSpan
-        let beforeFirstPosition = -1
-        return (changes[key] ?? []).between(beforeFirstPosition, and: endBound, by: \.end)
+        return (changes[key] ?? []).between(
+            TrafficLog.positionBeforeStart, and: endBound, by: \.end)
     }
 
     /// Returns true if a key's `write` or `cas` of unknown outcome was sent before a position.

@@ -7,10 +7,6 @@ import Text
 ///     n0 printed a line that has not ended for a second:
 ///         {"src":"n0","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}
 ///     End each message with a newline, and flush the output after it.
-///
-/// A node is a user's program under test. It exchanges JSON messages with other nodes, with the
-/// tester's *clients*, and with key-value *services*. A *challenge* is an exercise, which may limit
-/// the number of messages and the latency.
 package struct Mistake: Hashable, Sendable {
     /// The kind of mistake, the worst first. A node's first mistake of each kind is reported in
     /// full. The raw values are stored with the results of a run.

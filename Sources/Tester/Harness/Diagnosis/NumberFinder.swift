@@ -1,9 +1,8 @@
 import Checkers
 import Maelstrom
 
-/// Finds the numbers in the body of a message that might be *values*, the numbers that clients ask
-/// nodes to broadcast or to add to a set. It finds plain numbers, digits in strings, and the keys
-/// of objects.
+/// Finds the numbers in the body of a message that might be values: plain numbers, digits in
+/// strings, and the keys of objects.
 ///
 /// It groups the numbers by their *place* in the body. A message of the type `gossip` may have:
 ///

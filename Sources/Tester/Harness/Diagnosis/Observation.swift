@@ -29,8 +29,7 @@ package struct Observation: Hashable, Sendable {
     package let text: String
     /// The messages, stack frames or lines of standard error that show the fact, one per line.
     package let evidence: [String]
-    /// True if a node with this behaviour does not pass, even if the checker of the test tool
-    /// Maelstrom finds the run valid.
+    /// True if a node with this behaviour does not pass, even if Maelstrom finds the run valid.
     package let isDefect: Bool
 
     private static let maxTextBytes = 1_000

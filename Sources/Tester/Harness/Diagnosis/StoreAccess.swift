@@ -5,6 +5,8 @@ import Maelstrom
 /// A node's request to a key-value service (a *store*), with the reply, such as
 /// `cas "sum" from 3 to 5 → ok`. The request is a `read`, a `write` or a `cas` (compare-and-set).
 ///
+/// A *change* is a `write` or a `cas` that the service has accepted.
+///
 /// `all(in:)` replays the requests of a run, so each access also knows the newest value of its key.
 /// That shows whether a read was stale, or how much a write has added.
 struct StoreAccess {
@@ -111,7 +113,6 @@ struct StoreAccess {
 
     /// Returns all requests in the order in which the services got them.
     static func all(in trafficLog: TrafficLog) -> [StoreAccess] {
-        // `arrivalOrder` numbers the arrivals of a run, and is nil if a message has not arrived.
         let requests = trafficLog.messages
             .filter { storeNames.contains($0.destination) && $0.arrivalOrder != nil }
             .sorted { ($0.arrivalOrder ?? 0) < ($1.arrivalOrder ?? 0) }

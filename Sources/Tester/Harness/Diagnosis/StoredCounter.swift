@@ -8,8 +8,8 @@ import Maelstrom
 /// node each. So the keys are inferred: they are those that nodes change and read, and that only
 /// ever hold integers of a plausible size.
 ///
-/// An *access* is a node's `read`, `write` or `cas` (compare-and-set) of a key, with the reply. A
-/// *family* is the keys of one service that differ only in their digits, such as `"n0"` and `"n1"`.
+/// A *family* is the keys of one service that differ only in their digits, such as `"n0"` and
+/// `"n1"`.
 struct StoredCounter {
     /// The keys, each with its service, in the order of their first use.
     let storeKeys: [StoreAccess.StoreKey]
@@ -62,7 +62,7 @@ struct StoredCounter {
         storeKey.store + storeKey.key.plainText.filter { !$0.isNumber }
     }
 
-    /// The sum of the last values of all keys.
+    /// The *stored total*: the sum of the last values of all keys.
     var total: Int { values.values.reduce(0, +) }
 
     /// The accepted `write`s and `cas`es, except those that have added 0 to their key.
@@ -72,10 +72,6 @@ struct StoredCounter {
 
     /// Returns the service reads that a node made for a client's read, in one list per key. For a
     /// key that it did not read then, the list contains the node's previous read.
-    ///
-    /// `call` is the client's read: the node got it at `call.start`, and replied at `call.end`.
-    /// These two, `sendOrder` and `arrivalOrder` are all positions in the sequence of a run's
-    /// events.
     func reads(for call: CompletedCall) -> [[StoreAccess]] {
         let answeredReads = accesses.filter { access in
             guard access.isRead, access.node == call.node else { return false }

@@ -35,9 +35,8 @@ struct TrafficLog: Sendable {
         /// The whole list of a long reply to a read; nil for other messages.
         fileprivate(set) var longReadList: ReadList?
         let sentAt: Instant
-        /// The position of the send in the order of all sends and arrivals.
         let sendOrder: Int
-        /// The position of its arrival in that order; nil if it has not arrived.
+        /// Nil if the message has not arrived.
         fileprivate(set) var arrivalOrder: Int?
         fileprivate(set) var arrivedAt: Instant?
         /// The reason why the message was dropped; nil if it was not.
@@ -88,7 +87,7 @@ struct TrafficLog: Sendable {
         var end = Instant.zero
         /// The time that clients wait for a reply.
         var timeout = TimeSpan.zero
-        /// The time at which clients began the reads that end a test; nil before that.
+        /// The time at which clients began the final reads; nil before that.
         var finalReadsStart: Instant?
         /// The latest time at which a dropped message was sent or a node had a fault; nil if never.
         var lastFault: Instant?
@@ -106,6 +105,9 @@ struct TrafficLog: Sendable {
         /// The receiver of the request; nil for a client's request, which any node may answer.
         let receiver: String?
     }
+
+    /// A position before that of the first event, for ranges that begin with the run.
+    static var positionBeforeStart: Int { -1 }
 
     private static let maxMessages = 200_000
     private static let maxBytes = 64 << 20
@@ -191,7 +193,6 @@ struct TrafficLog: Sendable {
         self.byteCount += byteCount
     }
 
-    /// Records the arrival of the message with this number.
     mutating func recordArrival(number: Int, at instant: Instant) {
         guard let index = inFlightIndices.removeValue(forKey: number) else { return }
         markArrived(index, at: instant)

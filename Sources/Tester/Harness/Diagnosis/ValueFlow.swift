@@ -3,8 +3,7 @@ import Engine
 import Maelstrom
 
 /// Tells which messages between nodes and services carried a value, so that a diagnosis can explain
-/// why a node lacks it. A *value* is a number that a client has broadcast or added to a set; every
-/// node's reads should show it in the end.
+/// why a node lacks it.
 ///
 /// A *field* is a place in the bodies of one type of message: `{"type":"gossip","items":[3,4]}` has
 /// the field `gossip.items.[]`. Programs name their fields as they like, so the fields that carry
@@ -113,8 +112,7 @@ struct ValueFlow {
         finder = NumberFinder(nodeNames: Set(nodeNames))
         self.valueKeys = valueKeys
 
-        // `sender` is the program that really sent a message. So a request that a node forwards in
-        // a client's name does not count as an addition.
+        // A request that a node forwards in a client's name does not count as an addition.
         for message in trafficLog.messages where trafficLog.clients.contains(message.sender) {
             if let value = message.addedValue { additions[value] = message }
         }
@@ -176,8 +174,6 @@ struct ValueFlow {
         let name = place.field
         if let index = fieldIndices[name] { return index }
 
-        // A path is the type of the message, followed by keys and by `[]` for a list:
-        // `["gossip", "items", "[]"]`.
         let keys = place.path.dropFirst()
         let field = Field(
             messageType: place.path[0], isInList: place.path.contains("[]"),
@@ -188,7 +184,6 @@ struct ValueFlow {
         return index
     }
 
-    /// Sets the `rating` of each field.
     private mutating func rateFields() {
         for index in fields.indices { fields[index].rating = Self.ownRating(of: fields[index]) }
 

@@ -3,8 +3,6 @@ import Engine
 import Maelstrom
 
 /// The values that clients broadcast or add to a set, as they appear in requests and in replies.
-///
-/// A value is a number, such as the 3 in `{"type":"broadcast","message":3}`.
 extension ValueID {
     /// Clients add 0, 1, 2 and so on, and are assumed to stay below this limit.
     private static var clientNumberLimit: Int { 1 << 24 }

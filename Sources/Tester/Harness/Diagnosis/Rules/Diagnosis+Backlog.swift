@@ -8,10 +8,7 @@ import Text
 /// time ends, a node with a backlog is still sending old values. A node that clears its outbox has
 /// the same symptom, but is ruled out because it falls silent once the clients stop.
 ///
-/// A *link* leads from one sender to one receiver. A *carrier* is a message together with the
-/// values in it, and a *batch* is a carrier with only those values that are new on its link.
-/// `valueFlow` has all carriers, and the clients' `additions` of values. `incompleteReads` are the
-/// final reads that lack values.
+/// Here, a *batch* is a carrier (see `ValueFlow`) with only those values that are new on its link.
 extension Diagnosis {
     /// A link on which values were still waiting at the final reads.
     struct Backlog {
@@ -166,8 +163,7 @@ extension Diagnosis {
             evidence: Message.timeline([backlog.arrival, backlog.previousMessage, last]))
     }
 
-    /// Names the cause of `backlog`, the cached result of `findBacklog`: nodes send too few values
-    /// at a time.
+    /// Names the cause of `backlog`: nodes send too few values at a time.
     ///
     ///     cannot keep up: n0 still had 90 values for n1, but its last message had only 1 new value
     func findUndersizedBatches() -> Mistake? {

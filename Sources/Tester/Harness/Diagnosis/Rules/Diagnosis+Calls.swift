@@ -5,10 +5,6 @@ import Text
 
 /// The messages that nodes exchanged while they handled the requests of clients.
 ///
-/// A *call* is a client's request with its reply. Its `start` and `end`, like a message's
-/// `sendOrder` and `arrivalOrder`, are positions in the order of all sends and arrivals. A
-/// *service* is a key-value store that the tester provides, such as `lin-kv`.
-///
 /// An observation about calls has one line for each call, and for some of the messages during the
 /// calls:
 ///
@@ -37,7 +33,6 @@ extension Diagnosis {
         selection.add(furtherMessages(among: exchanged, besides: selection, mentioning: terms))
 
         var sentences = [fact] + circumstances(of: calls)
-        // A *foreign* change is another node's change to a service's key that the calls used.
         if let change = selection.foreignChanges.first {
             sentences.append(
                 "Meanwhile, \(change.node) changed \(change.key.abridged) in \(change.store)")
@@ -128,8 +123,7 @@ extension Diagnosis {
             + "\(requestAndReply(of: call, key: key)) (at \(call.answer.sentAt.secondsText))"
     }
 
-    /// Returns the content of a call. A *poll* reads several Kafka-style logs, each from an offset;
-    /// only its part about the log `key` is included.
+    /// Returns the content of a call. Of a poll, only the part about the log `key` is included.
     private func requestAndReply(of call: CompletedCall, key: String?) -> String {
         let request = call.request.body
         let reply = call.answer.body

@@ -9,10 +9,6 @@ import Text
 /// The first observation says how wrong the reads are, such as `2 of 3 final reads are too low`.
 /// The others depend on where the nodes keep the sum: in a key-value service, or in their own
 /// memory, with messages to each other.
-///
-/// A *delta* is the number that a client adds, and the *deviation* of a read is its distance from
-/// the nearest acceptable sum. Throughout, `counter` has the clients' adds and reads, and `stored`
-/// has the keys of a service that seem to hold the sum, if there are any.
 extension Diagnosis {
     /// Returns the observations on a wrong counter; none for any other run.
     func observationsOfCounter() -> [Observation] {
@@ -120,8 +116,7 @@ extension Diagnosis {
         return line
     }
 
-    /// Returns the first *quantity*, a named number such as "the number of adds", that every wrong
-    /// read equals; nil if there is none.
+    /// Returns the first quantity that every wrong read equals; nil if there is none.
     private func quantityThatAllWrongReadsEqual(_ counter: CounterFailure) -> Quantity? {
         let wrongReads = counter.wrongReads
         let deltas = counter.allAdds.map(\.delta)
@@ -178,9 +173,4 @@ private struct Quantity {
 
     /// Creates a quantity that is the same for all nodes.
     init(_ name: String, _ value: Int) { self.init(name) { _ in value } }
-}
-
-extension TrafficLog {
-    /// A position before that of the first event, for ranges that begin with the run.
-    static var positionBeforeStart: Int { -1 }
 }

@@ -2,13 +2,6 @@ import Engine
 import Maelstrom
 
 /// The rule that explains a client's time-out by a deadlock between nodes.
-///
-/// A *position* is a place in the traffic log's order of all sends and arrivals. A message has:
-///
-/// - `sendOrder`, the position of its send, and `arrivalOrder`, if it has arrived.
-/// - `id`, if it has a `msg_id`, and `answerIndex`, if it got a reply.
-///
-/// `peerMessages` are those between nodes whose `sender` and `source` are the same.
 extension Diagnosis {
     /// Finds nodes that wait for each other, and leave their clients without a reply meanwhile.
     ///

@@ -7,9 +7,6 @@ import Workloads
 /// Both rules start from `retransmission`: the *copies* of one message that a node still repeats in
 /// the last second, long after it has arrived. In one rule, the replies do not name their requests.
 /// In the other, a value circulates among the nodes, as in n0 → n1 → n2 → n0.
-///
-/// A message's `sendOrder` and `arrivalOrder` are its positions in the order of all sends and
-/// arrivals. Its `time` is that of its arrival, if it has arrived.
 extension Diagnosis {
     /// The fewest copies that count as an endless retransmission.
     private static var minCopiesOfRequest: Int { 5 }
@@ -40,7 +37,6 @@ extension Diagnosis {
         }
         guard let reply else { return nil }
 
-        // A reply has a `requestIndex` if its `in_reply_to` matches the `msg_id` of a request.
         let doesAnyReplyNameRequest = replies.contains { $0.requestIndex != nil }
         if doesAnyReplyNameRequest { return nil }
 
@@ -59,8 +55,7 @@ extension Diagnosis {
     /// arrives, also when it knows it: it has sent 7 to n1 80 times, and values circulate for
     /// ever`.
     ///
-    /// The rule is for workloads such as `broadcast`, in which clients add values to a set. The
-    /// `valueFlow` has the clients' `additions`, and the `carriers`: the messages with values.
+    /// The rule is for workloads such as `broadcast`, in which clients add values to a set.
     ///
     /// - Symptom: a node repeats a message with a value until the run ends.
     /// - Evidence: no node sends the value to a peer more often than it has received the value.

@@ -5,13 +5,7 @@ import Text
 /// Rules about values of a set that do not get through, because nodes fail to forward or to resend
 /// them. For example, on a line n0 – n1 – n2, a value of n0 reaches n2 only if n1 forwards it.
 ///
-/// - An *incomplete read* is a node's final read that lacks values.
-/// - A value's *origin* is the node at which a client added it.
-/// - A *carrier* is a message to a node or a service that contains values. Its `sendOrder` and
-///   `arrivalOrder` are positions in the order of all sends and arrivals.
-/// - The *flow* has all carriers of the run. `flowBehindIncompleteReads` is the flow, provided that
-///   there are incomplete reads, and that the carriers account for all values that were read. Only
-///   then does the absence of a carrier prove that a value was not sent.
+/// The rules follow the values through the carriers of the `ValueFlow`.
 extension Diagnosis {
     // MARK: No relay
 

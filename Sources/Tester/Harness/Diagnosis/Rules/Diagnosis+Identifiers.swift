@@ -15,10 +15,6 @@ struct IssuedIdentifier {
 /// Clients send `generate`, and each reply, such as `{"type":"generate_ok","id":"n0-17"}`, must
 /// contain an identifier that no other reply has. The symptom of every rule here is a *duplicate*:
 /// a reply that repeats an identifier.
-///
-/// A call's `start` and `end` are the positions of its request and its reply in the order of all
-/// sends and arrivals. `call.mistake` begins its text with a node's name: the one after `of:`, or
-/// else the node that was asked.
 extension Diagnosis {
     /// Two successive uses of one identifier.
     private struct DuplicateID {
@@ -79,9 +75,8 @@ extension Diagnosis {
 
     /// Finds large numbers that became equal when they were rounded to floating-point numbers.
     ///
-    /// Above 2^53, a 64-bit float cannot hold every integer. `FloatRounding(identifiers)` is nil
-    /// unless all identifiers are such floats. It is only `.possible` if their low bits may have
-    /// been 0 without any rounding, and this rule needs `.proven`.
+    /// Above 2^53, a 64-bit float cannot hold every integer. The evidence is a `FloatRounding` that
+    /// is `.proven`.
     func findRoundedIDs() -> Mistake? {
         guard let duplicate = duplicates.first, FloatRounding(identifiers) == .proven else {
             return nil
@@ -104,7 +99,6 @@ extension Diagnosis {
         let duplicates = duplicates
         guard let duplicate = duplicates.first else { return nil }
 
-        // There is a `clock` only if every identifier contains a timestamp.
         guard let clock = IdentifierClock(identifiers), clock.isOnlyChangingPart else { return nil }
 
         let mayBeRounded = FloatRounding(identifiers) != nil
@@ -171,7 +165,7 @@ extension Diagnosis {
 
     // MARK: The identifiers of the run
 
-    /// Returns the identifiers, in the order of their replies. `identifiers` caches the result.
+    /// Returns the identifiers, in the order of their replies.
     func allIdentifiers() -> [IssuedIdentifier] {
         let calls = completedCalls("generate").filter(\.answer.isOk).sorted { $0.end < $1.end }
         return calls.compactMap { call in

@@ -5,8 +5,7 @@ import Workloads
 
 /// The values that the reads of a set workload, such as `broadcast`, show or lack.
 ///
-/// Clients add values at any node, and at the end, each node's *final read* should show all of
-/// them. If n0 finally reads `[1, 2, 3]` and n1 reads `[1, 3]`, the read of n1 is *incomplete*.
+/// If n0 finally reads `[1, 2, 3]` and n1 reads `[1, 3]`, the read of n1 is *incomplete*.
 extension Diagnosis {
     /// The final read of a node that lacks values.
     struct IncompleteRead {
@@ -33,7 +32,6 @@ extension Diagnosis {
             shownValuesByNode[node] = shown
         }
 
-        // The `valueKeys` are the names of the fields in which the workload's messages hold values.
         return ValueFlow(
             trafficLog, nodeNames: nodeNames, valueKeys: workload.valueKeys,
             shownValues: shownValuesByNode)

@@ -2,16 +2,7 @@ import Checkers
 import Engine
 import Maelstrom
 
-/// Mistakes of nodes that keep logs, as Kafka does.
-///
-/// Each key has a log. A `send` appends a message to it, and is answered with the message's place
-/// in the log, its *offset*. A `poll` asks for the messages from an offset on, and is answered with
-/// pairs of offset and message, such as `[[3, 17], [4, 18]]`.
-///
-/// `sends` are the acknowledged sends of the run, and `polls` the answered polls, one for each key
-/// in a reply. Each has its `call`: the request and the reply, whose positions in the order of all
-/// messages are `start` and `end`. `call.mistake` begins its text with a node's name: the one after
-/// `of:`, or else the node that was asked.
+/// Mistakes of nodes that keep logs, as Kafka does (see `LogSend` and `LogPoll`).
 extension Diagnosis {
     /// The fewest polls, pairs or sends that must show a mistake for it to count as systematic.
     private static var minLogInstances: Int { 3 }
@@ -215,8 +206,8 @@ extension Diagnosis {
     /// Finds nodes that assign offsets of the same key without coordination.
     ///
     /// The symptom is two sends with one offset, and the evidence is that different nodes answered
-    /// them, each time. It is ruled out if any send was *coordinated*: its node consulted another
-    /// node or a service before it replied.
+    /// them, each time. It is ruled out if the node of any send consulted another node or a service
+    /// before it replied.
     func findUncoordinatedOffsets() -> Mistake? {
         let collisions = sendsWithSameOffset
         guard let (first, second) = collisions.first else { return nil }

@@ -5,11 +5,6 @@ import Workloads
 
 /// Observations on parts of the nodes' data that are missing from a key-value service: a key that
 /// a stored value refers to, or some of the contents of a stored list or object.
-///
-/// An *access* is a node's request to a service (a *store*), with the reply. A *change* is an
-/// access of type `write` or `cas` (compare-and-set) that the service has accepted. A *leaf* is a
-/// scalar inside a stored value, such as the 3 in `{"7":[3,4]}`. A message's `sendOrder` and
-/// `arrivalOrder` are positions in the order of all sends and arrivals.
 extension Diagnosis {
     // MARK: Dangling references
 

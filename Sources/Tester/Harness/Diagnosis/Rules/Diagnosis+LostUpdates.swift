@@ -8,13 +8,8 @@ import Workloads
 /// The classic case is a *lost update*: n0 and n1 both read 5, n0 writes 8, and n1 overwrites that
 /// with 6. The value from which both started, 5, is the *base*.
 ///
-/// A `StoreAccess` is a node's request to the service, with the reply. A *change* is a `write` or a
-/// `cas` (compare-and-set) that the service has accepted. Its `latestStoredValue` is the value that
-/// it replaced, and its `attemptedValue` the new value.
-///
-/// A message's `sendOrder` and `arrivalOrder` are positions in the order of all sends and arrivals.
-/// A client's request is *open* until the node replies. In the workload of a Kafka log, a *commit*
-/// is the request `commit_offsets`, by which a client says how far it has read.
+/// In the workload of a Kafka log, a *commit* is the request `commit_offsets`, by which a client
+/// says how far it has read.
 extension Diagnosis {
     /// The number of a key's latest requests that are searched for an earlier change and for reads.
     private static var searchedKeyHistory: Int { 60 }
@@ -115,8 +110,7 @@ extension Diagnosis {
 
         switch firstValue {
         case .array, .object:
-            // A `leafSet` has the simple values, however deeply they are nested. If `first` changed
-            // [1] to [1,2], then a `second` of [1,3] lacks the addition 2.
+            // If `first` changed [1] to [1,2], then a `second` of [1,3] lacks the addition 2.
             let addedByFirst = firstValue.leafSet.subtracting(base?.leafSet ?? [])
             let lacksAddition = !addedByFirst.isSubset(of: secondValue.leafSet)
             // The checker of a Kafka log ignores commits, so the loss of one explains nothing.
@@ -127,7 +121,7 @@ extension Diagnosis {
     }
 
     /// Returns true if both changes are of a counter, and `second` added to the base instead of to
-    /// the sum that `first` had stored. A *delta* is the number in a client's `add`.
+    /// the sum that `first` had stored.
     ///
     /// A `write` does not say which sum it added to, so both are tried. For example, `first` has
     /// changed 5 to 8, and `second` writes 6 while its node has an open add of 1:
@@ -135,7 +129,6 @@ extension Diagnosis {
     ///     from the base          5 + 1 = 6    fits the open add    `mayFollowBase` is true
     ///     from the first's sum   8 - 2 = 6    fits no open add     `mayFollowFirst` is false
     private func losesDelta(of first: StoreAccess, by second: StoreAccess) -> Bool {
-        // `storedCounter` and `counterFailure` exist only if a counter had a wrong final read.
         let isCounterKey = storedCounter?.values[second.storeKey] != nil
         guard isCounterKey, let counter = counterFailure else { return false }
 

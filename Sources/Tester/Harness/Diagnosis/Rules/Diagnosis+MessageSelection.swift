@@ -1,14 +1,9 @@
 import Maelstrom
 
-/// Chooses the few messages that a report prints to show how nodes handled some *calls*. A call is
-/// a client's request with its reply. Its `start` and `end`, like a message's `sendOrder` and
-/// `arrivalOrder`, are positions in the order of all sends and arrivals.
+/// Chooses the few messages that a report prints to show how nodes handled some calls.
 ///
-/// Messages do not say which call they serve, so they are chosen by their time, and by *terms*:
-/// numbers that the calls are about, such as key 7 and offset 12.
-///
-/// A `StoreAccess` is a node's request to a key-value service, with the reply. A read from a
-/// service is *stale* if it returns something other than the newest value.
+/// Messages do not say which call they serve, so they are chosen by their time, and by the terms
+/// that `observation(_:of:mentioning:)` gets.
 extension Diagnosis {
     /// The messages that are printed besides the calls themselves.
     struct MessageSelection {
@@ -113,7 +108,6 @@ extension Diagnosis {
     /// Returns the requests that a node sent during a call. If n0 asked n1, they include the
     /// requests that n1 sent before it answered n0.
     private func requestsSent(during call: CompletedCall) -> [Message] {
-        // `nonClientMessages` are those that nodes sent to nodes or to services.
         let requests = nonClientMessages.between(call.start, and: call.end, by: \.sendOrder)
             .prefix(Self.maxMessagesPerCall)
             .filter { $0.inReplyTo == nil }
@@ -156,7 +150,6 @@ extension Diagnosis {
         let withAllInSubject = matches.filter { $0.subjectNumbers.isSuperset(of: terms) }
         if !withAllInSubject.isEmpty { return withAllInSubject }
 
-        // `digitRuns` are the numbers in a message's body, as text.
         let withAllAnywhere = matches.filter { message in
             let numbersInReply = trafficLog.answer(to: message)?.digitRuns ?? []
             return message.digitRuns.union(numbersInReply).isSuperset(of: terms)

@@ -3,15 +3,9 @@ import Text
 
 /// Observations about the values that the final reads of a set workload lack.
 ///
-/// Clients add values at any node, and each node's last read, its *final read*, must show them all.
-/// An `IncompleteRead` is a final read that lacks values. A `ValueFlow` has each value's
-/// *addition*, the client's request that added it, and the *carriers*, the messages in which nodes
-/// and services passed values on. A read's `start` and `end`, like a message's `sendOrder` and
-/// `arrivalOrder`, are positions in the order of all sends and arrivals.
-///
 /// A summary comes first: `the final reads lack values: 5 of 30 at n0, 12 at n1`. Then the missing
 /// values are grouped by their *fate*, such as "dropped by the network". For up to two of the
-/// largest groups, one value is followed through its carriers.
+/// largest groups, one value is followed through its carriers (see `ValueFlow`).
 extension Diagnosis {
     /// A statement about a missing value, with the messages that show it.
     struct TracedFact {
@@ -62,8 +56,8 @@ extension Diagnosis {
         var groups = groupsByFate(in: flow).sorted { $0.values.count > $1.values.count }
         var details: [Observation] = []
         if let backlog {
-            // A backlog is a queue of values that a node was still working off. It explains the
-            // values that were late or never sent, so it is reported in their place.
+            // A backlog explains the values that were late or never sent, so it is reported in
+            // their place.
             groups.removeAll { $0.fate == .neverSent || $0.fate == .late }
             details.append(observation(of: backlog))
         }
@@ -253,7 +247,6 @@ extension Diagnosis {
     private func describeNeverSent(
         _ group: FateGroup, addition: Message, in flow: ValueFlow
     ) -> TracedFact {
-        // `describeOmission` names a node that had the value, and did not pass it on.
         let omission = describeOmission(of: group.example, addedBy: addition, in: flow)
         return TracedFact(
             text: "\(group.subject) appeared in no message to a node that lacks \(group.pronoun): "

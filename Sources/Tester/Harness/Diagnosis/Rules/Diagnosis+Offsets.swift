@@ -5,16 +5,8 @@ import Text
 
 /// Observations that show the sends and polls behind an anomaly of a log.
 ///
-/// In a log workload, a client *sends* a message to a key and gets the message's offset. A *poll*
-/// returns the messages of a key from a given offset on. The checker names an anomaly, such as
-/// `poll-skip`, and these methods find an instance of it in the traffic log.
-///
-/// A *call* is a client's request with its reply. Its `start` and `end` are positions in the order
-/// of all sends and arrivals. `sends` has the acknowledged sends, and `polls` has one `LogPoll` for
-/// each key in the reply to a poll.
-///
-/// `observation(_:of:mentioning:)` adds to a sentence what the nodes did during some calls. It
-/// prefers the nodes' messages that contain the numbers in `mentioning`.
+/// The checker names an anomaly, such as `poll-skip`, and these methods find an instance of it in
+/// the traffic log.
 extension Diagnosis {
     /// The number of keys to try if the anomaly's own key has no instance.
     private static var maxFallbackKeys: Int { 20 }

@@ -9,9 +9,8 @@ import Text
 /// A *relay* is a holder that has passed the value on, as n0 has. A *lacking node* is a node whose
 /// last read lacks the value, here n4.
 ///
-/// The *carriers* of a `ValueFlow` are the messages that contain any values. An *arrival* is the
-/// message that brought the value to a holder, so its `destination` is that holder. A message's
-/// `sendOrder` and `arrivalOrder` are positions in the order of all sends and arrivals.
+/// An *arrival* is the message that brought the value to a holder, so its `destination` is that
+/// holder.
 extension Diagnosis {
     /// Finds a holder of `value` that did not send it to a node that lacks it. Returns a clause
     /// about that holder, and the messages around the arrival of the value. `addition` is the

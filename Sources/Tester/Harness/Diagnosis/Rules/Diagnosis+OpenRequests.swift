@@ -9,11 +9,6 @@ import Workloads
 /// A request is *open* until a reply names its `msg_id` as `in_reply_to`. `Diagnosis+Stalls`
 /// reports the nodes that have stopped answering for good.
 ///
-/// A message's `answerIndex` is that of its reply in the traffic log, and nil while it is open. Its
-/// `sendOrder` and `arrivalOrder` are positions in the order of all sends and arrivals; a message
-/// that never arrived has no `arrivalOrder`. Its `source` is the name in `src`, and its `sender` is
-/// the program that really sent it. They differ if n0 forwards a request in a client's name.
-///
 /// A report prints the `evidence` below the text, so a text may end in `; the first`.
 extension Diagnosis {
     // MARK: Requests of clients
@@ -85,7 +80,7 @@ extension Diagnosis {
     /// Judges the `requests` of one type that a node got after the last fault. Errors count if:
     ///
     /// 1. the run had no fault, and the node refused all of at least three requests; or
-    /// 2. the node refused its *final read*, which checks its state at the end of the run.
+    /// 2. the node refused its final read.
     private func refusal(of requests: [Message], by node: String) -> Observation? {
         let timing = trafficLog.timing
         let replies = requests.map(trafficLog.answer)
@@ -117,7 +112,6 @@ extension Diagnosis {
 
         // Some programs set `msg_id` on messages that need no reply. So a type that never gets a
         // reply counts only if a client was left waiting, or a node keeps retransmitting.
-        // `answeredTypes` are the types that got a reply at least once.
         let isAnyoneWaiting = !unansweredRequests.isEmpty || retransmission != nil
         func needsReply(_ request: Message) -> Bool {
             isAnyoneWaiting || answeredTypes.contains(request.type)

@@ -7,11 +7,6 @@ import Workloads
 ///
 /// A *register* is a key that clients read, `write`, or change with `cas` (compare-and-set). A node
 /// *coordinates* a request if it forwards it, or consults a peer or a service before it replies.
-///
-/// `keyOperations` has the successful reads and *changes* that clients saw: writes, `cas`
-/// operations and, in transactions, appends. An *indeterminate* change may or may not have taken
-/// effect, as after a time-out. The `start` and `end` of an operation are positions in the order of
-/// all sends and arrivals, and its `call` is the client's request with the reply.
 extension Diagnosis {
     /// The number of a key's earlier changes that are searched for an overlapping `cas`.
     private static var maxSearchedChanges: Int { 50 }
@@ -32,7 +27,6 @@ extension Diagnosis {
             return nil
         }
 
-        // Each history has the changes of one key, in the order of their replies.
         for changes in keyOperations.changeHistories {
             for (index, second) in changes.enumerated() {
                 // `second` must be a `cas`, such as from 3 to 4, that changes the value.

@@ -6,13 +6,8 @@ import Workloads
 /// Rules about replies that do not match what clients wrote to a key, such as a read that returns
 /// `"3"` after a write of `3`.
 ///
-/// `keyOperations` has the successful reads and *changes* that clients saw. A change is a `write`,
-/// a `cas` (compare-and-set) or an append; each step of a transaction counts on its own. An
-/// *indeterminate* change may or may not have taken effect, as after a time-out.
-///
-/// A *call* is a client's request with its reply. The `start` and `end` of a call or an operation
-/// are positions in the order of all sends and arrivals. Several rules judge only the calls during
-/// which the key's value is certain; `unambiguousLastChange(of:for:)` decides that.
+/// Several rules judge only the calls during which the key's value is certain;
+/// `unambiguousLastChange(of:for:)` decides that.
 extension Diagnosis {
     // MARK: Wrong values in reads
 
@@ -222,7 +217,6 @@ extension Diagnosis {
     /// The successful `cas` operations whose key certainly had another value than they expected.
     var wronglyAcceptedCASes: [WronglyAcceptedCAS] {
         keyOperations.changeHistories.joined().compactMap { change in
-            // Only a `cas` has an expected value.
             guard let expected = change.expected,
                 let previous = unambiguousLastChange(of: change.key, for: change.call),
                 previous.value != expected
@@ -272,16 +266,16 @@ extension KeyOperation {
     ///     ├─ A ─┤   ├─ B ─┤   ├─── read ───┤
     ///                              ├─── C ───┤
     fileprivate func returnsLatestValue(of changes: [KeyOperation]) -> Bool {
-        let beforeFirstPosition = -1
         let maxCandidateCount = 100
         let read = self
-        let begunBeforeReply = changes.between(beforeFirstPosition, and: read.end, by: \.start)
+        let begunBeforeReply = changes.between(
+            TrafficLog.positionBeforeStart, and: read.end, by: \.start)
         let candidates = begunBeforeReply.suffix(maxCandidateCount)
 
         // The last change that was complete before the read (B) has overwritten every change that
         // ended before it began.
         let lastCompleted = candidates.last { $0.end < read.start }
-        let overwrittenUntil = lastCompleted?.start ?? beforeFirstPosition
+        let overwrittenUntil = lastCompleted?.start ?? TrafficLog.positionBeforeStart
         return candidates.contains { $0.end > overwrittenUntil && $0.value == read.value }
     }
 }

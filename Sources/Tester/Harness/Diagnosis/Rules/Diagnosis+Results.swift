@@ -6,13 +6,9 @@ import Workloads
 
 /// Observations about a wrong sum, identifier, offset, register or transaction.
 ///
-/// A checker sees only the *history*, the operations of clients, and reports an *anomaly* with a
-/// counterexample. These observations add what the nodes did meanwhile. This file chooses them by
-/// workload, and makes those for registers and transactions, such as
-/// `2 operations of the first anomaly overlap in time, at n0 and n1`.
-///
-/// A *call* is a client's request with its reply. Its `start` and `end` are positions in the order
-/// of all sends and arrivals.
+/// A checker sees only the history. These observations add what the nodes did meanwhile. This file
+/// chooses them by workload, and makes those for registers and transactions, such as `2 operations
+/// of the first anomaly overlap in time, at n0 and n1`.
 extension Diagnosis {
     /// Returns the facts around the first wrong result; none if the results are right.
     func observationsOfResults() -> [Observation] {
@@ -64,7 +60,6 @@ extension Diagnosis {
                 ". \(others.count.withNoun("other request")) to change the key overlapped with them"
         }
 
-        // Add the messages that nodes sent during the calls, preferably those with the key.
         let keys = anomaly.firstKey.map { [$0] } ?? []
         let found = observation(fact, of: calls + others.suffix(2), mentioning: keys)
 
@@ -111,11 +106,11 @@ extension Diagnosis {
         return nearby.min { mismatch(of: $0) < mismatch(of: $1) }
     }
 
-    /// Returns the node to which a *process* sends requests. A process is a client's number in the
-    /// history. With 4 clients and 3 nodes, process 7 is client 3, which asks n0.
+    /// Returns the node to which a process of the history sends requests. With 4 clients and 3
+    /// nodes, process 7 is client 3, which asks n0.
     private func node(ofProcess process: Int) -> String {
         // After an operation with an unknown outcome, a client adds the number of clients to its
-        // process number. A nil `clientCount` means one client for each node.
+        // process number.
         let client = process % (clientCount ?? nodeNames.count)
         // The clients are assigned to the nodes in turn.
         return nodeNames[client % nodeNames.count]

@@ -5,10 +5,7 @@ import Maelstrom
 /// The sends and polls in a run of the `kafka` workload, read from the clients' messages.
 ///
 /// Each key has a log. A `send` appends a *message*, which is a number, and is answered with the
-/// message's place in the log, its *offset*. A `poll` asks for the messages from an offset on. A
-/// *call* is a client's request with its reply.
-///
-/// `sends` and `polls` cache the results of `allSends` and `allPolls`.
+/// message's place in the log, its *offset*. A `poll` asks for the messages from an offset on.
 extension Diagnosis {
     /// Computes the sends that were acknowledged with an offset, in the order of their replies.
     ///

@@ -5,18 +5,10 @@ import Maelstrom
 /// Rules about nodes that keep a counter in a key-value service, such as `lin-kv`.
 ///
 /// For a client's `add 2`, such a node reads the stored count 3, and stores 5 with a `write` or a
-/// `cas` (compare-and-set). The number that the client adds is the *delta*, and the add is *open*
-/// until the node replies. A `StoreAccess` is one request to the service with its reply, and its
-/// `attemptedIncrement` is the number that it tries to add to the count, here 2. A *change* is a
-/// `write` or a `cas` that the service has accepted.
+/// `cas`.
 ///
-/// The rules apply if a *final read*, a client's read at the end of the run, has a wrong sum. Then
-/// `counterFailure` has the clients' adds and reads, and `storedCounter` has the service's keys.
-/// Their counts add up to the *stored total*. Three rules explain a stored total that is wrong, and
-/// the last rule explains wrong final reads although the stored total is right.
-///
-/// An add's `start` and `end`, like a message's `sendOrder` and `arrivalOrder`, are positions in
-/// the order of all sends and arrivals.
+/// The rules apply if there is a `CounterFailure`. Three of them explain a wrong total in the
+/// `StoredCounter`, and the last explains wrong final reads although that total is right.
 extension Diagnosis {
     // MARK: Lost updates
 
@@ -200,7 +192,6 @@ extension Diagnosis {
     /// - Ruled out: if the latest values would not have corrected one of these reads.
     func findStaleStoreRead() -> Mistake? {
         guard let failure = counterFailure, let stored = storedCounter else { return nil }
-        // The deviation is the distance from the nearest sum that the adds allow.
         let isTotalRight = failure.deviation(of: stored.total) == 0
         guard isTotalRight else { return nil }
 
@@ -279,12 +270,9 @@ extension Diagnosis {
 
 /// A counter whose keys in a service add up to a wrong total.
 private struct MiscountedStore {
-    /// The adds and reads of clients.
     let failure: CounterFailure
-    /// The keys in the service, with the requests for them.
     let stored: StoredCounter
 
-    // The deviation is the signed distance from the nearest sum that the adds allow.
     private var isTotalTooLow: Bool { failure.deviation(of: stored.total) < 0 }
     private var isTotalTooHigh: Bool { failure.deviation(of: stored.total) > 0 }
 

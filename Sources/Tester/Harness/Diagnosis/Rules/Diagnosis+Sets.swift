@@ -5,14 +5,6 @@ import Workloads
 
 /// Rules about nodes that do not replicate their data, or that forget values of a set.
 ///
-/// In a set workload, such as `broadcast`, clients add values at any node, and each node's *final
-/// read*, at the end of the run, must show them all. An *incomplete read* is a final read that
-/// lacks values. A *carrier* is a message to a node or a service that contains values, and a
-/// `ValueFlow` has all carriers of a run.
-///
-/// A *call* is a client's request with its reply. Its `start` and `end`, a message's `arrivalOrder`
-/// and a node's kill are not times, but positions in the order of all sends, arrivals and kills.
-///
 /// The other rules about sets are in `Diagnosis+Forwarding`, `Diagnosis+EndlessMessages` and
 /// `Diagnosis+Backlog`.
 extension Diagnosis {

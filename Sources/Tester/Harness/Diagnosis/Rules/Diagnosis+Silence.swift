@@ -5,17 +5,7 @@ import Workloads
 /// Rules that explain why a client's request timed out, such as a wait for an unreachable node.
 ///
 /// Each rule gets the first request that timed out at a node. The rules examine the whole run, so a
-/// late reply may refute one. A rule gives a `Mistake`, whose text continues the name of that node.
-///
-/// A *position* is a place in the traffic log's order of all sends and arrivals. A message has:
-///
-/// - `sendOrder`, the position of its send, and `arrivalOrder`, if it has arrived.
-/// - `answerIndex`, if it got a reply, and `requestIndex`, if it answers a logged request.
-/// - `sender`, the program that sent it, and `source`, the name that it gives. The two differ if a
-///   node uses a client's name.
-///
-/// `peerMessages` go from node to node. `nonClientMessages` also include those to services, such as
-/// the key-value store `lin-kv`. The log `isComplete` unless it has discarded its oldest messages.
+/// late reply may refute one.
 extension Diagnosis {
     /// Returns the cause of the time-outs; nil if none is proven.
     func causeOfTimeouts() -> Mistake? {
@@ -89,8 +79,8 @@ extension Diagnosis {
     /// The number of identical requests at which retrying is futile.
     private static let futileRetryThreshold = 20
 
-    /// Finds a *change*, a `write` or a `cas` (compare-and-set), that a key-value service refuses
-    /// each time, to the end of the run.
+    /// Finds a `write` or a `cas` that a key-value service refuses each time, to the end of the
+    /// run.
     ///
     /// The evidence is that most of the node's refused changes are one request with one reply. Any
     /// change by the node that a service accepted since the first attempt rules it out.
@@ -104,7 +94,6 @@ extension Diagnosis {
         let refused = accesses.filter { !$0.isRead && !$0.isAcceptedChange }
         guard let last = refused.last else { return nil }
 
-        // A summary has the request and its reply: `cas "n" from 3 to 5 → error 22`.
         let summary = last.summary
         let attempts = refused.filter { $0.summary == summary }
         let isMajority = 2 * attempts.count > refused.count

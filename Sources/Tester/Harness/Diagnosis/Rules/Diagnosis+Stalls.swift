@@ -8,8 +8,7 @@ import Workloads
 /// A stalled node is either *silent* (`n1 has sent nothing since 0.412 s`), or leaves one type of
 /// request unanswered (`n2 has answered no broadcast request since 1.250 s`).
 ///
-/// A message's `sendOrder` and `arrivalOrder` are places in one order of all sends and arrivals.
-/// It has an `answerIndex` if it got a reply, even after its time-out.
+/// A reply counts even if it came after the time-out.
 extension Diagnosis {
     /// A node that stopped answering some type of request, and did not recover before the run
     /// ended.
@@ -103,8 +102,6 @@ extension Diagnosis {
 
     /// Returns true if neither an injected fault nor mere slowness explains a stall. A hung node is
     /// a defect, which fails the test.
-    ///
-    /// Some workloads end with a period for recovery, and then a *final read* by each client.
     private func isHung(_ stall: Stall) -> Bool {
         let timing = trafficLog.timing
         let lastTimedOut = trafficLog.requests(to: stall.node).last {

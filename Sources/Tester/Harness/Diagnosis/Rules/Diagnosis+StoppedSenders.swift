@@ -7,8 +7,7 @@ import Workloads
 /// timer had died: `n0 sent gossip every 200 ms until 1.400 s, and never again`.
 ///
 /// An *update* is any request of a client but a read. A *burst* is the messages that a node sends
-/// at once, such as one to each neighbour. `sendOrder` numbers all messages in the order of
-/// sending.
+/// at once, such as one to each neighbour.
 extension Diagnosis {
     /// A *stop*: the messages of one type that a node has stopped sending.
     struct StoppedSender {

@@ -7,10 +7,6 @@ import Text
 ///
 /// They show what the service holds at the end, and what a node had read from it when it gave a
 /// wrong answer. `Diagnosis+WrongChange` looks for the write that made the stored values wrong.
-///
-/// A *store key* is one key of one service. An *access* is a node's request for a store key, and a
-/// *change* is a `write` or a `cas` (compare-and-set). `StoredCounter` has the counter's store keys
-/// and their accesses. `CounterFailure` has the clients' adds and reads, and the expected sum.
 extension Diagnosis {
     // MARK: The stored values
 
@@ -26,7 +22,6 @@ extension Diagnosis {
             hasOneKey
             ? "the last value written to \(stored.storeKeys[0].key.abridged) in \(stores) is"
             : "the last values written to \(stored.storeKeys.count) keys in \(stores) add up to"
-        // Such as `2 too low`, or `right`.
         let deviation = failure.describeDeviation(of: stored.total)
 
         return Observation(
@@ -68,7 +63,6 @@ extension Diagnosis {
     func observationOfStoreReads(for read: CounterFailure.Read, _ stored: StoredCounter)
         -> Observation
     {
-        // The call is the client's request with the node's answer.
         let call = read.call
         let answeredReadsPerKey = stored.reads(for: call)
         let answeredReads = answeredReadsPerKey.compactMap(\.last)
@@ -93,9 +87,6 @@ extension Diagnosis {
 
     /// Returns the reads that a node sent to services after a client's request, and whose replies
     /// had not arrived when it answered the client.
-    ///
-    /// All that is compared here are places in one order of all sends and arrivals. The node got
-    /// the client's request at `call.start`, and answered it at `call.end`.
     private func unawaitedStoreReads(of call: CompletedCall) -> [Message] {
         nonClientMessages.filter { message in
             guard message.sender == call.node, message.type == "read", !isNode(message.destination)

@@ -5,19 +5,11 @@ import Text
 
 /// Rules that explain a wrong counter whose nodes send each other their sums or deltas.
 ///
-/// A *delta* is the number in one client's `add`. A node's *sum* is the total of its own clients'
-/// deltas, which it may send as `{"type":"sum","sum":7}`. That node is the sum's *owner*. Such a
-/// message is an *update*, and each number in it is an *entry*, in a *field* such as `sum`.
-/// `counterUpdates` has the updates that were sent to each node. A message's `sendOrder` and
-/// `arrivalOrder`, and a request's `start`, are places in one order of all sends and arrivals.
+/// A node's *sum* is the total of its own clients' deltas, which it may send as
+/// `{"type":"sum","sum":7}`. Its *final sum* is its sum after all adds.
 ///
-/// At the end, each client makes a *final read*. `counterFailure` has the clients' adds, and the
-/// final reads that were wrong. Its `total(at:)` is a node's sum after all adds: its *final sum*.
-///
-/// The code of a node is unknown, so each rule first needs a `CounterModel`: a guess at how the
-/// node merges such numbers, which reproduces every read of every node with a wrong final read.
-/// The model's *merge rule* is `.adding` a received number to the number kept for its owner,
-/// `.replacing` the kept number, or keeping the `.maximum` of the two.
+/// The code of a node is unknown, so each rule first needs a `CounterModel` that reproduces every
+/// read of every node with a wrong final read.
 extension Diagnosis {
     /// A node's sum in a message that has arrived.
     private struct ReceivedSum {
@@ -325,8 +317,7 @@ extension Diagnosis {
 }
 
 extension CounterFailure {
-    /// Returns true if a final read of `sum` would have been right. Its `deviation` is the distance
-    /// from the nearest right sum: positive if `sum` is too high.
+    /// Returns true if a final read of `sum` would have been right.
     fileprivate func isAcceptable(_ sum: Int) -> Bool { deviation(of: sum) == 0 }
 
     fileprivate var areWrongReadsAllTooHigh: Bool {

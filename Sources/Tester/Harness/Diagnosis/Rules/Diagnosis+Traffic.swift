@@ -3,11 +3,9 @@ import Maelstrom
 import Text
 import Workloads
 
-/// Finds messages between nodes that never stop: a `gossip` that is retried although it has
-/// arrived, or errors that answer each other.
-///
-/// `peerMessages` go from node to node. A message's `sendOrder` and `arrivalOrder` are places in
-/// one order of all sends and arrivals. Without an `arrivalOrder`, the message has not arrived.
+/// The amount of messages between nodes: what it costs to spread values, and messages that never
+/// stop, such as a `gossip` that is retried although it has arrived, or errors that answer each
+/// other.
 extension Diagnosis {
     // MARK: Needless retries
 
@@ -69,7 +67,7 @@ extension Diagnosis {
         return last.sentAt - arrivalTime > .seconds(1) + roundTrip
     }
 
-    /// Describes `retransmission`, the cached result of `findRetransmission`; nil if there is none.
+    /// Describes `retransmission`; nil if there is none.
     ///
     ///     the nodes still sent 240 messages in the last second; n0 has repeated one to n1 30
     ///     times, about every 100 ms: 30 arrived, and 30 got a reply, after about 2 ms
@@ -132,6 +130,45 @@ extension Diagnosis {
             "answer replies with errors, which then answer each other for ever",
             evidence: [first.line, returned.line],
             advice: "Never answer a message that has 'in_reply_to', even if its type is unknown.")
+    }
+
+    // MARK: Costs
+
+    /// Returns a breakdown of the messages and the latency per value.
+    ///
+    ///     the messages between nodes are 100 % gossip, over 24 links; a message with values has
+    ///     34.8 of them; a value takes up to 2 hops, and waits a median of 1116 ms before each
+    func observationOfCosts() -> Observation? {
+        guard !peerMessages.isEmpty else { return nil }
+
+        let countsByType = Dictionary(grouping: peerMessages, by: \.type.displayedTypeName)
+            .mapValues(\.count)
+        let mostFrequentFirst = countsByType.sorted { ($0.value, $0.key) > ($1.value, $1.key) }
+        let shares = mostFrequentFirst.map { type, count in
+            "\(100 * count / peerMessages.count) % \(type)"
+        }
+        let undirectedLinks = Set(peerMessages.map { Set([$0.source, $0.destination]) })
+
+        var text = "the messages between nodes are \(shares.listed(atMost: 3, separator: ", "))"
+        text += ", over \(undirectedLinks.count.withNoun("link"))"
+
+        if let flow = valueFlow, flow.explainsAllReads { text += "; \(spread(in: flow))" }
+        return Observation(.traffic, at: trafficLog.timing.end, text)
+    }
+
+    /// Returns the batch size, the hops and the waits of values, as a clause.
+    private func spread(in flow: ValueFlow) -> String {
+        let arrived = flow.carriers.filter { $0.message.arrivalOrder != nil }
+        let copyCount = arrived.reduce(0) { $0 + $1.values.count }
+        let batchSize = Double(copyCount) / Double(max(1, arrived.count))
+
+        let deliveries = flow.deliveries
+        let maxHops = deliveries.map(\.path.hopCount).max() ?? 0
+        let medianWait = deliveries.map(\.lastWait).median ?? .zero
+
+        return "a message with values has \(batchSize.fixed(1)) of them; "
+            + "a value takes up to \(maxHops.withNoun("hop")), and "
+            + "waits a median of \(medianWait.millisecondsText) before each"
     }
 }
 

@@ -5,14 +5,8 @@ import Text
 
 /// The search for the change that made a counter wrong, if nodes keep it in a key-value service.
 ///
-/// An *add* is a client's request to add a *delta* to the counter. It is *open* until its node
-/// replies. A *change* is a node's `write` or `cas` (compare-and-set) in the service, and its
-/// `attemptedIncrement` is the amount that it adds to the stored value. The rules look for changes
-/// that do not fit the deltas of the adds.
-///
-/// `StoredCounter` has the counter's values and changes in the service. `CounterFailure` has the
-/// clients' adds, and the sums that they allow. An add's `start` and `end`, like a message's
-/// `sendOrder` and `arrivalOrder`, are *positions* in one order of all sends and arrivals.
+/// The rules look for changes in the `StoredCounter` that do not fit the deltas of the adds in the
+/// `CounterFailure`.
 extension Diagnosis {
     /// Returns evidence that stored data was lost, or else the first finding of the three rules
     /// below; nil if the stored total is right.
@@ -113,9 +107,9 @@ extension Diagnosis {
 
     /// Returns true if another add of the same delta was open at the same node during `add`.
     private func hasConcurrentTwin(_ add: CounterFailure.Add, _ failure: CounterFailure) -> Bool {
-        let beforeFirstPosition = -1
         let addsOfNode = failure.addsByNode[add.node] ?? []
-        let startedBeforeEnd = addsOfNode.between(beforeFirstPosition, and: add.end, by: \.start)
+        let startedBeforeEnd = addsOfNode.between(
+            TrafficLog.positionBeforeStart, and: add.end, by: \.start)
         let countIncludingItself = startedBeforeEnd.suffix(Self.maxRecentAddCount).count {
             $0.delta == add.delta && $0.end > add.start
         }

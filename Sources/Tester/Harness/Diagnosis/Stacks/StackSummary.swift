@@ -10,9 +10,6 @@ import Text
 ///
 /// Each line describes a *group*: the stacks with the same activity at the same innermost frame in
 /// the author's code, whatever its callers are. Nodes that have the same groups share a summary.
-///
-/// An *activity* is what a thread does, such as waiting for a mutex. The lower its *rank*, the more
-/// informative it is: waiting for a mutex tells more about a stuck node than waiting for input.
 struct StackSummary {
     /// The stacks of a group. Element i has those of `nodes[i]`.
     private typealias StacksByNode = [[ThreadStack]]

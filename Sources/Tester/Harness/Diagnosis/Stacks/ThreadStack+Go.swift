@@ -26,7 +26,6 @@ extension ThreadStack {
 }
 
 private struct Goroutine {
-    /// The kinds of thing that a thread does or waits for. `.waiting` names no particular thing.
     typealias Activity = ThreadStack.Activity
     typealias Frame = ThreadStack.Frame
 

@@ -34,7 +34,6 @@ extension ThreadStack {
 }
 
 private struct JavaThread {
-    /// The kinds of thing that a thread does or waits for. `.waiting` names no particular thing.
     typealias Activity = ThreadStack.Activity
     typealias Frame = ThreadStack.Frame
 

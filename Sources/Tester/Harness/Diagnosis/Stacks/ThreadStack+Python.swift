@@ -11,8 +11,8 @@
 ///     while replies.empty(): pass
 /// ```
 ///
-/// This thread is at `node.py:12`. The text does not tell a thread's *activity*, such as sleeping
-/// or reading. That mostly comes from the kernel's state of the thread with the heading's ID, 71.
+/// This thread is at `node.py:12`. The text does not tell a thread's activity. That mostly comes
+/// from the kernel's state of the thread with the heading's ID, 71.
 extension ThreadStack {
     /// Returns the threads and tasks that are in the author's code, or in Maelstrom's library for
     /// nodes, `maelstrom.py`.
@@ -128,15 +128,13 @@ private struct PythonStack {
         let isInEventLoop = innermost.path.hasSuffix("/selectors.py")
         if isInEventLoop { return .events }
 
-        // The kernel's state is sampled twice, and is steady if the thread has not blocked again in
-        // between. An unsteady or a running thread may do something else in the printed stack.
+        // An unsteady or a running thread may do something else in the printed stack.
         let steadyState = kernelStates.first { state in
             state.id == threadID && state.isSteady && state.activity != .running
         }
         guard let steadyState else { return .unknown }
 
-        // A futex is the kernel's means of waiting for a lock or for another thread. It is reported
-        // as a plain wait, next to the line of code that waits.
+        // A futex is reported as a plain wait, next to the line of code that waits.
         if steadyState.activity == .futex { return .waiting }
         return Activity(steadyState.activity)
     }

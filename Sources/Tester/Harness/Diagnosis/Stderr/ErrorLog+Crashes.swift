@@ -1,8 +1,8 @@
 /// Finds the error with which a program has ended, so that a report can say
 /// `n0 ended with KeyError: 'echo'`.
 ///
-/// An *entry* is an error or a warning with its stack trace. The last entry need not be the cause:
-/// a program may catch an error, log it, and exit for another reason.
+/// The last entry need not be the cause: a program may catch an error, log it, and exit for another
+/// reason.
 extension ErrorLog {
     /// The entry after which the program has printed only stack traces and logged messages, such as
     /// `Received {…}`; nil if there is none. Any earlier entry is taken to be non-fatal.

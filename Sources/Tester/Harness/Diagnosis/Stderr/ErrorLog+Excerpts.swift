@@ -1,14 +1,10 @@
 /// Picks the few lines of a program's standard error that a report shows.
 ///
-/// An *entry* is an error or a warning with its stack trace. Of a Python traceback, for example,
-/// only the error remains, with the innermost frame in the *author's* code, as opposed to a
-/// library:
+/// Of a Python traceback, for example, only the error remains, with the innermost frame in the
+/// *author's* code, as opposed to a library:
 ///
 ///       File "/home/me/node.py", line 9, in handle
 ///     KeyError: 'echo'
-///
-/// `lineRoles` has a role for each of the log's `lines`: `.error`, `.warning`, `.trace` (part of a
-/// stack trace), `.message` (only logs a message, as `Received {…}` does), or `.other`.
 ///
 /// Throughout, `shown` is text that the report already has, and that an excerpt does not repeat.
 extension ErrorLog {
@@ -30,7 +26,6 @@ extension ErrorLog {
         return distinct.filter(\.isError) + distinct.filter { !$0.isError }
     }
 
-    /// Returns a key that is equal for entries that differ only in numbers or in quoted JSON.
     func deduplicationKey(of entry: Entry) -> [UInt8] {
         Self.deduplicationKey(of: lines[entry.errorLineIndex])
     }

@@ -59,7 +59,6 @@ struct StderrLines {
     }
 
     private static func bytes(of path: String, from start: Int64, to end: Int64) -> [UInt8] {
-        // The closure gets the length of the file, and returns the offset at which to read.
         FilePart(of: path, atMost: end - start, start: { _ in start }).bytes
     }
 

@@ -48,7 +48,6 @@ struct ThreadErrors: Sendable {
         let isRuby = output.lines[firstReport.firstLineIndex].contains("report_on_exception")
         let start = firstReport.firstLineIndex + (isRuby ? 1 : 0)
 
-        // `ErrorLog` groups lines into entries, such as an error with its stack trace.
         let log = ErrorLog(Array(output.lines[start...].prefix(Self.maxReportLines)))
         guard let entry = log.entries.first else { return nil }
 
