@@ -4,14 +4,8 @@ import Harness
 
 /// The tester's judgement of a run as the dashboard shows it.
 ///
-/// An `Outcome` has a `word`, such as `VALID` or `3d NOT PASSED`, a reason, and one of three
-/// statuses: `kept` (✓), `broken` (✗), or `unmeasured` (—), which here means "neither".
-///
-/// *Valid* is the verdict of the Maelstrom test suite. A valid run may still have these flaws:
-///
-/// - `exceededLimits`: it is too slow or too costly for a *challenge*, an exercise such as `3d`.
-/// - `toleratedMistake`: a mistake that Maelstrom accepts, such as `3 of 50 requests had no
-///   answer`. If the mistake proves that the nodes are broken, it is also the `defect`.
+/// The status of an `Outcome` is `kept` (✓), `broken` (✗), or `unmeasured` (—), which here means
+/// "neither", as for a valid run that has exceeded a limit or has a defect.
 extension Judgement {
     /// The verdict with its reason.
     var outcome: Outcome {
@@ -21,7 +15,6 @@ extension Judgement {
     }
 
     private var status: LimitStatus {
-        // `isValid` is nil if the run has no verdict.
         guard let isValid else { return .unmeasured }
         guard isValid else { return .broken }
 

@@ -6,9 +6,6 @@ package func runGossipTUIWithTester() { runGossipTUI(tester: TestOptions.self) }
 
 /// Lets the dashboard test real nodes with the options of `gossip-lab test`, and replay such tests.
 ///
-/// A *paced* run follows the dashboard's playback speed. For that it needs *virtual time*, in which
-/// the tester controls the nodes' clocks.
-///
 /// This is the entry to the module `HarnessUI`, which puts `Harness` behind the dashboard's `test`
 /// and `--replay`. Options or the path of a recorded test go in, and a `RealRun` comes out. The
 /// dashboard only declares `NodeTester` and `RealRun`, so it builds without the tester. Read
@@ -19,8 +16,6 @@ extension TestOptions: NodeTester {
 
     package func start(storingIn store: String, inRealTime: Bool) throws -> any RealRun {
         var plan = try plan()
-        // A protocol file, the user's protocol in Python, runs inside our own node program. That
-        // program's time-outs rule out virtual time.
         plan.usesVirtualTime = !inRealTime && !plan.runsProtocolFile
         plan.isPaced = plan.usesVirtualTime
         return WatchedTest(plan, storingIn: store)

@@ -8,7 +8,7 @@ import Maelstrom
 import Search
 import Workloads
 
-/// A test of real nodes (the user's programs) as the dashboard sees it, live or recorded.
+/// A test of real nodes as the dashboard sees it, live or recorded.
 ///
 /// A running test is a growing recording of the same events as a simulation. `RecordedCluster`
 /// plays it, so rewinding, stepping and slow motion work for both.
@@ -16,12 +16,8 @@ import Workloads
 /// A live test runs on the thread of a `BackgroundTest`. `takeUpdates()` polls its `status`, and
 /// appends the new events to `recording`. A recorded test is read from its log at once.
 ///
-/// By *tracing* the nodes (`ptrace`), the tester controls their clocks: they run in *virtual time*.
-/// *Paced* nodes follow the playback speed, and wait while the screen shows their past. If a traced
-/// run fails, and tracing or a busy machine may be to blame, a *rerun* in real time replaces it.
-///
-/// A *mistake* is wrong behaviour that the tester has found in a node. A *counterexample* is a set
-/// of client operations that proves a result wrong.
+/// *Paced* nodes follow the playback speed, and wait while the screen shows their past. That needs
+/// virtual time. If a run in virtual time fails, a `Rerun` may replace it.
 ///
 /// The members that are not private implement `RealRun`, the dashboard's interface to the tester.
 struct WatchedTest: RealRun {
@@ -319,8 +315,7 @@ struct WatchedTest: RealRun {
         let isRerunStarting = isRerun && facts.isStarting
         facts.realTimeReason = isRunning && !isRerunStarting ? realTimeReason : nil
 
-        // `flaw` says why the log is incomplete. A run without a folder could not start, and its
-        // failure is already shown as the verdict.
+        // A run without a folder could not start, and its failure is already shown as the verdict.
         facts.flaw = store == nil ? nil : status.failure
 
         if let node, let store {

@@ -3,10 +3,10 @@ import Text
 
 /// The search for the fewest changes with which real nodes would meet a challenge's limits.
 ///
-/// In a *challenge*, such as 3d, nodes must broadcast values within limits on the latency and on
-/// the *cost*: the messages per client operation (msgs/op). A flood over a grid costs 78 msgs/op
-/// where 3d allows 30. Its author gets a recommendation with two *steps*: not to send values back,
-/// and to use a *star*, in which one hub is every other node's only neighbour.
+/// In a challenge such as 3d, nodes must broadcast values within limits on the latency and on the
+/// *cost* in msgs/op. A flood over a grid costs 78 msgs/op where 3d allows 30. Its author gets a
+/// recommendation with two *steps*: not to send values back, and to use a *star*, in which one hub
+/// is every other node's only neighbour.
 ///
 /// The advice rests on one measured run. That run has no faults, because only then do the limits
 /// apply. Two families of nodes are recognized, and each lists its own candidates for the advice:
@@ -24,15 +24,10 @@ struct CostAdvisor {
     /// The share of the limit that a prediction may reach. The rest allows for its error.
     private static let costMargin = 0.87
 
-    /// The run's messages by one-way link, and its *deliveries*: the first arrivals of values at
-    /// nodes, with the hops and the time that they took.
     let audit: TrafficAudit
-    /// The run's totals of messages and client operations.
     let traffic: TrafficCounts
     let plan: TestPlan
     let limits: ChallengeLimits
-    /// The latencies that the challenge judges: for each value, the time until the last read that
-    /// misses it.
     let stableLatencies: LatencyHistogram
     /// True if the machine, and not the program, may have made values wait at nodes.
     let isMachineBusy: Bool
@@ -65,7 +60,6 @@ struct CostAdvisor {
     private var replacement: Recommendation? {
         guard let interval = longestInterval(along: .star) else { return nil }
 
-        // The steps: use a star, and send nothing but all values at each tick of a timer.
         var steps: [Recommendation.Step] = []
         if !isStar { steps.append(.starForRounds(hub: hubName)) }
         steps.append(.onlyWholeSets(every: interval))
@@ -88,8 +82,7 @@ struct CostAdvisor {
         audit.links.count == starLinkCount && audit.deliveries.maxHops == 2 && !usesServices
     }
 
-    /// True if one of Maelstrom's services, such as the store `seq-kv`, takes part. Services
-    /// are numbered after the nodes.
+    /// True if a service takes part. Services are numbered after the nodes.
     var usesServices: Bool { audit.links.keys.contains { $0.source.index >= plan.nodeNames.count } }
 
     /// The time in which clients send operations; zero if the plan has no time limit.

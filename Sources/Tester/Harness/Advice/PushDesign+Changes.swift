@@ -6,16 +6,11 @@ import Engine
 /// survive partitions and keep the latency limits, and if their messages can be predicted.
 /// `CostAdvisor` chooses among the candidates.
 ///
-/// To *push* a value is to send it unasked, alone or in a batch. *Anti-entropy* sends a node's
-/// *whole set* of values periodically. In a *star*, one hub is every other node's only neighbour.
-/// The *recovery period* is the time without faults at the end of a run, in which nodes catch up.
-///
-/// `audit` has the messages of a measured run by purpose, and `advisor` its plan and limits.
-/// Properties such as `echoesToSender` and `hasAntiEntropy` describe the nodes in that run, before
-/// any change. Their `batchInterval` is zero if they send each value at once.
+/// Properties such as `echoesToSender` and `hasAntiEntropy` describe the nodes in the measured run,
+/// before any change.
 extension PushDesign {
     /// The changes, the easiest first.
-    enum Change: CaseIterable {
+    private enum Change: CaseIterable {
         /// Resend a value only after a second without an acknowledgement.
         case waitBeforeRetry
         /// Do not send a value back to the node that it came from.
@@ -32,7 +27,7 @@ extension PushDesign {
 
     /// The interval of the recommended anti-entropy. The advice is to forward the new values of a
     /// whole set like any others, so the interval need not shrink for longer paths.
-    static let repairInterval = TimeSpan.seconds(2)
+    private static let repairInterval = TimeSpan.seconds(2)
 
     /// The sets of changes that would keep the latency limits and survive partitions, the easiest
     /// first.
@@ -112,7 +107,7 @@ extension PushDesign {
     private var lacksRepair: Bool { !hasAcknowledgements && !hasAntiEntropy }
 
     /// True if pushes are acknowledged already, or must be because nothing else repairs losses.
-    var willAcknowledge: Bool { hasAcknowledgements || lacksRepair }
+    private var willAcknowledge: Bool { hasAcknowledgements || lacksRepair }
 
     /// Returns true if the changed nodes would repair the losses of a partition in time.
     private func isFaultTolerant(after changes: Set<Change>) -> Bool {
@@ -155,7 +150,6 @@ extension PushDesign {
     /// Returns true if there would be messages that the prediction does not count: needless
     /// retries, or new acknowledgements of empty batches.
     private func leavesUncountedMessages(_ changes: Set<Change>) -> Bool {
-        // Retries are `.needless` if, for example, their time-out is too short.
         let replacesRetries = changes.contains(.waitBeforeRetry) || changes.contains(.batches)
         if retries == .needless && !replacesRetries { return true }
         return changes.contains(.acknowledge) && keepsEmptyBatches(after: changes)
@@ -191,7 +185,6 @@ extension PushDesign {
 
     // MARK: Latency
 
-    /// Returns the numbers of hops that decide the median and the maximum latency after `changes`.
     private func paths(after changes: Set<Change>) -> CostAdvisor.PathLengths {
         changes.contains(.star) ? .star : advisor.pathLengths
     }
@@ -214,5 +207,81 @@ extension PushDesign {
                 advisor.isFastEnough
             }
         return isFastEnough ? batchInterval : nil
+    }
+
+    // MARK: The number of messages
+
+    /// Returns true if batches without values would still be sent. The recommended batches are
+    /// never empty.
+    private func keepsEmptyBatches(after changes: Set<Change>) -> Bool {
+        sendsEmptyBatches && !changes.contains(.batches)
+    }
+
+    /// Returns the *load* of each one-way link: the number of different values pushed over it.
+    private func loads(after changes: Set<Change>) -> [Int] {
+        let skipsSender = changes.contains(.skipSender)
+        if changes.contains(.star) { return loadsOfStar(echoes: echoesToSender && !skipsSender) }
+
+        if skipsSender { return links.map { $0.pushedValues.subtracting($0.learnedValues).count } }
+        return links.map(\.pushedValues.count)
+    }
+
+    /// Returns the loads in a star. Each node sends its own values to the hub, and gets all others
+    /// from it. If values are echoed, all go both ways.
+    private func loadsOfStar(echoes: Bool) -> [Int] {
+        let valueCount = advisor.traffic.broadcastCount
+        let ownCount = valueCount / advisor.plan.nodeNames.count
+        let loadToHub = echoes ? valueCount : ownCount
+        let loadFromHub = echoes ? valueCount : valueCount - ownCount
+
+        // Each node but the hub has one link to the hub, and one from it.
+        let spokeCount = advisor.starLinkCount / 2
+        return Array(repeatElement([loadToHub, loadFromHub], count: spokeCount).joined())
+    }
+
+    /// Returns the number of pushes, with their retries and acknowledgements. `interval` is the
+    /// time between batches, or zero if each value has a message of its own.
+    ///
+    ///     batches with values × messages per push + empty batches × messages per empty batch
+    private func pushCount(after changes: Set<Change>, every interval: TimeSpan) -> Double {
+        // A link carries one copy of each value. But some nodes repeat a value in each batch until
+        // it is acknowledged, unless a change makes them wait for a time-out before a retry.
+        var copiesByLink = loads(after: changes)
+        let willWaitBeforeRetry = changes.contains(.waitBeforeRetry) || changes.contains(.batches)
+        if !willWaitBeforeRetry, case .inEachBatch(let copiesPerValue) = retries {
+            copiesByLink = copiesByLink.map { Int(Double($0) * copiesPerValue) }
+        }
+
+        // Estimate how many batches these copies fill. If each node sends straight to all others, a
+        // link carries only its sender's own values, which share a batch less often than random
+        // ones, because clients take turns.
+        let areOwnValues = sendsDirectly && !changes.contains(.star)
+        let filledCount = batchCount(of: copiesByLink, areOwnValues: areOwnValues, every: interval)
+
+        // On each link, every tick without values sends an empty batch.
+        var emptyCount = 0.0
+        if keepsEmptyBatches(after: changes) {
+            emptyCount =
+                Double(copiesByLink.count) * advisor.tickCount(every: interval) - filledCount
+        }
+
+        let messagesPerPush = willAcknowledge ? 2 : audit.messagesPerExchange(of: .pushing)
+        let messagesPerEmptyBatch = audit.messagesPerExchange(of: .sendingEmptyBatches)
+        return filledCount * messagesPerPush + emptyCount * messagesPerEmptyBatch
+    }
+
+    /// Returns the number of whole sets, with their acknowledgements.
+    private func wholeSetCount(after changes: Set<Change>) -> Double {
+        guard hasAntiEntropy else { return 0 }
+        let messagesPerSet = audit.messagesPerExchange(of: .sendingWholeSets)
+
+        let interval = changes.contains(.antiEntropy) ? Self.repairInterval : antiEntropyInterval
+        guard let interval else {
+            // No interval was measured, as with whole sets to random peers. Their number stays.
+            return Double(audit.directMessageCount(of: .sendingWholeSets)) * messagesPerSet
+        }
+
+        let linkCount = Double(changes.contains(.star) ? advisor.starLinkCount : links.count)
+        return linkCount * advisor.tickCount(every: interval) * messagesPerSet
     }
 }

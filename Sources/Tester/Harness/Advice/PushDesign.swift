@@ -1,13 +1,12 @@
 import Engine
 
-/// Nodes that *push* each new value: they send it to their peers unasked, alone or in a batch. They
-/// may repair losses by retries, or by *anti-entropy*: sending their whole set of values again.
+/// Nodes that push each new value to their peers, alone or in a batch. They may repair losses by
+/// retries, or by anti-entropy with whole sets.
 ///
 /// This file infers their habits from a run without faults, such as "a batch every 100 ms,
 /// acknowledged, without anti-entropy". `PushDesign+Changes` predicts the effect of changes.
 ///
-/// The evidence is the `audit`, which counts the run's messages. A run has an *operating time*, in
-/// which clients send values, and then a *recovery period* without new values.
+/// The evidence is the `TrafficAudit` of the run, which also defines the kinds of messages.
 struct PushDesign {
     /// The way in which a value is pushed over the same link again.
     enum Retries: Equatable {
@@ -19,7 +18,6 @@ struct PushDesign {
         case needless
     }
 
-    /// The run's plan and timing, and the `audit` of its messages.
     let advisor: CostAdvisor
     /// The one-way links over which values are pushed.
     let links: [LinkHistory]
@@ -38,8 +36,6 @@ struct PushDesign {
     /// a service such as the store `seq-kv`.
     init?(_ advisor: CostAdvisor) {
         let audit = advisor.audit
-        // A *delivery* is the first arrival of a value at a node. It is *unpushed* if the value
-        // came in a reply or in a whole set.
         let deliveries = audit.deliveries
         let areMostValuesPushed = deliveries.unpushedCount * 2 < deliveries.count
         guard areMostValuesPushed, !advisor.usesServices else { return nil }
@@ -53,7 +49,6 @@ struct PushDesign {
         // per exchange means that 90 % of the pushes are acknowledged.
         hasAcknowledgements = audit.messagesPerExchange(of: .pushing) > 1.9
 
-        // A `directMessageCount` leaves out the acknowledgements of the messages.
         let emptyBatchCount = audit.directMessageCount(of: .sendingEmptyBatches)
         sendsEmptyBatches = emptyBatchCount * 10 > audit.directMessageCount(of: .pushing)
 
@@ -62,8 +57,7 @@ struct PushDesign {
         // there are echoes for more than half of the deliveries.
         var echoCount = 0
         for link in links {
-            let learnedFromPeer = link.learnedValues
-            echoCount += learnedFromPeer.intersection(link.pushedValues).count
+            echoCount += link.learnedValues.intersection(link.pushedValues).count
         }
         echoesToSender = echoCount * 2 > deliveries.count
 
@@ -118,7 +112,6 @@ struct PushDesign {
         // Sorting fixes the order of the sum, and so its rounding.
         var count = 0.0
         for load in loads.sorted() {
-            // `chanceToMissTick` to the power of `load`.
             let shareOfEmptyTicks = repeatElement(chanceToMissTick, count: load).reduce(1, *)
             count += tickCount * (1 - shareOfEmptyTicks)
         }

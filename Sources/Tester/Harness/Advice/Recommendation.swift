@@ -6,14 +6,11 @@ import Text
 ///     To pass 3d with about 23.5 msgs/op, make these 2 changes:
 ///     1. Use a star: link n0 to every other node, and use no other links. Forward each new …
 ///     2. Do not send a value back to the node that it came from.
-///
-/// A *challenge*, such as 3d, limits the latency of broadcasts and the messages per client
-/// operation (msgs/op). A node's *whole set* is all the values that it has.
 struct Recommendation {
     /// One change to the nodes.
     enum Step {
-        /// Forward values over a *star*, in which only the `hub` is linked to the other nodes.
-        /// The flags tell nodes to keep a habit: not sending values back, and sending in batches.
+        /// Forward values over a star around `hub`. The flags tell nodes to keep a habit: not
+        /// sending values back, and sending in batches.
         case star(hub: String, skipsSender: Bool, keepsBatches: Bool)
         /// Use a star for nodes that gossip periodically instead of forwarding each value.
         case starForRounds(hub: String)

@@ -5,11 +5,8 @@ import Engine
 ///
 /// The cost then depends only on the links and the interval, whether the messages push whole sets
 /// or pull differences. So the advice is a star, another interval, or both. Neither change touches
-/// the way in which the nodes repair losses. In a *star*, one hub is every other node's only
-/// neighbour.
+/// the way in which the nodes repair losses.
 struct RoundDesign {
-    /// The measurements of the run, and the predictions of latency. In its `audit`, a *request* is
-    /// any message between nodes that is not a reply.
     private let advisor: CostAdvisor
     /// The number of one-way links that carry rounds.
     private let linkCount: Int
@@ -21,9 +18,8 @@ struct RoundDesign {
     /// Describes the nodes of a run; nil if they do not gossip in rounds.
     ///
     /// With rounds, all links carry about equally many requests (`areUniform`), and the requests
-    /// continue in the *recovery period*, after the clients have stopped. Rounds are ruled out if
-    /// the nodes use a service such as the store `seq-kv`, send other messages too, or let values
-    /// wait longer than the interval explains.
+    /// continue in the recovery period. Rounds are ruled out if the nodes use a service, send other
+    /// messages too, or let values wait longer than the interval explains.
     init?(_ advisor: CostAdvisor) {
         let countsByLink = advisor.audit.links.values.map(\.requestCount).filter { $0 > 0 }
         let countInRecovery = advisor.audit.requestCountInRecovery

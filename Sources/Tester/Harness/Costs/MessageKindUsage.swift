@@ -3,11 +3,9 @@
 /// Programs name their messages as they like, so the purpose of a kind is inferred from its use.
 /// For example, `got_it` is an acknowledgement if it nearly always follows a message with values.
 ///
-/// A message *spreads* a value if the sender did not get that value from the receiver. An *empty
-/// batch* looks like a message with values, but lists none: `{"type":"gossip","messages":[]}`. A
-/// *control message*, such as an acknowledgement or a heartbeat, spreads no values, and is neither
-/// an empty batch nor an error. A program may use one kind for spreading values, for empty batches
-/// and for control messages.
+/// A message *spreads* a value if the sender did not get that value from the receiver. A program
+/// may use one kind for spreading values, for empty batches and for control messages (see
+/// `TrafficAudit`).
 struct MessageKindUsage: Sendable {
     let name: String
     /// True if the messages have `in_reply_to`, or a name such as `gossip_ok` or `ack`.

@@ -7,10 +7,9 @@ import Workloads
 ///
 /// The report, `explain` and the dashboard all read a run through this type, so that they agree.
 ///
-/// The *values* are the numbers that clients broadcast. A run in progress finds them only under
-/// known JSON keys, such as `messages`. After the run, a search may find them in other *fields*:
-/// `gossip.seen` is the key `seen` in messages of the type `gossip`. A `FieldDecoder` then rewrites
-/// the events with the values in those fields.
+/// A run in progress finds the values only under known JSON keys, such as `messages`. After the
+/// run, a search may find them in other fields. A `FieldDecoder` then rewrites the events with the
+/// values in those fields.
 ///
 /// A real node cannot be inspected, but it *shows* that it has a value by sending it, or by listing
 /// it in a reply. A value is *hidden* if a node shows it although no client or message seemed to
@@ -19,7 +18,6 @@ package struct MessageReader: Sendable {
     /// A notification. If it is about the delivery of a message, it comes with the outcome.
     package typealias Reading = (notification: ProcessRun.Notification, outcome: MessageOutcome?)
 
-    /// Follows all messages and values, and decides each outcome.
     private(set) var audit: TrafficAudit
     /// The values that are hidden at some node.
     package private(set) var hiddenValues = ValueSet()
@@ -104,12 +102,10 @@ package struct MessageReader: Sendable {
 
         // The values that nodes get and lose.
         case .invoked(let operation):
-            // A client sends a request to a node.
             if case .broadcast(let value) = operation.action {
                 _ = givenValues[operation.node.index].insert(value)
             }
         case .learned(let node, let value, from: .some):
-            // A message has brought the value.
             _ = givenValues[node.index].insert(value)
         case .learned(let node, let value, from: nil):
             // The value has no sender: it is from a client, or the node has just shown it.

@@ -2,10 +2,10 @@ import Engine
 
 /// The roles of all messages between real nodes, and the habits that they are due to.
 ///
-/// *Values* are the numbers that clients broadcast. A *role* says what a message achieved, such as
-/// "useful" or "retry". A *habit* says what its sender was doing, such as pushing values. A message
-/// gets its habit and an expected role when it is sent, and counts as undelivered. On arrival it
-/// takes the expected role, unless it brings a new value and so is useful. The messages are:
+/// A `MessageRole` says what a message achieved, and a `SendingHabit` what its sender was doing. A
+/// message gets its habit and an expected role when it is sent, and counts as undelivered. On
+/// arrival it takes the expected role, unless it brings a new value and so is useful. The messages
+/// are:
 ///
 ///     push              values that the sender passes on unasked
 ///     whole set         most of the sender's values, repeated
@@ -28,7 +28,6 @@ struct TrafficAudit: Sendable {
     /// A message as it is sent.
     struct Transfer: Sendable {
         let link: Link
-        /// The top-level members of the body, such as `type` and `msg_id`.
         let heading: MessageHeading
         let values: [ValueID]
         let sentAt: Instant
@@ -43,7 +42,7 @@ struct TrafficAudit: Sendable {
         var maxHops = 0
         /// The time from the arrival of a value at the sender until it was sent on, summed.
         var totalWait = TimeSpan.zero
-        /// The longest time from a value's *origin*, the first node to hold it, to another node.
+        /// The longest time from a value's origin to another node.
         var maxLatency = TimeSpan.zero
     }
 
@@ -95,7 +94,7 @@ struct TrafficAudit: Sendable {
     /// The history of each link, as its `source` sees it. The history of n1 → n2 has what n1 has
     /// sent to n2, and also the values and requests that n1 has received from n2.
     private(set) var links: [Link: LinkHistory] = [:]
-    /// The evidence on the purpose of each *kind* of message, such as `gossip` or `gossip_ok`.
+    /// The evidence on the purpose of each kind of message, such as `gossip` or `gossip_ok`.
     private(set) var kinds: [MessageKindUsage] = []
     private(set) var deliveries = Deliveries()
     /// The time at which a whole set was last sent; zero if never.
@@ -201,7 +200,6 @@ struct TrafficAudit: Sendable {
         // with any other value spreads it.
         let isSpreading = !transfer.values.allSatisfy(history.receivedValues.contains)
         if isSpreading {
-            // Noting the JSON keys, such as `messages`, marks the kind as one that `spreadsValues`.
             kinds[kindIndex].keysOfSpreadingMessages.formUnion(transfer.heading.memberKeys)
         }
 
@@ -243,8 +241,6 @@ struct TrafficAudit: Sendable {
         guard let request else { return }
 
         if let habit = request.habit {
-            // The request had values or was an empty batch. If nearly all control messages of a
-            // kind answer such requests, they count as acknowledgements.
             kinds[kindIndex].answerCount += 1
             kinds[kindIndex].answerCountsByHabit[habit, default: 0] += 1
         } else {
@@ -285,7 +281,6 @@ struct TrafficAudit: Sendable {
         }
         let isWholeSet = isWholeSet(transfer)
 
-        // `recordReply` and `recordPush` return why the message may be redundant, such as `retry`.
         if kind.isReply {
             let role = isWholeSet ? .wholeSet : history.recordReply(transfer.values)
             return (role, .replyingWithValues)
@@ -367,7 +362,6 @@ struct TrafficAudit: Sendable {
             history.add(request)
         }
 
-        // All values count as *received* over the link, but only the new ones as *learned* there.
         var newValueCount = 0
         for value in message.transfer.values {
             _ = history.receivedValues.insert(value)

@@ -6,16 +6,14 @@ import Text
 /// The result of a `TrafficAudit`, as reports show it and the log stores it: how many messages were
 /// useful, retries, acknowledgements and so on, and the advice on how to send fewer.
 ///
-/// These categories are a message's *role*. Its *outcome* is coarser: several roles, such as
-/// "retry" and "sent back", share the outcome "redundant". A *value* is a number that a client has
-/// broadcast; it must be found in the JSON of the messages before they can be given roles.
+/// The values must be found in the JSON of the messages before these can be given a `MessageRole`.
 package struct TrafficFindings: Hashable, Sendable {
     /// The number of messages with each role; empty if the values could not be found.
     var countsByRole: [MessageRole: Int] = [:]
-    /// True if a node got a *hidden* value: one that no message to that node seemed to contain.
+    /// True if some value is hidden (see `MessageReader`).
     var hasHiddenValues = false
-    /// The places in which a search after the run found values; empty for none. `gossip.seen` is
-    /// the key `seen` in messages of the type `gossip`.
+    /// The fields, such as `gossip.seen`, in which a search after the run found values; empty for
+    /// none.
     var valueFields: [String] = []
     /// The lines of the advice; empty unless the run has missed a limit.
     var advice: [String] = []

@@ -47,9 +47,6 @@ extension TestRecord {
     // MARK: Writing the end line
 
     /// The last line of the log. Keys that end in `-us` hold microseconds.
-    ///
-    /// - `ends`: `nodeExits`.
-    /// - `real-time`: `virtualTimeObstacle`.
     var endJSON: JSONValue {
         [
             "at-us": JSONValue(end.microseconds),

@@ -100,10 +100,8 @@ final class NodeMonitor {
         }
 
         // If the line is new or has grown, the one-second wait begins now.
-        guard let earlier = unfinishedLines[nodeIndex], earlier.byteCount == byteCount
-        else {
-            unfinishedLines[nodeIndex] = UnfinishedLine(
-                byteCount: byteCount, since: now)
+        guard let earlier = unfinishedLines[nodeIndex], earlier.byteCount == byteCount else {
+            unfinishedLines[nodeIndex] = UnfinishedLine(byteCount: byteCount, since: now)
             return
         }
         guard now - earlier.since >= .seconds(1) else { return }

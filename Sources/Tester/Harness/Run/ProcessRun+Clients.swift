@@ -75,8 +75,7 @@ extension ProcessRun {
             at: clock.timeOfRun)
 
         if plan.reportsClientMessages {
-            reporter.post(
-                .clientMessage(from: reply.source, to: reply.client, body: text))
+            reporter.post(.clientMessage(from: reply.source, to: reply.client, body: text))
         }
     }
 
@@ -97,9 +96,8 @@ extension ProcessRun {
             takeNextStep(after: reply, to: call, of: job)
         case .error(let isDefinite):
             reportErrorReply(reply, to: request, of: job, isDefinite: isDefinite)
-            fail(
-                call, of: job, after: reply, isEffectRuledOut: isDefinite || clients.isReadOnly(job)
-            )
+            let isEffectRuledOut = isDefinite || clients.isReadOnly(job)
+            fail(call, of: job, after: reply, isEffectRuledOut: isEffectRuledOut)
         case .malformed(let remark):
             reporter.report(.malformedReply, reply.nodeIndex, remark, reply.line)
             fail(call, of: job, after: reply, isEffectRuledOut: false)
