@@ -1,7 +1,6 @@
 package import Engine
 
-/// The time at which a value arrived at each node, as a colour. `ClusterPane` colours its nodes by
-/// this map.
+/// The time at which a value arrived at each node, as a colour.
 ///
 /// An arrival is *late* if a fault has held the value up on its way, and otherwise *on time*. There
 /// are ten colours for ranges of time. A `colorIndex` selects one from `Style.heard`:
@@ -17,7 +16,7 @@ package struct ArrivalMap: Hashable, Sendable {
     package let value: ValueID
     /// Entry i is the value's latency to node i; nil if the value has not arrived there.
     private let times: [TimeSpan?]
-    /// The nodes that missed the value at first, and got it by a *repair*, such as anti-entropy.
+    /// The nodes that missed the value at first, and got it by a repair.
     package let repairedNodes: NodeSet
     /// The name of the protocol's repair, such as `anti-entropy` or `retries`; nil for none.
     let repairName: String?

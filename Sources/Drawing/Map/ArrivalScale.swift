@@ -11,8 +11,8 @@ import Engine
 /// below          50   150   250   350   550   850 ms
 /// ```
 ///
-/// With a longer span, all ranges stretch alike. Four orange colours, with the indices 6 to 9, are
-/// for *late* arrivals, which a fault has held up. Their ranges begin at the first such arrival.
+/// With a longer span, all ranges stretch alike. The ranges of the four orange colours begin at the
+/// first late arrival.
 struct ArrivalScale: Hashable, Sendable {
     /// A *step* is an eighth of the span: one hop in the table above.
     private static let stepsPerSpan: Int64 = 8

@@ -6,9 +6,8 @@ import Text
 ///
 /// `Value 12, new at n7: 9 of 25 nodes have it.   4 nodes lack other values.`
 ///
-/// The first sentence is about the *spread* of the value in focus, which is the value that the map
-/// shows in colour. The second is a *warning* or, if there is nothing to warn of, may be a
-/// countdown or a remark. The result of `text(within:)` is meant for a `ClusterPane`'s `caption`.
+/// The first sentence is about the *spread* of the value in focus. The second is a *warning* or, if
+/// there is nothing to warn of, may be a countdown or a remark.
 package struct ClusterCaption {
     let snapshot: ClusterSnapshot
     /// The value in focus; nil for none.
@@ -92,8 +91,6 @@ package struct ClusterCaption {
         guard snapshot.valueCount == 0, snapshot.now.sinceStart < workload.warmUp else { return [] }
         let wait = seconds(until: .zero + workload.warmUp)
 
-        // In some protocols, each node uses the warm-up to choose the neighbours that it will push
-        // values to: its mesh.
         let texts =
             scenario.broadcastProtocol.traits.sending.hasMesh
             ? [
@@ -190,8 +187,8 @@ package struct ClusterCaption {
                 + .label(focus.holderCount == 1 ? " has it." : " have it.")
         }
 
-        // The forecast follows the links that are not cut. It does not hold for a protocol that the
-        // user has written in a file, whose nodes may ignore links, or send to any node.
+        // The forecast follows the links that are not cut. It does not hold for a protocol file,
+        // whose nodes may ignore links, or send to any node.
         guard !snapshot.blockedLinks.isEmpty, !snapshot.runsProtocolFile else { return nil }
         let reachableCount = snapshot.reachableNodes(of: focus).count
         guard reachableCount < live, focus.holderCount > 0 else { return nil }

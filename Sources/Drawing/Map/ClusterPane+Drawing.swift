@@ -1,13 +1,7 @@
-import Engine
+package import Engine
 import Text
 
-/// Drawing the pane: the picture of the cluster and, if there is room, two rows of text below it.
-///
-/// ```
-/// {0-4}───◀5·──{0-5}───·▷───{0-5}                    picture
-/// reached after 0 ████ 800 ms  ▶ new   2 in flight   legend and count of messages
-/// Value 5, new at n14: 23 of 25 …                    caption
-/// ```
+/// Laying out and drawing the pane, and finding what is drawn at a cell.
 extension ClusterPane {
     /// The smallest heights of the pane at which rows are set aside for the text below the picture.
     private static let minRowsWithCaption = 6
@@ -66,7 +60,8 @@ extension ClusterPane {
         // The room for the count is fixed, so that the legend does not change with the count.
         let countColumns = isNarrow ? Self.briefCountColumns : Self.longCountColumns
         let legendColumns = area.columns - (hasCount ? countColumns : 0)
-        canvas.writeLine(fullLegend(of: layout, within: legendColumns), in: area)
+        let legend = MapLegend(pane: self, layout: layout)
+        canvas.writeLine(legend.full(within: legendColumns), in: area)
 
         let count = inFlightCountText(isBrief: isNarrow)
         if hasCount, count.columns <= area.columns {
@@ -91,15 +86,12 @@ extension ClusterPane {
 
         let layout = currentLayout(columns: columns, rows: rows)
 
-        // The picture leaves out the colours of arrival times if a marking will paint the nodes.
         let basePane = paneUnderColorMarking
-        // A territory shows the nodes of a large cluster as patches of colour, without links.
         var drawn =
             layout.isUngroupedTerritory
             ? TerritoryPicture(basePane, layout: layout, columns: columns, rows: rows).canvas
             : ClusterPicture(basePane, layout: layout, columns: columns, rows: rows).canvas
 
-        // The layers, in the order listed above. Each draws nothing if it does not apply.
         membership?.draw(on: &drawn, layout: layout, of: self)
         markingOverlay?.draw(on: &drawn, layout: layout, of: self)
         drawSymbolMarking(on: &drawn, layout: layout)
@@ -116,5 +108,105 @@ extension ClusterPane {
         let noun = count == 1 ? " message" : " messages"
         let words = isBrief ? " in flight" : "\(noun) in flight"
         return StyledText(count.grouped, count > 0 ? .metric : .label) + .label(words)
+    }
+
+    // MARK: Layout
+
+    /// Returns the layout of a picture in `area`, without any animation.
+    package func layoutWithoutAnimation(in area: Rect) -> ClusterLayout {
+        let hidesValues = valueForm == .hidden
+        let options = ClusterLayout.Options(hasOnlyNames: hidesValues, isSideBySide: isSideBySide)
+        return ClusterLayout(
+            snapshot, columns: area.columns, rows: area.rows, options: options,
+            origin: focus?.origin)
+    }
+
+    /// Returns the layout for this frame, in which the nodes may be on their way to new places.
+    private func currentLayout(columns: Int, rows: Int) -> ClusterLayout {
+        let layout = layoutWithoutAnimation(in: Rect(columns: columns, rows: rows))
+        // Groups stay where they are, and a territory has no nodes to move.
+        guard let transition, !layout.isGrouped, !layout.isTerritory else { return layout }
+        return layout.interpolated(transition, columns: columns, rows: rows)
+    }
+
+    /// Returns the lines between the nodes of `layout`.
+    ///
+    /// Grouped nodes get no lines from the plan, because `GroupLayout` joins their frames. The
+    /// picture still needs a plan then, to look up which cells the frames cover.
+    func linkPlan(for layout: ClusterLayout, columns: Int, rows: Int) -> LinkPlan {
+        let groupFrames = layout.groups?.groups.map(\.frame)
+        let boxes = groupFrames ?? layout.positions.indices.map(layout.area)
+        let hasLines = snapshot.showsLinks && !layout.isGrouped
+        var input = LinkPlan.Input(
+            boxes: boxes + layout.serviceAreas, neighbors: hasLines ? drawnNeighbors : [],
+            bounds: Rect(columns: columns, rows: rows), glyphs: glyphs,
+            names: snapshot.names)
+        input.isMoving = transition.map { $0.progress < 1 } ?? false
+
+        // Lines that can change in any frame are routed without regard to the topology.
+        input.linksMayChangeEachFrame =
+            snapshot.hasVolatileLinks || snapshot.showsLinksOfOneNodeOnly
+        if !input.linksMayChangeEachFrame { describeTopology(in: &input, for: layout) }
+        return LinkPlan.plan(for: input)
+    }
+
+    /// Notes the topology's shape in `input`, so that the lines can take routes that suit it.
+    private func describeTopology(in input: inout LinkPlan.Input, for layout: ClusterLayout) {
+        let overlay = snapshot.drawnOverlay
+        let unedited = overlay.base
+        if case .tree(let arity) = unedited.outline {
+            input.arity = arity
+            if !layout.isGrouped {
+                let nodeCount = layout.positions.count
+                input.placesInTree = placesInTree(of: overlay, nodeCount: nodeCount)
+            }
+        }
+        input.isHeap = unedited.hasLinksOutsideTree
+        input.isSerpentine = unedited.outline == .line
+        input.addedArcs = overlay.addedArcs
+    }
+
+    /// Returns each node's place in the tree, counted level by level; empty if the nodes' own
+    /// indices serve as their places.
+    ///
+    /// Removing a node renumbers the later nodes, but each keeps its place, which is its original
+    /// index. Without node 1 of four, the others have the indices 0, 1, 2 and the places 0, 2, 3.
+    private func placesInTree(of overlay: Overlay, nodeCount: Int) -> [Int] {
+        // A topology from which a node was removed has a required size. Without one, no node has
+        // been renumbered.
+        guard let requiredNodeCount = overlay.requiredNodeCount else { return [] }
+        // A cluster of real processes may have another size than its topology.
+        guard nodeCount == requiredNodeCount else { return [] }
+
+        return (0..<nodeCount).map { overlay.editNumber(of: NodeID($0)) }
+    }
+
+    // MARK: Finding
+
+    /// Returns the message that is drawn at a cell of the screen or right beside it; nil if there
+    /// is none. `area` is the one that `draw(on:in:)` gets.
+    package func message(atColumn column: Int, row: Int, in area: Rect) -> InFlightMessage? {
+        let picture = caption == nil ? area : Self.pictureArea(in: area)
+        guard picture.contains(Point(column: column, row: row)) else { return nil }
+        let layout = currentLayout(columns: picture.columns, rows: picture.rows)
+        // Without groups, a territory is a `TerritoryPicture`, which records no messages.
+        guard !layout.isUngroupedTerritory else { return nil }
+
+        // A picture records the cells of its messages while it is drawn, so draw it again.
+        let drawn = ClusterPicture(
+            self, layout: layout, columns: picture.columns, rows: picture.rows)
+        return drawn.message(near: Point(column: column - picture.column, row: row - picture.row))
+    }
+
+    /// Returns the cells of the line from one node to another in a picture of the size of `area`,
+    /// counted from the picture's top left corner; nil if no such line is drawn.
+    package func line(from source: NodeID, to destination: NodeID, inPicture area: Rect) -> [Point]?
+    {
+        let layout = currentLayout(columns: area.columns, rows: area.rows)
+        // With or without groups, a territory has no lines between single nodes.
+        guard !layout.isTerritory else { return nil }
+        let plan = linkPlan(for: layout, columns: area.columns, rows: area.rows)
+        guard let index = plan.link(from: source, to: destination) else { return nil }
+        return plan.links[index].route(from: source).steps.map(\.cell)
     }
 }

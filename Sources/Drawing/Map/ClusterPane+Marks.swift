@@ -3,16 +3,14 @@ import Text
 
 /// The marks with which a protocol shows the state of its nodes on the map.
 ///
-/// A protocol reports a `Marking`: groups of nodes, each with a symbol and a shade of colour. A
-/// marking is about one value, or about the whole cluster. It is of one of two kinds:
+/// A protocol's `Marking` is of one of two kinds:
 ///
 /// - A symbol marking only adds a character to each marked node, such as the `*` of a hub. The
 ///   nodes keep their usual colours, which show when the value in focus arrived.
 /// - A colour marking paints the nodes in its own colours, such as push-sum's blue and orange for
 ///   estimates that are too low and too high. A `MarkingOverlay` draws it over the picture.
 ///
-/// The pane shows at most one marking. If the protocol reports both kinds, the symbols win. The
-/// value in `focus` is the one that the picture is about.
+/// The pane shows at most one marking. If the protocol reports both kinds, the symbols win.
 extension ClusterPane {
     // MARK: Symbol markings
 
@@ -26,7 +24,7 @@ extension ClusterPane {
 
     /// The legend's entries for the symbol marking, such as `* hub`; empty without such a marking.
     var nodeMarkEntries: StyledText {
-        // A protocol file, which the user has written, does not say what its symbols mean.
+        // A protocol file does not say what its symbols mean.
         guard !snapshot.runsProtocolFile, let symbolMarking else { return .empty }
 
         let entries: [StyledText] = symbolMarking.groups.map { group in
@@ -104,10 +102,9 @@ extension ClusterPane {
         guard let colorMarking, !colorMarking.groups.isEmpty else { return self }
 
         var pane = self
-        // `arrivalMap` colours the nodes by their arrival times, but the marking now colours them.
         pane.arrivalMap = nil
-        // `arrivals` tells the picture from whom each node got the value in focus. That stays
-        // relevant only if the marking is about this value.
+        // The senders from which the nodes got the value in focus stay relevant only if the marking
+        // is about this value.
         let isAboutWholeCluster = colorMarking.value == nil
         if isAboutWholeCluster { pane.arrivals = nil }
         return pane

@@ -1,9 +1,8 @@
 import Engine
-import Text
 
 /// The parts of the map that show the selected node's *mesh*: the peers that it has chosen to send
-/// values to. Nodes choose peers in GossipSub, and in some protocol files, which the user writes.
-/// This code calls the choice a mesh in both cases, but the screen does so only for GossipSub.
+/// values to. Nodes choose peers in GossipSub, and in some protocol files. This code calls the
+/// choice a mesh in both cases, but the screen does so only for GossipSub.
 ///
 /// Dense links would be a tangle, so the picture depends on their number:
 ///
@@ -16,8 +15,7 @@ import Text
 /// With dense links (`showsLinksOfOneNodeOnly`), the node's mesh gets whole lines, and each of its
 /// other peers gets a *stub*, the first cells of a line.
 ///
-/// A *grouped* layout puts the nodes into frames, such as data centres, and draws lines between
-/// those frames. It has no stubs, letters or legend for a mesh.
+/// A grouped layout has no stubs, letters or legend for a mesh.
 extension ClusterPane {
     /// The links of one node.
     struct Mesh {
@@ -32,7 +30,6 @@ extension ClusterPane {
     /// nodes. In a larger cluster, those messages would hide the mesh.
     private static let maxNodesWithOtherMessages = 200
 
-    /// True if the protocol is GossipSub.
     private var isGossipSub: Bool { snapshot.hasMesh }
 
     /// The mesh of the selected node; nil if the picture shows none.
@@ -76,57 +73,6 @@ extension ClusterPane {
         }
     }
 
-    // MARK: Legend and letters
-
-    /// The wordings of the legend's entries for the mesh. If n3 is selected, they are:
-    ///
-    /// ```
-    ///                     nodes with names              nodes of one cell
-    /// long                ══ mesh of n3  ─ other peer   + n3  m mesh  p other peer
-    /// brief               ══ mesh  ─ peer               m mesh  p peer
-    /// withoutOtherPeers   ══ mesh                       m mesh
-    /// ```
-    ///
-    /// If n3 has no peers outside its mesh, `long` and `brief` leave out the entry for such peers,
-    /// and `withoutOtherPeers` is nil.
-    struct MeshWordings {
-        let long: StyledText
-        let brief: StyledText
-        let withoutOtherPeers: StyledText?
-    }
-
-    /// Returns the wordings for the mesh; nil if no mesh is drawn, or if the links are those of a
-    /// protocol file.
-    func meshWordings(in layout: ClusterLayout) -> MeshWordings? {
-        guard let mesh, isGossipSub, !layout.isGrouped else { return nil }
-        let name = snapshot.names[mesh.node]
-
-        let meshSign: StyledText
-        let otherSign: StyledText
-        let long: StyledText
-        if layout.hasUngroupedDots {
-            meshSign = .sign("m", .title)
-            otherSign = .sign("p", .label)
-            let selected: StyledText = .sign("+", .selected) + .faint(" \(name)")
-            long = .joining([selected, meshSign + .faint(" mesh")])
-        } else {
-            // As in the picture, dense links consist of braille dots if the terminal has those.
-            let isBraille = glyphs == .braille && snapshot.showsLinksOfOneNodeOnly
-            meshSign = StyledText(isBraille ? "⠶⠶" : "══", .title)
-            otherSign = StyledText(isBraille ? "⠒" : "─", .link)
-            long = meshSign + .faint(" mesh of \(name)")
-        }
-
-        let brief = meshSign + .faint(" mesh")
-        guard !mesh.otherPeers.isEmpty else {
-            return MeshWordings(long: long, brief: brief, withoutOtherPeers: nil)
-        }
-        return MeshWordings(
-            long: .joining([long, otherSign + .faint(" other peer")]),
-            brief: .joining([brief, otherSign + .faint(" peer")]),
-            withoutOtherPeers: brief)
-    }
-
     /// Shows the mesh in a picture whose nodes are single cells: the selected node becomes `+`, its
     /// mesh `m`, and its other peers `p`.
     func drawMeshLetters(on canvas: inout Canvas, layout: ClusterLayout) {
@@ -144,25 +90,6 @@ extension ClusterPane {
         for (nodes, cell) in groups {
             for node in nodes where snapshot.nodeStates[node.index] == .running {
                 canvas[layout.positions[node.index]] = cell
-            }
-        }
-    }
-}
-
-extension ClusterPicture {
-    /// The length of a stub in cells.
-    private static let stubLength = 2
-
-    /// Draws the start of a line from each peer outside the mesh towards the selected node.
-    mutating func drawStubsOfNonMeshLinks() {
-        guard snapshot.showsLinksOfOneNodeOnly, !layout.isGrouped, layout.nodeSize != .dot,
-            let mesh = pane.mesh
-        else { return }
-        for peer in mesh.otherPeers {
-            let steps = plan.directRoute(from: peer.index, to: mesh.node.index)?.steps ?? []
-            for step in steps.prefix(Self.stubLength) {
-                let isFree = canvas[step.cell] == .blank && !isCovered(step.cell)
-                if isFree { canvas[step.cell] = Cell(glyph: step.stroke.glyph, style: .link) }
             }
         }
     }

@@ -21,8 +21,12 @@ package import Engine
 /// If the nodes do not fit, the layout is a *territory*, in which each node is a patch of colour.
 /// Unless it is divided into groups, it has no links, and `TerritoryPicture` does steps 2 and 3.
 ///
-/// With one value at a time, the picture is about that value, the `focus`. Under load, it is about
-/// the messages.
+/// With one value at a time, the picture is about that value, the *value in focus*. Under load, it
+/// is about the messages. A *repair* is a message, for example of anti-entropy, that brings a node
+/// values which it has missed.
+///
+/// `MapTitle`, `MapLegend` and `ClusterCaption` word the text around the picture. The pane's
+/// extensions draw it, add the protocol's marks and mesh, and offer captions for special cases.
 package struct ClusterPane {
     @Indirect package var snapshot: ClusterSnapshot
     package var glyphs: GlyphSet
@@ -40,8 +44,7 @@ package struct ClusterPane {
 
     // MARK: The value in focus
 
-    /// The value "in focus", whose holders and messages are in colour; nil if the picture is about
-    /// all values.
+    /// The value whose holders and messages are in colour; nil if the picture is about all values.
     package var focus: ValueSpread?
     /// The tree of links over which a value has spread, usually the value in focus; nil to draw
     /// no tree.
@@ -65,7 +68,6 @@ package struct ClusterPane {
     package var valueForm = ValueForm.sets
     /// The statuses that the failure detector gives the nodes; nil to show a value instead.
     package var membership: MembershipOverlay?
-    /// True if the nodes are real: external programs under test.
     package var hasRealNodes = false
     /// The real nodes that have made mistakes.
     package var nodesWithMistakes = NodeSet()
@@ -110,6 +112,20 @@ package struct ClusterPane {
     /// True if there are values, but none is in focus, for example during fast playback.
     var isAboutAllValues: Bool { focus == nil && snapshot.valueCount > 0 }
 
+    /// True if the messages are the subject, and the nodes are not filled: the cluster is under
+    /// load, and no value is in focus.
+    var isAboutMessages: Bool {
+        focus == nil && membership == nil && snapshot.phase != .finished && snapshot.isUnderLoad
+    }
+
+    /// True if messages are drawn as a `MessageMark`, and not only those with several values.
+    var marksAllMessages: Bool {
+        membership == nil && (snapshot.sendsBatches || snapshot.isUnderLoad)
+    }
+
+    /// The style of a mark without the value in focus.
+    var markStyle: Style { focus == nil ? .message : .faint }
+
     /// The nodes that are drawn filled: those that have the value in focus. If the picture is about
     /// all values, they are the live nodes that lack no value except those still spreading.
     var holderNodes: NodeSet {
@@ -127,13 +143,26 @@ package struct ClusterPane {
         arrivalDisplay == .digitsOnColors && layout.isTerritory ? .colors : arrivalDisplay
     }
 
+    // MARK: Repairs
+
+    /// The largest number of repairs whose lines can be told apart.
+    private static let maxRepairs = 3
+
+    /// The trails of the repairs that brought the most values, largest first.
+    var largestRepairTrails: [MessageTrail] {
+        let all = trails.filter { $0.result == .repaired }
+        return Array(all.sorted { $0.repairedCount > $1.repairedCount }.prefix(Self.maxRepairs))
+    }
+
+    /// The word for a message that repairs a loss.
+    var repairName: String { snapshot.scenario.broadcastProtocol.repairName }
+
     /// The time for which a repair stays drawn after it has arrived, in latencies of the slowest
     /// link. Without it, a repair would be easy to miss.
     private static let repairLingerHops: Int64 = 4
 
     /// The ends of the repairs that get a dotted path: those that are bringing the value in focus
-    /// to a node that lacks it, and those that have recently done so. A *repair* is a message with
-    /// values that its receiver has missed.
+    /// to a node that lacks it, and those that have recently done so.
     var dottedRepairPaths: [(source: NodeID, destination: NodeID)] {
         guard let focus, !hasOnlyPartialRepair else { return [] }
 
@@ -154,4 +183,12 @@ package struct ClusterPane {
         guard let repair = snapshot.scenario.broadcastProtocol.repair else { return false }
         return repair.scope != .allValues
     }
+}
+
+extension BroadcastProtocol {
+    /// True if anti-entropy is switched on, which the screen calls *gossip*.
+    package var hasGossip: Bool { antiEntropy != nil }
+
+    /// The screen's word for what repairs losses, such as `gossip` or `retries`.
+    package var repairName: String { hasGossip ? "gossip" : repair?.name ?? "repair" }
 }

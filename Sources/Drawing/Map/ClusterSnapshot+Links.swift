@@ -6,8 +6,8 @@ package import Engine
 /// has its adjacency lists. But a protocol may send values over other links, and may *report* those
 /// in its `protocolState`.
 ///
-/// A *protocol file* is a protocol that the user has written. If the links that it uses form a
-/// known topology, such as a ring, that `observedOverlay` replaces the user's in `overlay`.
+/// If the links that a protocol file uses form a known topology, such as a ring, that
+/// `observedOverlay` replaces the user's in `overlay`.
 extension ClusterSnapshot {
     // MARK: The links on the map
 

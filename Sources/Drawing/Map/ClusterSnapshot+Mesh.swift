@@ -1,8 +1,7 @@
 package import Engine
 
-/// Facts about protocols whose nodes choose the peers to which they send values. These are
-/// GossipSub, which calls a node's chosen peers its *mesh* (`hasMesh`), and some protocol files,
-/// which the user writes (`protocolFileReportsLinks`). The map treats the peers of both as a mesh.
+/// Facts about protocols whose nodes choose the peers to which they send values: GossipSub
+/// (`hasMesh`), and some protocol files (`protocolFileReportsLinks`).
 extension ClusterSnapshot {
     /// True if each node pushes values to a mesh among its neighbours.
     package var hasMesh: Bool { scenario.broadcastProtocol.traits.sending.hasMesh }

@@ -17,9 +17,10 @@ struct PlainLabelsTests {
             pane, layout: pane.layoutWithoutAnimation(in: area), columns: area.columns,
             rows: area.rows)
 
-        #expect(picture.plan.labels.count >= 12)
-        #expect(picture.plan.labels.contains { picture.canvas[$0.markCell].style == .message })
-        for label in picture.plan.labels {
+        #expect(picture.scene.plan.labels.count >= 12)
+        #expect(
+            picture.scene.plan.labels.contains { picture.canvas[$0.markCell].style == .message })
+        for label in picture.scene.plan.labels {
             let cells = label.area.columnRange.map { picture.canvas[$0, label.area.row] }
             #expect(String(String.UnicodeScalarView(cells.map(\.glyph))) == label.text)
             #expect([.message, .faint].contains(cells[0].style))

@@ -5,9 +5,8 @@ package import Engine
 /// Terminals differ in the characters that they can show, so each symbol has three forms, one for
 /// each `GlyphSet`: `pick(braille, blocks, ascii)`.
 ///
-/// A message in flight is drawn as a head, often with a tail, such as `·•▶`. It is useful if it has
-/// a value that its receiver lacks, and otherwise redundant. The value in focus is the value whose
-/// spread the map shows in colour.
+/// A message in flight is drawn as a head, often with a tail, such as `·•▶`. spread the map shows
+/// in colour.
 package struct ClusterGlyphs {
     private let glyphs: GlyphSet
 
@@ -23,7 +22,7 @@ package struct ClusterGlyphs {
     package var missingValue: Unicode.Scalar { pick("·", "·", ".") }
     /// A value that a real node has received, but not yet returned in a read.
     package var presumedValue: Unicode.Scalar { pick("□", "o", "o") }
-    /// A real node (the user's own program) that made a mistake.
+    /// A real node that made a mistake.
     package var mistake: Unicode.Scalar { pick("!", "?", "?") }
     /// A useful message with one value.
     package var useful: Unicode.Scalar { pick("•", "•", "*") }
@@ -57,6 +56,8 @@ package struct ClusterGlyphs {
         case .ascii: [">", "v", "<", "^"]
         }
     }
+
+    var smallRightArrow: Unicode.Scalar { arrows[Direction.right.rawValue] }
 
     private static let heads = Array("▶▼◀▲".unicodeScalars)
     private static let hollowHeads = Array("▷▽◁△".unicodeScalars)
@@ -100,6 +101,18 @@ extension NodeState {
         case .running: nil
         case .paused: Cell(glyph: glyphs.paused, style: .paused)
         case .down: Cell(glyph: glyphs.down, style: .crashed)
+        }
+    }
+}
+
+extension Fault {
+    /// Returns the symbol of links that lose, duplicate or delay messages; nil for other faults.
+    func sign(in glyphs: ClusterGlyphs) -> Unicode.Scalar? {
+        switch self {
+        case .loss: glyphs.loss
+        case .duplication: glyphs.duplication
+        case .clog: glyphs.clog
+        case .partition, .cut, .kill, .pause: nil
         }
     }
 }

@@ -1,8 +1,7 @@
 import Engine
 
-/// The *wall* that the map draws between the sides of a network partition, which is also called a
-/// cut. Each side but the largest is fenced off, by a line across the picture or by a frame around
-/// its nodes.
+/// The *wall* that the map draws between the sides of a partition. Each side but the largest is
+/// fenced off, by a line across the picture or by a frame around its nodes.
 ///
 /// ```
 ///  n0    n1 ┃ n2
@@ -10,8 +9,7 @@ import Engine
 ///  n3   ┃ n4  n5
 /// ```
 ///
-/// A side is identified by a number that its nodes share. `SeparatingLine` finds the lines across
-/// the picture, and `ClusterPicture` draws the wall.
+/// A side is identified by a number that its nodes share.
 struct CutWall: Sendable {
     /// The cells of the wall. Each has a mask with the `Direction.bit` of every direction in which
     /// the wall leaves the cell: up and right for `┗`.
@@ -22,11 +20,25 @@ struct CutWall: Sendable {
     /// The largest number of sides whose lines leave the picture legible.
     private static let maxSideCount = 5
 
-    /// The number of corners of a rectangular frame.
     private static let frameCornerCount = 4
 
-    /// Creates the wall. `sides` has the side of each node, and `plan` has the places of the nodes,
-    /// links and labels in the picture.
+    /// The inputs from which a wall is computed.
+    private struct CacheKey: Equatable {
+        let sides: [Int]
+        let planInput: LinkPlan.Input
+    }
+
+    private static let cache = Cache<CacheKey, CutWall?>()
+
+    /// Returns the wall of the current partition; nil if no link is cut or no wall can be drawn.
+    static func wall(in snapshot: ClusterSnapshot, _ plan: LinkPlan) -> CutWall? {
+        guard !snapshot.blockedLinks.isEmpty else { return nil }
+        return cache.value(for: CacheKey(sides: snapshot.sides, planInput: plan.input)) {
+            CutWall(between: snapshot.sides, in: plan)
+        }
+    }
+
+    /// Creates the wall. Entry i of `sides` is the side of node i.
     ///
     /// Nil if all nodes are on one side, if there are too many sides, or if a side is too scattered
     /// for a line or a frame. The map then has crosses on the cut links instead.
@@ -56,6 +68,14 @@ struct CutWall: Sendable {
     /// True if the nodes are on different sides; false if the wall knows no side for one.
     func separates(_ one: NodeID, _ other: NodeID) -> Bool {
         max(one.index, other.index) < sides.count && sides[one.index] != sides[other.index]
+    }
+
+    /// Draws the wall with heavy box-drawing characters. It may cover links, but no node, label or
+    /// message.
+    func draw(on canvas: inout PictureCanvas) {
+        for (cell, directions) in cells where canvas.isVacant(cell) {
+            canvas[cell] = Cell(glyph: LineWeight.heavy[Int(directions)], style: .cut)
+        }
     }
 
     /// Returns the path that parts `nodes`, which form one side, from the other nodes. It is the
@@ -89,7 +109,6 @@ struct CutWall: Sendable {
     /// Returns a rectangle around `nodes` as a closed path; nil if it would cross or enclose
     /// another node.
     private static func frame(around nodes: [Int], in plan: LinkPlan) -> [Point]? {
-        // A node has a box, and the links that start at it may have labels.
         let boxes = nodes.map { plan.input.boxes[$0] }
         let labelAreas = plan.labels.filter { nodes.contains($0.source.index) }.map(\.area)
         let areas = boxes + labelAreas
@@ -107,31 +126,4 @@ struct CutWall: Sendable {
         let corners = [(left, top), (right, top), (right, bottom), (left, bottom), (left, top)]
         return corners.map(Point.init)
     }
-}
-
-extension ClusterPicture {
-    /// Draws the wall, if there is one, with heavy box-drawing characters. It may cover links, but
-    /// no node, label or message.
-    mutating func drawWall() {
-        guard let cells = wall?.cells else { return }
-        for (cell, directions) in cells where isVacant(cell) {
-            canvas[cell] = Cell(glyph: LineWeight.heavy[Int(directions)], style: .cut)
-        }
-    }
-
-    /// Returns the wall of the current partition; nil if no link is cut or no wall can be drawn.
-    static func wall(in snapshot: ClusterSnapshot, _ plan: LinkPlan) -> CutWall? {
-        guard !snapshot.blockedLinks.isEmpty else { return nil }
-        return wallCache.value(for: WallKey(sides: snapshot.sides, planInput: plan.input)) {
-            CutWall(between: snapshot.sides, in: plan)
-        }
-    }
-
-    /// The inputs from which a wall is computed.
-    private struct WallKey: Equatable {
-        let sides: [Int]
-        let planInput: LinkPlan.Input
-    }
-
-    private static let wallCache = Cache<WallKey, CutWall?>()
 }

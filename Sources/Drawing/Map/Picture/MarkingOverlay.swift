@@ -1,13 +1,11 @@
 import Engine
 import Text
 
-/// Draws the marks that a protocol has given its nodes over the cluster's finished picture, and
-/// explains them in a legend. `ClusterPane` creates it.
+/// Draws a protocol's `Marking` over the cluster's finished picture, and explains it in a legend.
 ///
-/// A *mark* (`NodeMark`) stands for a state of a node, such as being the leader. It has a symbol,
-/// and a *shade* from -4 to 4, which becomes the node's colour. A `Marking` has the marks of all
-/// nodes. In some markings, the marks are the steps of a *scale* from low to high. Their symbols
-/// are left out if the terminal has enough colours. A node with three rows looks like this:
+/// The shade of a `NodeMark` becomes the node's colour. If the marks are the steps of a scale,
+/// their symbols are left out on a terminal with enough colours. A node with three rows looks like
+/// this:
 ///
 /// ```
 /// ░░░░░░▲   ← the symbol
@@ -66,8 +64,7 @@ struct MarkingOverlay {
 
     /// Draws the marks over a finished picture. Nodes that are down or paused keep their look.
     func draw(on canvas: inout Canvas, layout: ClusterLayout, of pane: ClusterPane) {
-        // A territory is the picture of a cluster that is too large for names. Unless its nodes are
-        // in groups, it is drawn cell by cell, and not node by node.
+        // Unless its nodes are in groups, a territory is drawn cell by cell, and not node by node.
         if layout.isTerritory && !layout.isGrouped {
             return drawTerritory(on: &canvas, layout: layout)
         }

@@ -2,13 +2,12 @@ package import Engine
 import Text
 
 /// Draws a failure detector's view over the cluster's finished picture: the status of each node,
-/// and an indirect probe. `ClusterPane` calls it.
+/// and an indirect probe.
 ///
 /// A *status* is what the detector believes: alive (✓), suspect (?) or dead (✗). An *outage* is
 /// what has really happened to the node: a crash or a pause. The two need not agree.
 ///
-/// In an indirect probe, a node whose ping got no answer asks helpers to ping the target. Here n3
-/// has failed to reach n7, which is suspect, and tries the helper n9:
+/// Here n3 has failed to reach n7, which is suspect, and probes it through the helper n9:
 ///
 /// ```
 ///  ✓n3 ••••••✗•••• ?n7
@@ -23,10 +22,9 @@ package struct MembershipOverlay {
     /// The indirect probe to draw; nil for none.
     package let probe: MembershipMatrix.IndirectProbe?
 
-    /// The width of the narrowest node that shows a name.
     private static let minColumnsForName = 2
     /// The style of the nodes that probe, and of the paths through the helpers.
-    static let probeStyle = Style.useful
+    private static let probeStyle = Style.useful
 
     package init(
         statuses: [MemberStatus], observer: NodeID?, probe: MembershipMatrix.IndirectProbe?
@@ -57,8 +55,7 @@ package struct MembershipOverlay {
     /// Returns true if the nodes that are believed to be alive show their ✓. They do so only if
     /// every node has room for a sign. Suspect and dead nodes show their signs in any case.
     private static func showsAliveSigns(in layout: ClusterLayout, of pane: ClusterPane) -> Bool {
-        // A node without a name shows its sign instead. In a territory, the picture of a very large
-        // cluster, no node has a name.
+        // A node without a name shows its sign instead, and in a territory no node has a name.
         if layout.isTerritory { return true }
         return layout.positions.indices.allSatisfy { index in
             let columns = layout.area(of: index).columns
@@ -74,9 +71,7 @@ package struct MembershipOverlay {
         guard columns == minColumnsForName else {
             return pane.snapshot.names[node].shortened(to: columns)
         }
-        let topology = pane.snapshot.overlay
-        let numberInName = topology.editNumber(of: node)
-        return "\(numberInName)"
+        return "\(pane.snapshot.overlay.editNumber(of: node))"
     }
 
     /// Draws over the nodes of a finished picture.
@@ -157,6 +152,44 @@ package struct MembershipOverlay {
             if status != .alive { outage.style = style }
             canvas[nameEnd, row] = outage
         }
+    }
+
+    // MARK: The probe
+
+    /// Draws a dotted path through each helper, and the failed direct ping with a cross on it. The
+    /// paths run between the middles of the nodes, which are drawn over them afterwards.
+    private func draw(
+        _ probe: MembershipMatrix.IndirectProbe, on canvas: inout Canvas, layout: ClusterLayout,
+        glyphs: GlyphSet
+    ) {
+        func cells(from source: NodeID, to destination: NodeID) -> [Point] {
+            guard max(source, destination).index < layout.positions.count else { return [] }
+            let path = LinkPath(
+                from: layout.positions[source.index], to: layout.positions[destination.index],
+                resolution: .cell)
+            return (0...path.lastStep).map(path.cell)
+        }
+
+        let symbols = ClusterGlyphs(glyphs)
+        let dot = Cell(glyph: symbols.pick("·", "·", "."), style: Self.probeStyle)
+        for helper in probe.helpers {
+            let detour =
+                cells(from: probe.source, to: helper) + cells(from: helper, to: probe.target)
+            for cell in detour { canvas[cell] = dot }
+        }
+
+        let direct = cells(from: probe.source, to: probe.target)
+        for cell in direct {
+            canvas[cell] = Cell(glyph: symbols.pick("•", "•", "*"), style: .missing)
+        }
+
+        // The cross goes in the middle of the cells outside the nodes' boxes. In a territory, the
+        // nodes have no boxes, so all cells count.
+        let free = direct.filter { cell in
+            layout.isTerritory
+                || !layout.positions.indices.contains { layout.area(of: $0).contains(cell) }
+        }
+        if !free.isEmpty { canvas[free[free.count / 2]] = Cell(glyph: symbols.cut, style: .fail) }
     }
 }
 

@@ -24,6 +24,9 @@ package enum MessageMark: Equatable {
     /// The numbers of values of each size.
     private static let sizeLabels = ["1", "2-3", "4-7", "8+"]
 
+    /// A sample of a gauge, for legends and captions.
+    static var gaugeSample: StyledText { .sign("▒", .message, count: 2) }
+
     /// Creates the mark of a message with at least one value.
     init(valueCount: Int) {
         self = .values(size: min(Self.doublings(of: valueCount), Self.sizeGlyphs.count - 1))

@@ -42,7 +42,6 @@ struct SeparatingLine {
 
     /// The picture, turned so that the line runs down, with one chosen side on its left.
     private struct Orientation {
-        /// The places of the nodes (its `boxes`), links and labels in the real picture.
         let plan: LinkPlan
         /// True if the rows here are the columns of the real picture, and the other way round.
         let isTransposed: Bool

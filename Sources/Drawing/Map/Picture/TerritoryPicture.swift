@@ -2,16 +2,15 @@ import Engine
 import Text
 
 /// The picture of a cluster that is too large for names and links, in which each node is an unnamed
-/// area. `ClusterPane` draws it in place of a `ClusterPicture`.
+/// area.
 ///
 /// A `Territory` says which nodes lie in which cell: a `TileGrid`, or `HopLevels` for a tree. The
 /// initializer draws the whole picture into `canvas`, in layers:
 ///
-/// 1. The nodes' areas, which `TerritoryShading` fills as the value in focus (the value that the
-///    picture follows) spreads.
+/// 1. The nodes' areas, which `TerritoryShading` fills as the value in focus spreads.
 /// 2. The outline: the labels of a tree's levels, or dots for the nodes of a grid.
 /// 3. Walls between the sides of a partition.
-/// 4. Dotted lines for *repairs*, which are deliveries of the value by anti-entropy.
+/// 4. Dotted lines for repairs.
 /// 5. Signs for single nodes: the value's origin, repaired nodes, outages and the selection.
 struct TerritoryPicture {
     /// The pane that the picture is for. It is large, so it is stored behind a reference.

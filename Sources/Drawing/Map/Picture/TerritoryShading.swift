@@ -1,10 +1,7 @@
 import Engine
 
-/// The lowest layer of a `TerritoryPicture`, the map of a cluster that is too large for names. It
-/// fills each cell according to how many of the nodes in that cell are holders.
-///
-/// A holder has the value in focus (the value that the picture follows) or, if no value is in
-/// focus, is up to date. A cell may have one node or many.
+/// The lowest layer of a `TerritoryPicture`. It fills each cell, which may have one node or many,
+/// according to how many of them are holders (`ClusterPane.holderNodes`).
 ///
 /// The first rule that applies decides what a cell shows:
 ///
@@ -19,7 +16,6 @@ struct TerritoryShading {
     private let glyphs: ClusterGlyphs
     /// True if the picture shows the levels of a tree (`HopLevels`), and false for a `TileGrid`.
     private let isTree: Bool
-    /// True if the picture shows which nodes are up to date, instead of one value.
     private let isAboutAllValues: Bool
     /// The *empty* cell, for nodes without the value.
     private let lackingFill: Cell
@@ -27,7 +23,6 @@ struct TerritoryShading {
     private let states: [NodeState]
     /// The time at which each node got the value in focus; nil if unknown.
     private let arrivalMap: ArrivalMap?
-    /// The way to show these times: as colours or as digits.
     private let arrivalDisplay: ArrivalDisplay
     /// Entry i is true if a message in flight is about to deliver the value to node i.
     private var isArriving: [Bool]

@@ -1,7 +1,6 @@
 import Engine
 
-/// The texts below the names of the nodes on the map, which say what values each node holds. A tile
-/// is the box of a node.
+/// The texts below the names of the nodes on the map, which say what values each node holds.
 ///
 /// All texts of one picture have the same form. They are either *sets*, such as `{0-4 7}`, or
 /// *counts* of the values that the node lacks, such as `-8`, or `all` if it lacks none. Counts are

@@ -1,17 +1,17 @@
 import Engine
 
-/// The cell in which a message is drawn. A message moves along the cells of its way in proportion
-/// to the part of its travel time that has passed. That part, from 0 to 1, is called `progress`.
-extension ClusterPicture {
-    /// The place of a message on its way: `·•▶` is the far tail, the near tail and the head.
-    struct MessagePlace {
-        let head: Point
-        let heading: Direction
-        /// The two cells behind the head; nil where there is no room.
-        var nearTail: Point?
-        var farTail: Point?
-    }
+/// The place of a message on its way: `·•▶` is the far tail, the near tail and the head.
+struct MessagePlace {
+    let head: Point
+    let heading: Direction
+    /// The two cells behind the head; nil where there is no room.
+    var nearTail: Point?
+    var farTail: Point?
+}
 
+/// A message moves along the cells of its way in proportion to its `progress`, the part of its
+/// travel time that has passed.
+extension ClusterScene {
     /// Returns the place of a message; nil if it is hidden or will be stopped by a blocked link.
     func place(of message: InFlightMessage) -> MessagePlace? {
         guard message.fate != .cut else { return nil }
@@ -41,7 +41,6 @@ extension ClusterPicture {
             }
         }
 
-        // If the link is shown as a label, such as `→n6`, the message stays at that label.
         if plan.showsMessagesOnlyAtEnds(from: source, to: destination) {
             let label = plan.label(from: source, to: destination)
             return label.map { MessagePlace(head: $0.markCell, heading: .right) }

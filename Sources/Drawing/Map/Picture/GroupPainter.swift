@@ -1,47 +1,46 @@
 import Engine
 import Text
 
-/// Groups of nodes, such as data centres: a frame around the nodes of each group, and one line for
-/// all links between two groups. `GroupLayout` has the places of the frames and lines.
-///
-/// A cut is a set of blocked links, such as a partition. The value in focus is the value whose
-/// spread the picture shows.
-extension ClusterPicture {
+/// Draws a frame around the nodes of each group, and one line for all links between two groups.
+struct GroupPainter {
+    let scene: ClusterScene
+    let layout: GroupLayout
+
     /// Draws the frames and the lines between them. A line is cut if no message passes in one of
     /// its directions.
-    mutating func drawGroups(of layout: GroupLayout) {
-        let blocked = snapshot.blockedLinks
+    func draw(on canvas: inout Canvas) {
+        let blocked = scene.snapshot.blockedLinks
         for group in layout.groups { canvas.drawFrame(group.frame, title: title(of: group)) }
         for link in layout.links {
-            let (one, other) = nodesAtEnds(of: link, in: layout)
+            let (one, other) = nodesAtEnds(of: link)
             let isCut =
                 blocked.includesAll(from: one, to: other)
                 || blocked.includesAll(from: other, to: one)
-            draw(link, isCut: isCut)
+            draw(link, isCut: isCut, on: &canvas)
         }
     }
 
     /// Draws the symbol of a fault in the middle of each line of which it affects any link. A cut
     /// wins over other faults.
-    mutating func drawFaultMarks(between layout: GroupLayout) {
-        let blocked = snapshot.blockedLinks
+    func drawFaultMarks(on canvas: inout Canvas) {
+        let blocked = scene.snapshot.blockedLinks
         for link in layout.links {
-            let (one, other) = nodesAtEnds(of: link, in: layout)
+            let (one, other) = nodesAtEnds(of: link)
             let middle = link.cells[link.cells.count / 2]
-            for fault in snapshot.faults where fault.affects(one, other) {
-                if let sign = sign(of: fault) {
+            for fault in scene.snapshot.faults where fault.affects(one, other) {
+                if let sign = fault.sign(in: scene.glyphs) {
                     canvas[middle] = Cell(glyph: sign, style: .warning)
                 }
             }
             if blocked.includesAny(from: one, to: other)
                 || blocked.includesAny(from: other, to: one)
             {
-                canvas[middle] = Cell(glyph: glyphs.cut, style: .cut)
+                canvas[middle] = Cell(glyph: scene.glyphs.cut, style: .cut)
             }
         }
     }
 
-    private func nodesAtEnds(of link: GroupLink, in layout: GroupLayout) -> (NodeSet, NodeSet) {
+    private func nodesAtEnds(of link: GroupLink) -> (NodeSet, NodeSet) {
         (layout.groups[link.firstGroup].nodes, layout.groups[link.secondGroup].nodes)
     }
 
@@ -50,7 +49,7 @@ extension ClusterPicture {
     private func title(of group: GroupLayout.Group) -> String {
         let count = group.nodes.count
         let notes: [String]
-        if let focus = pane.focus {
+        if let focus = scene.pane.focus {
             let holders = focus.holders.intersection(group.nodes).count
             notes = [
                 "\(holders) of \(count) have it", "\(holders) of \(count)", "\(holders)/\(count)",
@@ -66,7 +65,7 @@ extension ClusterPicture {
     }
 
     /// Draws the line between two groups and its label. A cut line skips every second cell.
-    private mutating func draw(_ link: GroupLink, isCut: Bool) {
+    private func draw(_ link: GroupLink, isCut: Bool, on canvas: inout Canvas) {
         for (position, cell) in link.cells.enumerated() {
             if isCut && !position.isMultiple(of: 2) { continue }
             canvas[cell] = Cell(glyph: link.glyph(at: position), style: isCut ? .cut : .link)

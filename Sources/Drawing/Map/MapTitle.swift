@@ -1,24 +1,23 @@
 import Engine
 import Text
 
-/// The title in the pane's frame, which gives the size of the cluster and its faults.
+/// The title in the frame of a `ClusterPane`, which gives the size of the cluster and its faults.
 ///
 /// ```
 /// cluster ── 25 nodes, 40 links, 2 parts of 13 and 12, 1 down, loss 0.3 n0>n1
 ///            └───── size ─────┘  └─── partition ────┘  outage  impairment
 /// ```
 ///
-/// Most properties here hold the phrases on one of these subjects, as an array that is empty if
-/// there is nothing to say. A partition splits the cluster into *sides*, on screen called `parts`.
-extension ClusterPane {
+/// Most properties hold the phrases on one of these subjects, as an array that is empty if there is
+/// nothing to say. On screen, the sides of a partition are called `parts`.
+struct MapTitle {
+    let pane: ClusterPane
+
     /// The largest number of sides of a partition whose sizes are listed.
     private static let maxListedSides = 4
 
-    /// The full title.
-    package var title: String { title(within: .max) }
-
     /// Returns the best title that fits into `columns`, or else the last and briefest form.
-    package func title(within columns: Int) -> String {
+    func text(within columns: Int) -> String {
         let fullImpairments = impairments.map(\.full)
         let briefImpairments = impairments.map(\.brief)
         let briefSize = briefSizePhrase
@@ -50,8 +49,8 @@ extension ClusterPane {
     }
 
     /// The cluster in one line, for screens without room for a picture.
-    package var summary: String {
-        let flight = snapshot.messages.count.groupedWithNoun("message") + " in flight"
+    var summary: String {
+        let flight = pane.snapshot.messages.count.groupedWithNoun("message") + " in flight"
         return ([sizePhrase] + partition + outages + [flight]).joined(separator: ", ")
     }
 
@@ -60,7 +59,7 @@ extension ClusterPane {
     /// The titles, longest first, for a cut that does not stop values, because anti-entropy
     /// ("gossip") also connects nodes that have no link. Empty for any other cluster.
     private var bypassTitles: [String] {
-        guard snapshot.gossipBypassesCut else { return [] }
+        guard pane.snapshot.gossipBypassesCut else { return [] }
         let faults = outages + impairments.map(\.brief)
         let choices: [[String]] = [[sizePhrase] + partition, partition, ["links cut"]]
         return choices.map { Self.listing($0, ["gossip goes around"], faults) }
@@ -70,11 +69,11 @@ extension ClusterPane {
     /// with random peers, and so ignore it. They name the command that makes the topology count.
     /// Empty if there is no such command for the protocol, or if no hint is needed.
     private var unusedTopologyTitles: [String] {
-        let broadcast = snapshot.scenario.broadcastProtocol
+        let broadcast = pane.snapshot.scenario.broadcastProtocol
         guard broadcast.routing == .random, broadcast.canGossipWithNeighbors else { return [] }
 
         // The grid is the default. In the complete graph, `total`, all peers are neighbours anyway.
-        let needsHint = snapshot.overlay != .grid && snapshot.overlay != .total
+        let needsHint = pane.snapshot.overlay != .grid && pane.snapshot.overlay != .total
         guard needsHint else { return [] }
         return [
             "cluster ── the topology has no effect without :gossip-peers neighbors",
@@ -84,13 +83,13 @@ extension ClusterPane {
     }
 
     /// The titles, longest first, for a cluster with so many links that only those of the selected
-    /// node are drawn. Its `mesh` is the peers that it has chosen. Empty for any other cluster.
+    /// node are drawn. Empty for any other cluster.
     private var meshTitles: [String] {
-        guard snapshot.showsLinksOfOneNodeOnly, let mesh else { return [] }
-        let name = snapshot.names[mesh.node]
+        guard pane.snapshot.showsLinksOfOneNodeOnly, let mesh = pane.mesh else { return [] }
+        let name = pane.snapshot.names[mesh.node]
 
         // The screen uses the word "mesh" only for GossipSub.
-        let isGossipSub = snapshot.hasMesh
+        let isGossipSub = pane.snapshot.hasMesh
         guard isGossipSub else {
             return [
                 "cluster ── \(sizePhrase); those of \(name) are drawn",
@@ -107,17 +106,102 @@ extension ClusterPane {
         ]
     }
 
+    // MARK: The size
+
+    /// The number of nodes and, if values follow links, of links: `25 nodes, 40 links`.
+    var sizePhrase: String {
+        if pane.snapshot.valuesIgnoreOverlayLinks { return nodesPhrase }
+
+        // Each choice of a link counts, so two nodes that choose each other have two "peer links".
+        if pane.snapshot.protocolFileReportsLinks {
+            let dead = deadLinkCount.map { " (\($0.grouped) dead)" } ?? ""
+            let peerLinks = pane.snapshot.neighbors.joined().count.groupedWithNoun("peer link")
+            return "\(nodesPhrase), \(peerLinks)\(dead)"
+        }
+
+        // A huge complete graph does not list its arcs.
+        let count = pane.snapshot.neighbors.count
+        let arcs = pane.snapshot.hasImplicitLinks ? count * (count - 1) : listedArcCount
+
+        // In a workload that spreads no values, real nodes may talk only to services such as
+        // `lin-kv`, or to nobody. Name the services, not `0 links`.
+        if arcs == 0 && !pane.snapshot.hasSpreadingWorkload {
+            let services = pane.snapshot.services.map { pane.snapshot.names[$0.service] }
+            return ([nodesPhrase] + services).joined(separator: " and ")
+        }
+
+        let links: String
+        if pane.snapshot.overlay.isUndirected {
+            links = (arcs / 2).groupedWithNoun("link")
+        } else {
+            // As in the metric `links`, self-loops do not count.
+            links = (arcs - selfLoopCount).groupedWithNoun("one-way link")
+        }
+        return "\(nodesPhrase), \(links)\(pane.hasObservedLinks ? " in use" : "")"
+    }
+
+    /// The size with the self-loops, longest first; empty if there are none. They carry messages,
+    /// which would otherwise seem to outnumber the links.
+    private var sizePhrasesWithSelfLoops: [String] {
+        guard !pane.snapshot.overlay.isUndirected, !pane.snapshot.valuesIgnoreOverlayLinks,
+            !pane.snapshot.protocolFileReportsLinks, !pane.hasObservedLinks
+        else { return [] }
+        let count = selfLoopCount
+        guard count > 0 else { return [] }
+
+        let links = (listedArcCount - count).groupedWithNoun("link")
+        return [
+            "\(sizePhrase) + \(count.groupedWithNoun("self-loop"))",
+            "\(nodesPhrase), \(links) + \(count.groupedWithNoun("loop"))",
+        ]
+    }
+
+    private var listedArcCount: Int { arcCounts.all }
+    private var selfLoopCount: Int { arcCounts.selfLoops }
+
+    /// The numbers of arcs, which are cached, because a huge cluster takes long to count.
+    private var arcCounts: (all: Int, selfLoops: Int) {
+        let neighbors = pane.snapshot.neighbors
+        return Self.arcCountsByGraph.value(for: neighbors) {
+            (
+                neighbors.reduce(0) { $0 + $1.count },
+                TopologyGraph(neighbors: neighbors).selfLoopCount
+            )
+        }
+    }
+
+    private static let arcCountsByGraph = Cache<[[NodeID]], (all: Int, selfLoops: Int)>()
+
+    /// The size for a narrow title: `25 nodes`. If there is a `deadLinkCount`, that fault matters
+    /// more, and takes its place: `3 dead links`.
+    private var briefSizePhrase: String {
+        guard let deadLinkCount else { return nodesPhrase }
+        return deadLinkCount.groupedWithNoun("dead link")
+    }
+
+    /// The number of chosen links to nodes that are down; nil if the nodes do not choose their
+    /// links, or if no node is down.
+    private var deadLinkCount: Int? {
+        guard pane.snapshot.protocolFileReportsLinks, pane.snapshot.nodeStates.contains(.down)
+        else {
+            return nil
+        }
+        return pane.snapshot.neighbors.joined().count(where: pane.snapshot.isCrashedPeer)
+    }
+
+    private var nodesPhrase: String { pane.snapshot.neighbors.count.groupedWithNoun("node") }
+
     // MARK: Faults
 
     /// The phrase about cut links: `2 parts of 13 and 12`, or `cut n0|n3`.
     private var partition: [String] {
         // Cut links need not split the cluster.
-        guard snapshot.hasSeveralSides else {
+        guard pane.snapshot.hasSeveralSides else {
             if let onlyCutLink { return [onlyCutLink] }
             return briefPartition
         }
 
-        let sideOfEachNode = snapshot.sides
+        let sideOfEachNode = pane.snapshot.sides
         let sides = Dictionary(grouping: sideOfEachNode) { $0 }.values
         guard sides.count <= Self.maxListedSides else { return briefPartition }
         let sizes = sides.map(\.count).sorted(by: >).map(\.grouped)
@@ -128,37 +212,37 @@ extension ClusterPane {
     /// The cut as users write it if it blocks a single link: `cut n0|n3`, or `cut n0>n3` for one
     /// direction. Otherwise nil.
     private var onlyCutLink: String? {
-        let pairs = snapshot.blockedLinks.pairs
+        let pairs = pane.snapshot.blockedLinks.pairs
         let ends = Array(pairs.reduce(NodeSet()) { $0.union($1.sources).union($1.destinations) })
         guard ends.count == 2 else { return nil }
 
         let blockedArcs = [(ends[0], ends[1]), (ends[1], ends[0])].filter {
-            snapshot.blockedLinks.contains(from: $0, to: $1)
+            pane.snapshot.blockedLinks.contains(from: $0, to: $1)
         }
         guard let (source, destination) = blockedArcs.first else { return nil }
         let sign = blockedArcs.count == 2 ? "|" : ">"
-        return "cut \(snapshot.names[source])\(sign)\(snapshot.names[destination])"
+        return "cut \(pane.snapshot.names[source])\(sign)\(pane.snapshot.names[destination])"
     }
 
     /// The number of sides, or a note that some links are cut; empty if the network is whole.
     private var briefPartition: [String] {
         // The sides are numbered from 0.
-        let count = (snapshot.sides.max() ?? 0) + 1
+        let count = (pane.snapshot.sides.max() ?? 0) + 1
         if count > 1 { return ["\(count) parts"] }
-        return snapshot.blockedLinks.isEmpty ? [] : ["some links cut"]
+        return pane.snapshot.blockedLinks.isEmpty ? [] : ["some links cut"]
     }
 
     /// The numbers of nodes that are down and paused; empty if all run.
     private var outages: [String] {
         [(NodeState.down, "down"), (.paused, "paused")].compactMap { state, word in
-            let count = snapshot.nodeStates.count { $0 == state }
+            let count = pane.snapshot.nodeStates.count { $0 == state }
             return count > 0 ? "\(count) \(word)" : nil
         }
     }
 
     /// The faults that lose, duplicate or delay messages, described with and without their links.
     private var impairments: [(full: String, brief: String)] {
-        snapshot.faults.compactMap { fault in
+        pane.snapshot.faults.compactMap { fault in
             let brief: String? =
                 switch fault {
                 case .loss(_, let share): "loss \(share)"
@@ -167,8 +251,7 @@ extension ClusterPane {
                 case .partition, .cut, .kill, .pause: nil
                 }
             guard let brief else { return nil }
-            // `naming` puts the nodes' names, if they have any, in place of `n0`, `n1` and so on.
-            return (full: snapshot.names.naming("\(fault)"), brief: brief)
+            return (full: pane.snapshot.names.naming("\(fault)"), brief: brief)
         }
     }
 }

@@ -1,8 +1,6 @@
 import Engine
-import Text
 
-/// Repairs: messages, such as those of anti-entropy ("gossip"), that bring values to a node which
-/// has missed them. The value in focus is the value whose spread the picture shows.
+/// Draws the repairs that stand out from the other messages.
 ///
 /// ```
 ///       gossip          ◆
@@ -10,11 +8,15 @@ import Text
 /// ```
 ///
 /// - A *heavy line*, in the style `.crossing`, shows the *arrival across a cut*: the message that
-///   brought the value in focus over blocked links once they had healed. Of the repairs that were
-///   too quick to be seen in flight, those that brought the most values get heavy lines too.
+///   brought the value in focus over blocked links once they had healed. The `largestRepairTrails`
+///   get heavy lines too.
 /// - A `◆` marks a node that got the value in focus by a repair.
 /// - A *dotted path* shows a repair that is bringing the value in focus, or has just done so.
-extension ClusterPicture {
+struct RepairPainter {
+    private let scene: ClusterScene
+    /// The sender and the receiver of a repair that has no room for its heavy line; usually empty.
+    private(set) var endsOfUnroutedRepair = NodeSet()
+
     private struct RouteKey: Equatable {
         let arc: LinkPlan.Arc
         let planInput: LinkPlan.Input
@@ -30,28 +32,29 @@ extension ClusterPicture {
     /// The number of cells above which a dotted path has a dot in every third cell, not second.
     private static let longPathCellCount = 30
 
+    init(scene: ClusterScene) { self.scene = scene }
+
     /// Marks the nodes that a repair has reached, and draws the heavy lines.
-    mutating func drawRepairs() {
-        let hasRoomForMarks = layout.nodeSize != .dot && !layout.isGrouped
-        if hasRoomForMarks { markRepairedNodes() }
-        // There are no heavy lines while the nodes glide to a new layout.
-        if !plan.input.isMoving { drawHeavyLines() }
+    mutating func draw(on canvas: inout PictureCanvas) {
+        let hasRoomForMarks = scene.layout.nodeSize != .dot && !scene.layout.isGrouped
+        if hasRoomForMarks { markRepairedNodes(on: &canvas) }
+        if !scene.plan.input.isMoving { drawHeavyLines(on: &canvas) }
     }
 
     /// Draws a `◆` beside each repaired node that still holds the value in focus. The receiver of
     /// the arrival across a cut gets none, since a heavy line usually ends there.
-    private mutating func markRepairedNodes() {
-        guard let repaired = pane.arrivalMap?.repairedNodes else { return }
-        guard let holders = pane.focus?.holders else { return }
-        for node in repaired where node != pane.arrivalAcrossCut?.node && holders.contains(node) {
-            guard let port = entryPort(of: node) else { continue }
-            canvas[port.cell] = Cell(glyph: glyphs.repair, style: .repair)
+    private func markRepairedNodes(on canvas: inout PictureCanvas) {
+        guard let repaired = scene.pane.arrivalMap?.repairedNodes else { return }
+        guard let holders = scene.pane.focus?.holders else { return }
+        for node in repaired
+        where node != scene.pane.arrivalAcrossCut?.node && holders.contains(node) {
+            guard let port = scene.entryPort(of: node) else { continue }
+            canvas[port.cell] = Cell(glyph: scene.glyphs.repair, style: .repair)
         }
     }
 
     // MARK: Heavy lines
 
-    /// An arc (one direction between two nodes) that gets a heavy line.
     private struct HeavyArc {
         let arc: LinkPlan.Arc
         /// The word to write beside the line, such as "gossip"; nil for none.
@@ -61,24 +64,23 @@ extension ClusterPicture {
     /// The arc of the arrival across a cut, and then those of the largest repairs.
     private var heavyArcs: [HeavyArc] {
         var arcs: [HeavyArc] = []
-        if let arrival = pane.arrivalAcrossCut, let source = arrival.source {
+        if let arrival = scene.pane.arrivalAcrossCut, let source = arrival.source {
             let arc = LinkPlan.Arc(from: source, to: arrival.node)
-            arcs.append(HeavyArc(arc: arc, caption: arrival.isByRepair ? pane.repairName : nil))
+            arcs.append(
+                HeavyArc(arc: arc, caption: arrival.isByRepair ? scene.pane.repairName : nil))
         }
-        // A picture of groups, such as data centres, does not show the largest repairs.
-        guard !layout.isGrouped else { return arcs }
+        guard !scene.layout.isGrouped else { return arcs }
 
-        for trail in pane.largestRepairTrails {
+        for trail in scene.pane.largestRepairTrails {
             let arc = LinkPlan.Arc(from: trail.source, to: trail.destination)
             if !arcs.contains(where: { $0.arc == arc }) {
-                arcs.append(HeavyArc(arc: arc, caption: pane.repairName))
+                arcs.append(HeavyArc(arc: arc, caption: scene.pane.repairName))
             }
         }
         return arcs
     }
 
-    /// Draws the `heavyArcs` with their captions.
-    private mutating func drawHeavyLines() {
+    private mutating func drawHeavyLines(on canvas: inout PictureCanvas) {
         let arcs = heavyArcs
         var lines: [LinkPlan.Arc: LinkRoute] = [:]
         for heavy in arcs {
@@ -87,31 +89,33 @@ extension ClusterPicture {
             let destination = NodeID(arc.destination)
             // Two nodes that repair each other share a line, which gets a second head at its start.
             if let back = lines[LinkPlan.Arc(from: destination, to: source)] {
-                canvas[back.steps[0].cell].glyph = glyphs.largeArrow(back.steps[0].backward)
-            } else if let route = freeRoute(from: source, to: destination) {
-                drawHeavy(route)
+                canvas[back.steps[0].cell].glyph = scene.glyphs.largeArrow(back.steps[0].backward)
+            } else if let route = freeRoute(from: source, to: destination, on: canvas) {
+                drawHeavy(route, on: &canvas)
                 lines[arc] = route
             } else {
-                markEndsOfUnroutedRepair(from: source, to: destination)
+                markEndsOfUnroutedRepair(from: source, to: destination, on: &canvas)
             }
         }
 
         // The captions come last, so that no line runs through them.
         for heavy in arcs {
             guard let caption = heavy.caption, let route = lines[heavy.arc] else { continue }
-            drawFirstFittingText([caption], along: route, style: .crossing)
+            canvas.drawFirstFittingText([caption], along: route, style: .crossing)
         }
     }
 
     /// Writes "from" and "to" at the nodes of a heavy line that has no route. Only the first such
     /// line gets these words: with several pairs, nobody could tell which belong together.
-    private mutating func markEndsOfUnroutedRepair(from source: NodeID, to destination: NodeID) {
+    private mutating func markEndsOfUnroutedRepair(
+        from source: NodeID, to destination: NodeID, on canvas: inout PictureCanvas
+    ) {
         guard endsOfUnroutedRepair.isEmpty else { return }
 
         // One word without the other would explain nothing.
         let unmarked = canvas
-        if annotate(source.index, with: "from", style: .crossing),
-            annotate(destination.index, with: "to", style: .crossing)
+        if canvas.annotate(source.index, with: "from", style: .crossing),
+            canvas.annotate(destination.index, with: "to", style: .crossing)
         {
             endsOfUnroutedRepair = NodeSet([source, destination])
         } else {
@@ -120,14 +124,16 @@ extension ClusterPicture {
     }
 
     /// Returns the route for a heavy line, if there is one and it is free: at most one of its cells
-    /// is taken by another heavy line or by the wall that marks a cut. Nil in a picture of groups.
-    private func freeRoute(from source: NodeID, to destination: NodeID) -> LinkRoute? {
-        guard !layout.isGrouped, let route = heavyRoute(from: source, to: destination) else {
+    /// is taken by another heavy line or by the wall. Nil in a picture of groups.
+    private func freeRoute(from source: NodeID, to destination: NodeID, on canvas: PictureCanvas)
+        -> LinkRoute?
+    {
+        guard !scene.layout.isGrouped, let route = heavyRoute(from: source, to: destination) else {
             return nil
         }
 
         let takenCellCount = route.steps.count {
-            canvas[$0.cell].style == .crossing || isOnWall($0.cell)
+            canvas[$0.cell].style == .crossing || scene.isOnWall($0.cell)
         }
         return takenCellCount <= 1 ? route : nil
     }
@@ -135,13 +141,13 @@ extension ClusterPicture {
     /// Returns the line of the link between two nodes or, if they have none, a new line around the
     /// other nodes; nil if no such line is easy to follow.
     private func heavyRoute(from source: NodeID, to destination: NodeID) -> LinkRoute? {
-        if let index = plan.link(from: source, to: destination) {
-            return plan.links[index].route(from: source)
+        if let index = scene.plan.link(from: source, to: destination) {
+            return scene.plan.links[index].route(from: source)
         }
 
         let arc = LinkPlan.Arc(from: source, to: destination)
-        return Self.heavyRoutes.value(for: RouteKey(arc: arc, planInput: plan.input)) {
-            var router = plan.router
+        return Self.heavyRoutes.value(for: RouteKey(arc: arc, planInput: scene.plan.input)) {
+            var router = scene.plan.router
             router.searchBudget = .max
             router.closenessCost = Self.closenessCost
             guard
@@ -157,62 +163,35 @@ extension ClusterPicture {
     }
 
     /// Draws a heavy line, with an arrowhead at its end.
-    private mutating func drawHeavy(_ route: LinkRoute) {
+    private func drawHeavy(_ route: LinkRoute, on canvas: inout PictureCanvas) {
         // Without colours, a heavy line would look like the wall of a cut, so it is doubled.
-        let lineGlyphs = arrivalDisplay.hasColors ? emphasizedLineGlyphs : LineWeight.double
+        let lineGlyphs =
+            scene.arrivalDisplay.hasColors ? scene.emphasizedLineGlyphs : LineWeight.double
         for step in route.steps {
             var glyph = step.stroke.glyph
             if case .box(let sides) = step.stroke { glyph = lineGlyphs[Int(sides)] }
             canvas[step.cell] = Cell(glyph: glyph, style: .crossing)
         }
         let end = route.steps[route.steps.count - 1]
-        canvas[end.cell].glyph = glyphs.largeArrow(end.forward)
-    }
-
-    /// Writes the first of `texts` that fits beside a line, as near to its middle as possible.
-    /// Returns false if none does.
-    @discardableResult
-    mutating func drawFirstFittingText(_ texts: [String], along route: LinkRoute, style: Style)
-        -> Bool
-    {
-        let middleFirst = route.steps.indices.ordered(from: route.steps.count / 2).map {
-            route.steps[$0]
-        }
-        for text in texts {
-            let starts = middleFirst.flatMap { step -> [Point] in
-                let cell = step.cell
-                if step.forward.isHorizontal {
-                    // Centred above the line, or below it.
-                    let column = cell.column - text.displayWidth / 2
-                    return [
-                        Point(column: column, row: cell.row - 1),
-                        Point(column: column, row: cell.row + 1),
-                    ]
-                }
-                // To the right of the line, or to its left, with a cell between them.
-                return [
-                    Point(column: cell.column + 2, row: cell.row),
-                    Point(column: cell.column - 1 - text.displayWidth, row: cell.row),
-                ]
-            }
-            if write(text, atFirstFreeOf: starts, style: style) { return true }
-        }
-        return false
+        canvas[end.cell].glyph = scene.glyphs.largeArrow(end.forward)
     }
 
     // MARK: Dotted paths
 
     /// Draws dotted lines for anti-entropy messages, which do not follow the topology's links.
-    mutating func drawDottedRepairPaths() {
-        for (source, destination) in pane.dottedRepairPaths {
+    /// There are none among groups, or if the arrival across a cut is highlighted instead.
+    func drawDottedPaths(on canvas: inout Canvas) {
+        guard !scene.layout.isGrouped, scene.pane.arrivalAcrossCut == nil else { return }
+
+        for (source, destination) in scene.pane.dottedRepairPaths {
             // A message that is shown only at its two nodes must not cross the picture.
-            guard !plan.showsMessagesOnlyAtEnds(from: source, to: destination),
-                let line = visiblePath(from: source, to: destination)
+            guard !scene.plan.showsMessagesOnlyAtEnds(from: source, to: destination),
+                let line = scene.visiblePath(from: source, to: destination)
             else { continue }
 
             let dotSpacing = line.visible.count > Self.longPathCellCount ? 3 : 2
             for step in line.visible where step.isMultiple(of: dotSpacing) {
-                canvas[line.path.cell(at: step)] = Cell(glyph: glyphs.tail, style: .repair)
+                canvas[line.path.cell(at: step)] = Cell(glyph: scene.glyphs.tail, style: .repair)
             }
         }
     }
@@ -221,16 +200,4 @@ extension ClusterPicture {
 extension ArrivalDisplay {
     /// True if the terminal has colours, even if only a few.
     var hasColors: Bool { self != .digits }
-}
-
-extension Range<Int> {
-    /// Returns the numbers by their distance from `start`; of two equally distant, the higher
-    /// first. For `0..<5` and a start of 2, that is 2, 3, 1, 4, 0.
-    fileprivate func ordered(from start: Int) -> some Sequence<Int> {
-        (0...2 * count).lazy.map { turn in
-            // The turns 0, 1, 2, 3, 4 have the offsets 0, +1, -1, +2, -2.
-            turn.isMultiple(of: 2) ? start - turn / 2 : start + turn / 2 + 1
-        }
-        .filter { contains($0) }
-    }
 }
