@@ -78,4 +78,53 @@ extension ClusterSnapshot {
     /// the present one: plain `hub` follows a star that the user has set, but would keep to its
     /// star on a grid too.
     package var isTopologyUnused: Bool { !scenario.broadcastProtocol.usesTopology }
+
+    // MARK: Trees
+
+    /// The number of nodes in the smallest tree whose hops are too many to be counted by eye.
+    private static let smallestLargeTree = 64
+
+    /// True if values follow the links of a tree, which may be the `heap`, and the user has neither
+    /// added nor removed nodes.
+    var isTreeTopology: Bool {
+        let overlay = drawnOverlay
+        guard case .tree = overlay.base.outline, showsLinks else { return false }
+
+        // If the user has added or removed nodes, `baseNodeCount` is the size before that.
+        return (overlay.baseNodeCount ?? neighbors.count) == neighbors.count
+    }
+
+    /// True if values are broadcast over a large tree, and there is no latency map.
+    package var isLargeTreeTopology: Bool {
+        guard neighbors.count >= Self.smallestLargeTree, isTreeTopology else { return false }
+        guard hasSpreadingWorkload, scenario.network.latencyMap == nil else { return false }
+
+        // A protocol with a goal, such as push-sum, computes a result and spreads no values.
+        return scenario.broadcastProtocol.traits.goal == nil
+    }
+
+    // MARK: Chosen peers
+
+    /// True if each node pushes values to a mesh among its neighbours.
+    package var hasMesh: Bool { scenario.broadcastProtocol.traits.sending.hasMesh }
+
+    /// True if the nodes choose their peers, and the links are too dense to draw them all, so that
+    /// the map has only those of the selected node. O(nodes).
+    package var showsLinksOfOneNodeOnly: Bool {
+        guard hasMesh || protocolFileReportsLinks else { return false }
+        // A huge complete graph is dense, although its links are not listed in `neighbors`.
+        if hasMesh && hasImplicitLinks { return true }
+
+        // The mean number of links per node that is still drawn in full: 5 for GossipSub, and 6 for
+        // a protocol file. Six links per node among 25 nodes are already unreadable.
+        let maxMeanDegree = hasMesh ? 5 : 6
+        let degreeSum = neighbors.reduce(0) { $0 + $1.count }
+        return degreeSum > maxMeanDegree * neighbors.count
+    }
+
+    /// Returns the other nodes to which `node` has links, except for those in `mesh`.
+    package func neighbors(of node: NodeID, outside mesh: [NodeID]) -> [NodeID] {
+        let excluded = NodeSet(mesh + [node])
+        return neighbors[node.index].filter { !excluded.contains($0) }
+    }
 }

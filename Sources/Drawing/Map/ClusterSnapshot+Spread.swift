@@ -47,9 +47,8 @@ extension ClusterSnapshot {
         }
     }
 
-    /// True if links are cut, but anti-entropy still connects all nodes: it repairs losses with
-    /// random peers, which need not be neighbours. The screen then says that gossip goes around
-    /// the cut.
+    /// True if links are cut, but anti-entropy still connects all nodes, because its random peers
+    /// need not be neighbours. The screen then says that gossip goes around the cut.
     package var gossipBypassesCut: Bool {
         let hasAntiEntropy = scenario.broadcastProtocol.antiEntropy != nil
         return !blockedLinks.isEmpty && !hasSeveralSides && hasAntiEntropy && mayPickAnyPeer
@@ -87,9 +86,7 @@ extension ClusterSnapshot {
 
     /// True if a value can travel only over the links that are listed in `neighbors`.
     private var valuesPassOnlyBetweenNeighbors: Bool {
-        // The protocol may send over other links than those of the topology.
         if valuesIgnoreOverlayLinks { return false }
-        // The links of a large complete graph are implicit: `neighbors` does not list them.
         if hasImplicitLinks { return false }
 
         // Losses may be repaired by anti-entropy, or by a repair that is built into the protocol.

@@ -95,7 +95,6 @@ extension Scenario {
         }
     }
 
-    /// The key under which the diameter of a topology is cached.
     private struct DiameterKey: Equatable {
         let overlay: Overlay
         let nodeCount: Int
@@ -107,8 +106,7 @@ extension Scenario {
 extension TopologyGraph {
     /// The diameter as a search from a single node estimates it; nil if the graph is not connected.
     fileprivate var diameterSampledFromOneNode: Int? {
-        // A budget of zero rules out the exact result, for which every node would start a search.
-        let searchBudget = 0
-        return hopStatistics(stepLimit: searchBudget, sampleLimit: 1)?.diameter
+        // A limit of zero rules out the exact result, for which every node would start a search.
+        hopStatistics(stepLimit: 0, sampleLimit: 1)?.diameter
     }
 }

@@ -20,7 +20,6 @@ extension ClusterSnapshot {
             return []
         }
         return Self.versionCache.value(for: short.names) {
-            // `visible` escapes the characters that would control a terminal.
             let whole = short.names.map(\.terminalEscaped)
 
             let numbers = whole.map { String($0.trimmingPrefix("n")) }

@@ -1,7 +1,7 @@
 import Engine
 
-/// The boxes and links of a picture, among which `ClusterLayout` places the nodes that the user
-/// has added. Nodes are known by their "edit numbers", which stay the same when others are removed.
+/// The boxes and links of a picture, among which `EditApplier` places the nodes that the user has
+/// added. Nodes are known by their edit numbers.
 ///
 /// Every possible place gets a cost, and the cheapest wins. The cost grows with the distance from
 /// the node's neighbours, with the nearness of any box, and if the place covers a link.
@@ -42,8 +42,8 @@ struct AddedNodePlacer {
             let labels = Rect(
                 column: box.column, row: box.endRow, columns: box.columns, rows: LinkLabel.rows)
             for other in others {
-                // A "minor" link, from a leaf of the heap topology back up, has no line. It is
-                // written as a label below its sender.
+                // A minor link, from a leaf of the heap topology back up, has a label in place of a
+                // line.
                 if base.isMinor(from: NodeID(node), to: other) {
                     isOnLink.fill(labels, with: true)
                 } else {

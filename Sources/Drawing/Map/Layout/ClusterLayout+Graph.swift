@@ -5,15 +5,15 @@ import Text
 /// The layout of a graph without a fixed outline, such as a random graph or one from a file.
 ///
 /// `GraphPlacement` finds a point for each node. The code here turns the points into boxes, each as
-/// wide as its label. The caller tries the `NodeForm`s in order, until `withFreeOutline` accepts
-/// one. If none fits, the cluster becomes a "territory": patches of colour without links.
+/// wide as its label.
 extension ClusterLayout {
     /// The size of the largest graph that is laid out. Larger graphs are territories.
     private static let maxLaidOutNodeCount = 2_000
     /// The size from which a graph's layout takes long enough to delay the response to a key press.
     private static let minSlowNodeCount = 200
 
-    /// A way to draw the nodes of a graph.
+    /// A way to draw the nodes of a graph: a least size, with a rule for how a node grows to hold
+    /// its label.
     struct NodeForm: Hashable {
         /// The smallest size of a node.
         let size: NodeSize
@@ -89,7 +89,6 @@ extension ClusterLayout {
         }
     }
 
-    /// Everything that a cached layout depends on.
     private struct GraphKey: Equatable {
         let placement: GraphPlacement.Key
         let form: NodeForm
@@ -117,8 +116,8 @@ extension ClusterLayout {
     static func withFreeOutline(_ key: GraphPlacement.Key, as form: NodeForm, in area: Rect)
         -> ClusterLayout?
     {
-        // Do not compute a placement, which is slow, for too many nodes. Even dots (one cell each)
-        // may cover only half of the picture.
+        // Do not compute a placement, which is slow, for too many nodes. Even dots may cover only
+        // half of the picture.
         let maxDotCount = area.columns * area.rows / 2
         guard key.nodeCount <= min(maxLaidOutNodeCount, maxDotCount) else { return nil }
 
@@ -137,12 +136,10 @@ extension ClusterLayout {
                 sizes: widths.map { CellBox.Size(columns: $0, rows: form.size.rows) },
                 in: CellBox.Size(columns: area.columns, rows: area.rows))
             guard let boxes else { return nil }
-            var layout = ClusterLayout(
+            let layout = ClusterLayout(
                 size: form.size,
-                positions: boxes.map { Point(column: $0.center.column, row: $0.center.row) })
-            layout.labels = labels
-            layout.widths = widths
-            layout.isInRows = false  // The arrow keys cannot move along rows here.
+                positions: boxes.map { Point(column: $0.center.column, row: $0.center.row) },
+                labels: labels, widths: widths)
 
             // Names that touch would read as one.
             let isLegible =

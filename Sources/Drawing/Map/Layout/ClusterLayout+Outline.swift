@@ -3,18 +3,9 @@ import Engine
 /// The layout of a topology that is always drawn in the same shape, its "outline": a grid, a line,
 /// a circle, a star or a tree.
 ///
-/// The caller tries node sizes from large to small, and takes the first that gives a layout. For
-/// each size, `Region` spreads the nodes over the picture, whether or not they fit. The code here
-/// then judges whether they leave enough room for their links, and for the messages on those.
-///
-/// The rules depend on the kind of node (see `NodeSize`):
-///
-/// ```
-///  n10        █████
-/// {0-3}       █n10█       █n10█ or n10       ●
-///             █████
-/// value set   tall        one row            dot
-/// ```
+/// `Region` spreads the nodes over the picture, whether or not they fit. The code here then judges
+/// whether they leave enough room for their links, and for the messages on those. The rules depend
+/// on the kind of `NodeSize`.
 extension ClusterLayout {
     /// The free cells that a node needs to its left and right, and above and below it.
     typealias NodeGap = (columns: Int, rows: Int)
@@ -37,13 +28,10 @@ extension ClusterLayout {
 
         // 2. Spread the nodes.
         region.prefersMargins = !size.hasValueSet || area.rows >= minRowsForMargins
-        // In the heap topology, links lead from the leaves back up the tree. They are written as
-        // labels below the leaves, such as `→n6`, which need rows of their own.
         region.hasLabels = size != .dot && overlay.hasLinksOutsideTree
-        var layout = ClusterLayout(size: size, positions: region.positions(of: outline))
-
-        // The arrow keys move the selection along rows, except in the two round outlines.
-        layout.isInRows = outline != .circle && outline != .star
+        let isRound = outline == .circle || outline == .star
+        let layout = ClusterLayout(
+            size: size, positions: region.positions(of: outline), isInRows: !isRound)
 
         // 3. Judge the result.
         let fits =
@@ -152,5 +140,165 @@ extension ClusterLayout {
     private var hasPaddedShortNames: Bool {
         let shortNameCount = 100  // The names `n0` to `n99` have at most three columns.
         return nodeSize.rows == 1 && nodeSize.columns == 5 && positions.count <= shortNameCount
+    }
+
+    /// True if the links of a line are long enough; otherwise the caller tries narrower nodes. Tall
+    /// nodes, and nodes no wider than a short name such as `n10`, pass with links of any length.
+    private var isLegibleLine: Bool {
+        let shortNameColumns = 3
+        guard nodeSize.rows == 1, nodeSize.columns > shortNameColumns else { return true }
+
+        // The nodes of a run are evenly spaced, so the first link stands for all horizontal links.
+        guard positions.count > 1, positions[0].row == positions[1].row else { return true }
+        let linkLength = positions[1].column - positions[0].column - nodeSize.columns
+        return linkLength >= Region.shortestLineLink
+    }
+
+    // MARK: Rings
+
+    /// True if some node of a ring is so close to the next that no cell is left for their link.
+    private var hasTouchingNeighbors: Bool {
+        positions.indices.contains { node in
+            let next = area(of: (node + 1) % positions.count)
+            let straightLine = LinkRoute(from: area(of: node), to: next, bulge: 0, hasDots: true)
+            return straightLine == nil
+        }
+    }
+
+    /// Creates a ring whose links are horizontal or vertical, clockwise from the middle of the top
+    /// row; nil for fewer than four nodes, or if some link would have no room.
+    ///
+    /// Here, `sideCount`, the number of nodes on each side between the corners, is 1:
+    ///
+    /// ```
+    /// n7───n0───n1
+    /// │          │
+    /// n6        n2
+    /// │          │
+    /// n5───n4───n3
+    /// ```
+    private init?(rectangularRingIn region: Region) {
+        let count = region.nodeCount
+        let size = region.nodeSize
+
+        // The nodes that are not on the sides are divided between the top and the bottom row, which
+        // include the corners. If their number is odd, the top row gets the extra node.
+        func topCount(_ sideCount: Int) -> Int { (count + 1) / 2 - sideCount }
+        func bottomCount(_ sideCount: Int) -> Int { count / 2 - sideCount }
+
+        /// Returns the length of the shortest link in columns; a cell is twice as high as wide.
+        func shortestLink(_ sideCount: Int) -> Int {
+            let across = (region.startColumnCount - 1) / (topCount(sideCount) - 1) - size.columns
+            let down = (region.startRowCount - 1) / (sideCount + 1) - size.rows
+            return min(across, 2 * down)
+        }
+
+        // Choose the proportions that make the shortest link as long as possible. The bottom row
+        // must keep its two corners.
+        let sideCounts = 0..<max(0, count / 2 - 1)
+        guard let sideCount = sideCounts.max(by: { shortestLink($0) < shortestLink($1) }) else {
+            return nil
+        }
+        // A link needs two columns. One will do for nodes that show only their numbers, which is
+        // the last size that is tried before the nodes lose their text altogether.
+        let minLinkColumns = size == .number ? 1 : 2
+        guard shortestLink(sideCount) >= minLinkColumns else { return nil }
+
+        /// Returns the top left cells of `length` nodes that span a row from edge to edge.
+        func edge(of length: Int, inRow row: Int) -> [Point] {
+            (0..<length).map {
+                Point(column: $0 * (region.startColumnCount - 1) / (length - 1), row: row)
+            }
+        }
+        let rows = Region.evenly(sideCount + 2, over: region.startRowCount, prefersMargins: false)
+        let top = edge(of: topCount(sideCount), inRow: rows[0])
+        let bottom = edge(of: bottomCount(sideCount), inRow: rows[sideCount + 1])
+        let sideRows = rows[1..<sideCount + 1]
+
+        // Clockwise: the right half of the top, the right side, the bottom, the left side, and the
+        // left half of the top.
+        var topLeftCells = Array(top[(top.count / 2)...])
+        topLeftCells += sideRows.map { Point(column: region.startColumnCount - 1, row: $0) }
+        topLeftCells += bottom.reversed()
+        topLeftCells += sideRows.reversed().map { Point(column: 0, row: $0) }
+        topLeftCells += top[..<(top.count / 2)]
+        let positions = topLeftCells.map(region.middle(ofNodeWithTopLeft:))
+        self.init(size: size, positions: positions, isInRows: false)
+    }
+
+    // MARK: Trees
+
+    /// Returns true if each parent is above the middle of its children.
+    private func hasCenteredParents(arity: Int) -> Bool {
+        parents(arity: arity).allSatisfy { parent in
+            let children = children(of: parent, arity: arity)
+            let left = positions[children.lowerBound].column
+            let right = positions[children.upperBound].column
+            // Allow one column for rounding.
+            return abs(positions[parent].column - (left + right) / 2) <= 1
+        }
+    }
+
+    /// Returns true if each parent has room for its own fork, the lines to its children, and each
+    /// leaf for its labels. Nodes of one row pass even without room for labels, since they cannot
+    /// shrink to free more rows.
+    private func hasRoomForForksAndLabels(arity: Int, in bounds: Rect) -> Bool {
+        guard hasRoomForForks(arity: arity) else { return false }
+        let canFreeRows = nodeSize.rows > 1
+        return !canFreeRows || hasRoomForLabels(arity: arity, in: bounds)
+    }
+
+    private func hasRoomForForks(arity: Int) -> Bool {
+        var previousFork: (parentRow: Int, right: Int)?
+        for parent in parents(arity: arity) {
+            let box = area(of: parent)
+            let children = children(of: parent, arity: arity)
+            let childColumns = children.map { positions[$0].column }
+
+            // Two forks of one layer must not share a column.
+            let left = childColumns.reduce(box.middle.column, min)
+            let right = childColumns.reduce(box.middle.column, max)
+            if let previousFork, previousFork.parentRow == box.row, previousFork.right >= left {
+                return false
+            }
+            previousFork = (parentRow: box.row, right: right)
+
+            // A child right below its parent, with no row between them, leaves no cell for a line.
+            let layersTouch = area(of: children.lowerBound).row == box.endRow
+            if layersTouch && childColumns.contains(where: box.columnRange.contains) {
+                return false
+            }
+        }
+        return true
+    }
+
+    /// Returns true if the labels of the last layer fit above the bottom of the picture. If the
+    /// layer above has leaves too, their labels must fit between the layers, with a row to spare.
+    private func hasRoomForLabels(arity: Int, in bounds: Rect) -> Bool {
+        let firstLeafBox = area(of: firstLeaf(arity: arity))
+        let lastLeafBox = area(of: lastNode)
+        guard lastLeafBox.endRow + LinkLabel.rows <= bounds.rows else { return false }
+
+        let areLeavesInOneLayer = firstLeafBox.row == lastLeafBox.row
+        return areLeavesInOneLayer || firstLeafBox.endRow + LinkLabel.rows < lastLeafBox.row
+    }
+
+    // MARK: Heap order
+
+    private var lastNode: Int { positions.count - 1 }
+
+    /// Returns the first node without children, which follows the parent of the last node.
+    private func firstLeaf(arity: Int) -> Int {
+        guard lastNode > 0 else { return 0 }
+        let lastParent = (lastNode - 1) / arity
+        return lastParent + 1
+    }
+
+    private func parents(arity: Int) -> Range<Int> { 0..<firstLeaf(arity: arity) }
+
+    /// Returns the children of one of the `parents`.
+    private func children(of parent: Int, arity: Int) -> ClosedRange<Int> {
+        let first = arity * parent + 1
+        return first...min(first + arity - 1, lastNode)
     }
 }

@@ -11,7 +11,7 @@ extension ClusterLayout {
         let nodeCount: Int
         let nodeSize: NodeSize
         /// The number of columns in which a node can start and still be inside the picture.
-        var startColumnCount: Int
+        private(set) var startColumnCount: Int
         /// The number of rows in which a node can start: 8 for nodes of 3 rows in a picture of 10.
         let startRowCount: Int
         /// True if a few nodes should keep a margin from the picture's edges (see `evenly`); false
@@ -63,7 +63,7 @@ extension ClusterLayout {
 
         /// Returns rows of `length` nodes, left to right; with `turning`, every second row goes
         /// right to left.
-        func inRows(of length: Int, turning: Bool = false) -> [Point] {
+        private func inRows(of length: Int, turning: Bool = false) -> [Point] {
             let rowCount = (nodeCount + length - 1) / length
             let across = startColumns(forRowOf: length)
             let down = startRows(count: rowCount, turning: turning)
@@ -113,5 +113,76 @@ extension ClusterLayout {
             let start = (length - 1 - span) / 2
             return (0..<count).map { start + $0 * step }
         }
+    }
+}
+
+// MARK: Lines
+
+extension ClusterLayout.Region {
+    /// The least length of a link of the line: it stays visible even if another link crosses it.
+    static let shortestLineLink = 3
+
+    /// Returns the top left cells of a line's nodes. They form horizontal *runs* of alternating
+    /// directions, so that neighbours stay next to each other, in as few runs as leave room for the
+    /// links.
+    ///
+    /// ```
+    /// spaced runs         runs that touch
+    /// n0───n1───n2         n0───n1───n2╮
+    ///           │         ╭n5───n4───n3╯
+    /// n5───n4───n3        ╰n6───n7───n8
+    /// ```
+    private func serpentine() -> [Point] {
+        let maxRuns = startRowCount
+
+        // Tall nodes get as many runs as they need. The caller rejects them if they are too close.
+        if nodeSize.rows > 1 { return winding(inAtMost: maxRuns) }
+
+        // Nodes one cell high first try spaced runs, with a free row of cells between the runs.
+        let maxSpacedRuns = (maxRuns + 1) / 2
+        let isTooNarrowForSideTurns = startColumnCount <= 2
+        if fits(inRuns: maxSpacedRuns) || isTooNarrowForSideTurns {
+            return winding(inAtMost: maxSpacedRuns)
+        }
+
+        // The runs may have to touch, as on the right above. Keep the first and the last column
+        // free for the turns.
+        var inner = self
+        inner.startColumnCount -= 2
+        return inner.winding(inAtMost: maxRuns).map { $0.moved(.right) }
+    }
+
+    /// The columns that a link between two nodes of a run should have.
+    ///
+    /// In a large cluster, nodes that show a value set such as `{0-4}` need links on which a
+    /// message can be seen to move.
+    private var preferredGap: Int {
+        let needsLongLinks =
+            nodeSize.hasValueSet && nodeCount > ClusterLayout.maxSmallClusterNodeCount
+        return needsLongLinks ? ClusterLayout.messageColumns : Self.shortestLineLink
+    }
+
+    /// Returns the nodes spread over as few runs as have room for the `preferredGap`. If that would
+    /// take more than `limit` runs, the nodes move closer together instead.
+    private func winding(inAtMost limit: Int) -> [Point] {
+        let usedRunCount = min(limit, runCount(gap: preferredGap))
+        let nodesPerRun = (nodeCount + usedRunCount - 1) / usedRunCount
+        return inRows(of: nodesPerRun, turning: true)
+    }
+
+    /// Returns true if `limit` runs hold the nodes without moving them too close together. Dots may
+    /// be one column apart; other nodes need their `preferredGap`.
+    private func fits(inRuns limit: Int) -> Bool {
+        let leastGap = nodeSize == .dot ? 1 : preferredGap
+        return runCount(gap: leastGap) <= limit
+    }
+
+    /// Returns the number of runs if nodes are `gap` columns apart.
+    private func runCount(gap: Int) -> Int {
+        // The first node starts in column 0, and each further node one `pitch` to the right.
+        let lastStartColumn = startColumnCount - 1
+        let pitch = nodeSize.columns + gap
+        let nodesPerRun = 1 + lastStartColumn / pitch
+        return (nodeCount + nodesPerRun - 1) / nodesPerRun
     }
 }

@@ -25,7 +25,6 @@ extension ClusterLayout {
     package func neighbor(of node: NodeID, toward direction: Direction) -> NodeID {
         let from = positions[node.index]
         var nearest = node
-        // Ranks are compared by their first number, and then by their second; lower is better.
         var bestRank = (Int.max, Int.max)
         for (index, point) in positions.enumerated() {
             // Distances are in columns; a cell is twice as high as wide.

@@ -4,10 +4,53 @@ package import Engine
 ///
 /// 1. Groups of nodes in frames, if the run has a latency map (`GroupLayout`).
 /// 2. The topology's own shape, with the largest nodes that fit.
-/// 3. A "territory", in which each node is a patch of cells, and no links are drawn.
+/// 3. A territory.
 ///
-/// The bottom rows may go to the services that real nodes call, such as a key-value store.
+/// The bottom rows may go to the services that real nodes call.
 extension ClusterLayout {
+    /// The demands of the screen on which the cluster is shown.
+    package struct Options: Hashable, Sendable {
+        /// True if the nodes get no room for their values.
+        var hasOnlyNames = false
+        /// True if other clusters are shown beside this one. Their pictures are wide and low, so
+        /// the tiles of a territory keep to a square.
+        var isSideBySide = false
+
+        package init(hasOnlyNames: Bool = false, isSideBySide: Bool = false) {
+            self.hasOnlyNames = hasOnlyNames
+            self.isSideBySide = isSideBySide
+        }
+    }
+
+    /// The key of the cache: the parts of a snapshot and of the screen that decide the layout.
+    private struct Key: Equatable {
+        private let overlay: Overlay
+        private let neighbors: [[NodeID]]
+        private let center: NodeID?
+        private let names: NodeNames
+        private let latencyMap: LatencyMap?
+        private let serviceCount: Int
+        private let valuesIgnoreOverlayLinks: Bool
+        private let hasValues: Bool
+        private let options: Options
+        private let bounds: Rect
+
+        init(_ snapshot: ClusterSnapshot, bounds: Rect, options: Options) {
+            self.options = options
+            overlay = snapshot.drawnOverlay
+            neighbors = snapshot.mapLinks
+            center = snapshot.protocolState.center
+            names = snapshot.names
+            latencyMap = snapshot.scenario.network.latencyMap
+            serviceCount = snapshot.services.count
+            valuesIgnoreOverlayLinks = snapshot.valuesIgnoreOverlayLinks
+            hasValues = snapshot.hasSpreadingWorkload
+            self.bounds = bounds
+        }
+    }
+
+    private static let cache = Cache<Key, ClusterLayout>()
+
     /// Lays out a snapshot's cluster, including its services and latency groups if they fit.
     ///
     /// - Parameter origin: The origin of the value that the picture is about; nil for none. Only
@@ -41,7 +84,6 @@ extension ClusterLayout {
         }
     }
 
-    /// The inputs of `HopLevels`, as the key of their cache.
     private struct LevelsKey: Equatable {
         let origin: NodeID
         let area: Rect
@@ -73,7 +115,7 @@ extension ClusterLayout {
         func placeNodes(leavingRows reserved: Int) -> ClusterLayout {
             let nodeRows = rows - reserved
             if let groups = GroupLayout(snapshot, in: Rect(columns: columns, rows: nodeRows)) {
-                return grouped(as: groups)
+                return ClusterLayout(groups)
             }
             return ungrouped(snapshot, columns: columns, rows: nodeRows, options: options)
         }
@@ -81,19 +123,10 @@ extension ClusterLayout {
         let services = serviceAreas(count: snapshot.services.count, columns: columns, rows: rows)
         if !services.isEmpty {
             var layout = placeNodes(leavingRows: serviceSize.rows + 1)
-            layout.serviceAreas = services
+            layout.addServices(in: services)
             return layout
         }
         return placeNodes(leavingRows: 0)
-    }
-
-    private static func grouped(as groups: GroupLayout) -> ClusterLayout {
-        let lacksRoomForNames = groups.nodeSize == nil
-        var layout = ClusterLayout(
-            size: groups.nodeSize ?? .dot, positions: groups.nodeAreas.map(\.middle),
-            isTerritory: lacksRoomForNames)
-        layout.groups = groups
-        return layout
     }
 
     /// Returns the nodes in the shape of the topology, or else as a territory.
@@ -110,12 +143,8 @@ extension ClusterLayout {
             layout = ClusterLayout(territoryOf: nodeCount, in: area, isSquare: true)
         }
 
-        // A protocol with a hub is drawn as a star, whose layout has node 0 in the middle. Give
-        // that position to the hub, and keep the other positions in order.
-        if let hub = snapshot.protocolState.center, !layout.isTerritory {
-            let middle = layout.positions.removeFirst()
-            layout.positions.insert(middle, at: hub.index)
-        }
+        // A protocol with a hub is drawn as a star.
+        if let hub = snapshot.protocolState.center, !layout.isTerritory { layout.moveToMiddle(hub) }
         return layout
     }
 

@@ -1,17 +1,65 @@
 package import Engine
+import Text
 
 /// The search for the largest nodes with which a topology fits into a picture.
 ///
-/// A topology is an `Overlay`: an unedited `base`, and the user's edits, such as added nodes. For
-/// each size of node, from large to small, the unedited topology is laid out, and an `EditApplier`
-/// then tries to add the edits to that layout. The first success is the result.
+/// For each size of node, from large to small, the unedited topology, `overlay.base`, is laid out,
+/// and an `EditApplier` then tries to add the edits to that layout. The first success is the
+/// result.
 extension ClusterLayout {
+    /// The text that nodes should have room for.
+    package struct NodeContent {
+        /// The width of the longest custom name; 0 if the nodes have their default names.
+        private var nameColumns = 0
+        /// True if nodes hold values, which they can show as a set such as `{0-4}`.
+        private var hasValues = true
+        /// True if nodes take a single row, however much room there is.
+        private var hasOnlyNames = false
+
+        /// The width beyond which names are shortened.
+        private static let maxNameColumns = 15
+
+        package init() {}
+
+        package init(_ snapshot: ClusterSnapshot, hasOnlyNames: Bool = false) {
+            self.hasOnlyNames = hasOnlyNames
+            nameColumns = min(
+                Self.maxNameColumns, snapshot.names.list.map(\.displayWidth).max() ?? 0)
+            hasValues = snapshot.hasSpreadingWorkload
+        }
+
+        /// Returns the possible sizes of the nodes, best first.
+        fileprivate func sizes(nodeCount: Int, in area: Rect) -> [NodeSize] {
+            // The default names are `n0`, `n1` and so on, of which the last is the longest.
+            let defaultNameColumns = NodeID(nodeCount - 1).description.displayWidth
+            let widestName = max(defaultNameColumns, nameColumns)
+
+            // 1. Sizes with room for a name and a set of values.
+            let withValueSets =
+                hasValues ? NodeSize.withValueSet(widestName, nodeCount: nodeCount, in: area) : []
+
+            // 2. If custom names are longer than the default ones, sizes that hold them in full.
+            let hasLongNames = nameColumns > defaultNameColumns
+            let forLongNames = hasLongNames ? sizesForWholeNames : []
+
+            // 3. Sizes that suit the default names. A longer name is cut short in them.
+            let forDefaultNames = NodeSize.sizesForNameColumns(defaultNameColumns)
+
+            let sizes = withValueSets + forLongNames + forDefaultNames
+            return hasOnlyNames ? sizes.filter { $0.rows == 1 } : sizes
+        }
+
+        /// The sizes that have room for all `nameColumns`.
+        private var sizesForWholeNames: [NodeSize] {
+            NodeSize.sizesForNameColumns(nameColumns).filter { $0 != .number }
+        }
+    }
+
     /// The largest grid that is drawn with names.
     private static let maxNamedGridNodeCount = 15 * 15
 
-    /// Lays out `nodeCount` nodes in a picture of `columns` by `rows` cells, at least one each.
-    /// `content` says what the nodes should have room for, such as long names or a row of values.
-    /// If no size fits, the result is a "territory": a patch of cells for each node, without links.
+    /// Lays out `nodeCount` nodes in a picture of `columns` by `rows` cells, at least one each. If
+    /// no size fits, the result is a territory.
     ///
     /// Positions depend on nothing that changes during a run, so that nodes do not jump.
     package init(
@@ -41,9 +89,7 @@ extension ClusterLayout {
         return largestFixed(overlay, uneditedCount: uneditedCount, sizes: sizes, in: area)
     }
 
-    /// Lays out a topology with a "free" outline, whose positions follow from its links. Its
-    /// nodes can differ in width, so the search goes through `NodeForm`s: each is a least size,
-    /// with a rule for how a node grows to hold its label.
+    /// Lays out a topology with a free outline, whose nodes can differ in width.
     private static func largestFree(
         _ overlay: Overlay, uneditedCount: Int, sizes: [NodeSize], in area: Rect
     ) -> ClusterLayout? {
@@ -57,8 +103,8 @@ extension ClusterLayout {
         return nil
     }
 
-    /// Lays out a topology with a "fixed" outline, such as a tree, whose nodes have one size.
-    /// The last resort is a dot of one cell, except in a grid, which becomes a territory instead.
+    /// Lays out a topology with a fixed outline, whose nodes have one size. The last resort is a
+    /// dot, except in a grid, which becomes a territory instead.
     private static func largestFixed(
         _ overlay: Overlay, uneditedCount: Int, sizes: [NodeSize], in area: Rect
     ) -> ClusterLayout? {

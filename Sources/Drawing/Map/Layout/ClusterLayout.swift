@@ -1,5 +1,6 @@
+import Engine
+
 /// The positions and size of a cluster's nodes in a picture, arranged to suit the topology.
-/// `ClusterPane` draws from it, and the dashboard asks it which node a click or an arrow key means.
 ///
 /// There are four kinds of layout:
 ///
@@ -8,30 +9,34 @@
 /// - A free outline: the positions are computed from the links, as for a random graph.
 /// - A territory: each node is a patch of cells without a name or links, as in a huge cluster.
 ///
-/// Groups whose nodes are patches count as a territory too. `ClusterLayout+Snapshot.swift` chooses
-/// the kind for a running cluster.
+/// Groups whose nodes are patches count as a territory too.
+///
+/// A layout is found by trying node sizes from large to small until one fits. The extensions go
+/// from the general to the particular: `+Snapshot` chooses the kind and caches the result,
+/// `+Topology` tries the sizes, `+Outline` and `+Graph` place nodes of one size in a fixed or a
+/// free outline, and `+Edits` adds and removes the user's nodes.
 package struct ClusterLayout: Hashable, Sendable {
     // MARK: All layouts
 
     /// The size of the nodes. In a free outline, each node has its own width instead, in `widths`.
     let nodeSize: NodeSize
     /// Entry i is the middle cell of node i; the top left cell of the picture is (0, 0).
-    package internal(set) var positions: [Point]
+    package private(set) var positions: [Point]
     /// True if the nodes are arranged in rows, which decides how the arrow keys move among them.
-    var isInRows = true
+    private(set) var isInRows: Bool
     /// True if the nodes are patches of cells without names.
     package let isTerritory: Bool
 
     // MARK: Details of one kind of layout
 
     /// The frames of the groups; nil unless the layout has groups.
-    var groups: GroupLayout?
+    private(set) var groups: GroupLayout?
     /// Entry i is the width of node i; empty unless the outline is free.
-    var widths: [Int] = []
+    private(set) var widths: [Int] = []
     /// Entry i is the text of node i; empty unless the outline is free and has room for text.
-    var labels: [String] = []
+    private(set) var labels: [String] = []
     /// The rows of each level; nil unless the layout is the territory of a tree.
-    var levels: HopLevels?
+    private(set) var levels: HopLevels?
     /// True for a territory whose tiles form a square, instead of filling the picture.
     private var isSquare = false
 
@@ -39,14 +44,30 @@ package struct ClusterLayout: Hashable, Sendable {
 
     /// The areas of the services that real nodes call, such as a key-value store; empty if there
     /// are none, or if there is no room for them.
-    var serviceAreas: [Rect] = []
+    private(set) var serviceAreas: [Rect] = []
 
     // MARK: Creating a layout
 
-    init(size: NodeSize, positions: [Point], isTerritory: Bool = false) {
+    init(size: NodeSize, positions: [Point], isInRows: Bool = true, isTerritory: Bool = false) {
         self.nodeSize = size
         self.positions = positions
+        self.isInRows = isInRows
         self.isTerritory = isTerritory
+    }
+
+    /// Creates the layout of a free outline. Dots have no `labels`.
+    init(size: NodeSize, positions: [Point], labels: [String], widths: [Int]) {
+        self.init(size: size, positions: positions, isInRows: false)
+        self.labels = labels
+        self.widths = widths
+    }
+
+    init(_ groups: GroupLayout) {
+        let lacksRoomForNames = groups.nodeSize == nil
+        self.init(
+            size: groups.nodeSize ?? .dot, positions: groups.nodeAreas.map(\.middle),
+            isTerritory: lacksRoomForNames)
+        self.groups = groups
     }
 
     /// Creates a territory in which the nodes divide `area` as a grid of patches.
@@ -115,4 +136,89 @@ package struct ClusterLayout: Hashable, Sendable {
     /// True if the nodes are in groups, and are so tall that each is drawn smaller than its
     /// `area(of:)`: the top row and a column on either side stay free.
     var hasMarginsAroundGroupedNodes: Bool { isGrouped && nodeSize.rows > 2 }
+
+    // MARK: Changing a layout
+
+    /// Adds the services, whose `areas` must lie below the nodes.
+    mutating func addServices(in areas: [Rect]) { serviceAreas = areas }
+
+    /// Gives the middle of a star, which node 0 has at first, to `hub`. The other positions stay in
+    /// order.
+    mutating func moveToMiddle(_ hub: NodeID) {
+        let middle = positions.removeFirst()
+        positions.insert(middle, at: hub.index)
+    }
+
+    /// Adds a node. It has a `width` only in a free outline, and there a `label` unless it is a
+    /// dot.
+    mutating func appendNode(at position: Point, label: String?, width: Int?) {
+        positions.append(position)
+        if let label { labels.append(label) }
+        if let width { widths.append(width) }
+        // The new node may lie between rows.
+        isInRows = false
+    }
+
+    /// Returns this layout with the positions of `other`; nil if any node is larger here than in
+    /// `other`, and so might not fit there.
+    func withPositions(of other: ClusterLayout) -> ClusterLayout? {
+        let isNoWider = positions.indices.allSatisfy {
+            area(of: $0).columns <= other.area(of: $0).columns
+        }
+        guard isNoWider, nodeSize.rows <= other.nodeSize.rows else { return nil }
+        var layout = self
+        layout.positions = other.positions
+        return layout
+    }
+
+    /// Drops all nodes but those at the indices `survivors`, which are renumbered in that order.
+    mutating func keepOnly(_ survivors: [Int]) {
+        positions = survivors.map { positions[$0] }
+        // A fixed shape has neither labels nor widths, and dots have no labels.
+        if !labels.isEmpty { labels = survivors.map { labels[$0] } }
+        if !widths.isEmpty { widths = survivors.map { widths[$0] } }
+    }
+
+    // MARK: Animation
+
+    /// Creates the layout at which the animation `transition` starts.
+    package init(before transition: LayoutTransition, nodeCount: Int, columns: Int, rows: Int) {
+        let bounds = Rect(columns: columns, rows: rows)
+        self = Self.animationStarts.value(
+            for: AnimationStart(overlay: transition.from, nodeCount: nodeCount, bounds: bounds)
+        ) {
+            ClusterLayout(
+                overlay: transition.from, nodeCount: nodeCount, columns: columns, rows: rows)
+        }
+    }
+
+    private struct AnimationStart: Equatable {
+        let overlay: Overlay
+        let nodeCount: Int
+        let bounds: Rect
+    }
+
+    private static let animationStarts = Cache<AnimationStart, ClusterLayout>()
+
+    /// Returns the layout partway through the animation `transition`.
+    func interpolated(_ transition: LayoutTransition, columns: Int, rows: Int) -> ClusterLayout {
+        let previous = ClusterLayout(
+            before: transition, nodeCount: positions.count, columns: columns, rows: rows)
+        // The "smoothstep" curve makes the nodes start and stop gently.
+        let eased = transition.progress * transition.progress * (3 - 2 * transition.progress)
+        func between(_ start: Int, _ end: Int) -> Int {
+            start + Int((Double(end - start) * eased).rounded())
+        }
+
+        // Only the positions move. The nodes have their final size and text from the start.
+        var layout = ClusterLayout(
+            size: nodeSize,
+            positions: zip(previous.positions, positions).map { start, end in
+                Point(column: between(start.column, end.column), row: between(start.row, end.row))
+            })
+        layout.serviceAreas = serviceAreas
+        layout.widths = widths
+        layout.labels = labels
+        return layout
+    }
 }

@@ -2,9 +2,6 @@ import Engine
 import GraphLayout
 
 /// The positions and labels of a graph without a fixed outline, independent of the screen's size.
-///
-/// An outline is a built-in shape, such as a grid or a circle. Other graphs need a computed layout.
-/// `ClusterLayout` scales the placement to the picture.
 struct GraphPlacement: Sendable {
     /// Everything that a placement depends on.
     struct Key: Equatable {
@@ -23,7 +20,6 @@ struct GraphPlacement: Sendable {
 
     static let cache = Cache<Key, GraphPlacement>()
 
-    /// Returns the placement, from the cache if possible.
     static func placement(for key: Key) -> GraphPlacement {
         cache.value(for: key) { GraphPlacement(key) }
     }

@@ -1,7 +1,7 @@
 import Text
 
-/// The frames of a `GroupLayout`: a box for each group of nodes, such as a data centre. The frames
-/// have one size, and stand in centred rows. Five groups with gaps for links between them:
+/// The frames of a `GroupLayout`. They have one size, and stand in centred rows. Five groups with
+/// gaps for links between them:
 ///
 /// ```
 /// ╭────╮    ╭────╮    ╭────╮
@@ -83,7 +83,6 @@ struct GroupFrames {
             var placed = groups
             var next = 0
             for (row, length) in lengths.enumerated() {
-                // Each row is centred.
                 let left = (picture.columns - length * width - (length - 1) * columnGap) / 2
                 for column in 0..<length {
                     placed[next].gridPosition = Point(column: column, row: row)

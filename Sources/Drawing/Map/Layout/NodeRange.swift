@@ -2,8 +2,7 @@ import Engine
 
 /// Consecutive values that one node holds, such as the `0-4` in its value set `{0-4 7}`.
 ///
-/// The cluster records its values the other way round: a `HeldRange` is a range of values with all
-/// nodes that hold them. The function below extracts one node's values from a list of those.
+/// The cluster records its values the other way round, in each `HeldRange`.
 struct NodeRange {
     var values: ClosedRange<Int>
     /// True if the node is only presumed to hold the values: it is a real node that has received
@@ -18,7 +17,6 @@ extension [HeldRange] {
         var held: [NodeRange] = []
         for range in self where range.holders.contains(node) {
             let isPresumed = separatesPresumed && range.presumedHolders.contains(node)
-            // Extend the previous range if this one continues it, and is of the same kind.
             if let last = held.last, last.isPresumed == isPresumed,
                 last.values.upperBound + 1 == range.values.lowerBound
             {

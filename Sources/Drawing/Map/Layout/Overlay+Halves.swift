@@ -1,8 +1,7 @@
 package import Engine
 import GraphLayout
 
-/// The division of a topology (`Overlay`) into two halves, for a partition through the middle of
-/// the cluster. A topology's `outline` is the shape in which it is drawn.
+/// The division of a topology into two halves, for a partition through the middle of the cluster.
 extension Overlay {
     /// Returns the nodes on either side of a cut through the middle of a cluster.
     ///

@@ -2,7 +2,7 @@ package import Engine
 import GraphLayout
 
 /// The positions of the nodes for a topology that is exported to a file, so that other tools can
-/// draw it much like the map. An `Overlay` is a topology: a `base`, and the user's edits to it.
+/// draw it much like the map.
 extension Overlay {
     /// The distance at which neighbours are placed, in Graphviz's points.
     private static let spacing = 100
@@ -38,11 +38,10 @@ extension Overlay {
 
     /// Returns the position that each node has in the base; nil for a node that an edit has added.
     private func pointsFromBase(nodeCountAfterEdits: Int, clusterSize: Int) -> [LayoutPoint?] {
-        // `baseNodeCount` is nil for a topology that is built for a cluster of any size.
         let basePoints = base.pointsOnMap(nodeCount: baseNodeCount ?? clusterSize)
 
-        // Removing a node renumbers the later ones. A node's edit number is the index that it had
-        // in the base; added nodes have higher numbers.
+        // A node's edit number is the index that it had in the base; added nodes have higher
+        // numbers.
         return (0..<nodeCountAfterEdits).map { index in
             let number = editNumber(of: NodeID(index))
             return number < basePoints.count ? basePoints[number] : nil

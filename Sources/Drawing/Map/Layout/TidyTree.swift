@@ -5,8 +5,6 @@
 /// subtree alone, and push siblings together until their edges ("contours") meet. Unlike the
 /// paper, this code copies whole contours, which takes O(n · depth).
 ///
-/// `ClusterLayout` uses it for tree topologies, and `SpreadLayout` for the path of a value.
-///
 /// ```
 ///         n0           n0 is at 1.25
 ///     n1      n2       n1 at 0.5, n2 at 2

@@ -33,7 +33,6 @@ struct TileGrid: Territory, Equatable {
     /// The number of rows of nodes. The last row may be incomplete.
     var nodeRows: Int { (nodeCount + nodeColumns - 1) / nodeColumns }
 
-    /// Returns the nodes in a cell, as a range for each row of nodes.
     func nodes(in cell: Point) -> [Range<Int>] {
         guard area.contains(cell) else { return [] }
         let across = Self.indices(
@@ -66,7 +65,6 @@ struct TileGrid: Territory, Equatable {
         return first...max(first, last)
     }
 
-    /// Returns the middle cell of a node's tile.
     func middle(of node: Int) -> Point {
         let (row, column) = node.quotientAndRemainder(dividingBy: nodeColumns)
         // The middle is `column + ½` tiles from the left. Doubling keeps the arithmetic whole.

@@ -7,8 +7,7 @@ package enum Direction: Int, Sendable {
     case up
 }
 
-/// The geometry of a step from one cell to the next, with which the map builds the lines of links
-/// and partitions. Columns grow to the right, and rows downwards.
+/// The geometry of a step from one cell to the next. Columns grow to the right, and rows downwards.
 extension Direction {
     static let all: [Direction] = [.right, .down, .left, .up]
 

@@ -138,7 +138,6 @@ struct LabelPlacement {
         let indent = (box.columns - centredWidth + 1) / 2
         let below = Point(column: box.column + indent, row: box.endRow)
 
-        // The candidates for the label's top left cell.
         var origins = [below]
         if isLoop {
             let lastColumn = box.endColumn - 1

@@ -1,7 +1,7 @@
 package import Engine
 
-/// A link that the user is drawing, shown as a rubber band from its source to the chosen node,
-/// or else to the mouse pointer: `[n3]•••••••[n7]`. `ClusterPane` draws it over the finished map.
+/// A link that the user is drawing, shown as a rubber band from its source to the chosen node, or
+/// else to the mouse pointer: `[n3]•••••••[n7]`.
 package struct LinkDraft: Hashable, Sendable {
     package let source: NodeID
     /// The node at the other end; nil if the pointer is on none.
@@ -22,8 +22,8 @@ package struct LinkDraft: Hashable, Sendable {
         let endNodes = [source.index, farEnd.index]
         guard endNodes.allSatisfy(layout.positions.indices.contains) else { return }
 
-        // In a territory (the layout of a large cluster), the nodes may fill the picture, and hide
-        // the whole line. There, only the nodes at its two ends cover it.
+        // In a territory, the nodes may fill the picture, and hide the whole line. There, only the
+        // nodes at its two ends cover it.
         var isCovered = CellMap(false, columns: canvas.columns, rows: canvas.rows)
         let coveringNodes = layout.isTerritory ? endNodes : Array(layout.positions.indices)
         for node in coveringNodes {

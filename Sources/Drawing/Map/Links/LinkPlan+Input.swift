@@ -1,13 +1,11 @@
 import Engine
 
-/// The input from which a `LinkPlan` plans the lines between nodes, and the types for the arcs
-/// and lines that it deals with.
+/// The input of a plan, and the types for its arcs and lines.
 extension LinkPlan {
     /// Everything that the plan depends on.
     struct Input: Equatable, Sendable {
-        /// Entry i has the cells of node i. The boxes of services, such as a key-value store,
-        /// follow those of the nodes. If the picture shows groups of nodes, their frames take the
-        /// place of the nodes.
+        /// Entry i has the cells of node i. The boxes of services follow those of the nodes. If the
+        /// picture shows groups of nodes, their frames take the place of the nodes.
         var boxes: [Rect]
         /// Entry i holds the nodes that node i sends to; empty to draw no links.
         var neighbors: [[NodeID]]

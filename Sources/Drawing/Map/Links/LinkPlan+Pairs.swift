@@ -1,14 +1,9 @@
 import Engine
 
-/// The first step of a `LinkPlan`: deciding which arcs (the directions of links) get a line, and
-/// which get a label such as `→n6`. The plan then routes the lines and places the labels.
+/// The first step of a plan: deciding which arcs get a line, and which a label.
 ///
-/// A *tree* here is any graph whose nodes are laid out as a tree, even if its links form cycles. A
-/// *branch* is an arc from a parent to its child in that layout. An *added* arc comes from the
-/// user's edits of the topology.
-///
-/// The *heap topology* is one such tree. Node i sends to (2i+1) mod n and (2i+2) mod n, so parents
-/// send to their children, and leaves send back up the tree or to leaves.
+/// A *tree* here is any graph whose nodes are laid out as a tree, even if its links form cycles, as
+/// in the heap topology. A *branch* is an arc from a parent to its child in that layout.
 extension LinkPlan {
     /// The indices of two nodes that a line or a label is to join.
     struct Pair {
@@ -35,9 +30,10 @@ extension LinkPlan {
         case mutualLine
     }
 
+    var isTree: Bool { input.arity != nil }
+
     // MARK: Lines and labels
 
-    /// Returns the pairs of nodes that get a line, and those that get a label.
     func classifyArcs() -> ClassifiedArcs {
         let nodeCount = input.neighbors.count
         /// Returns a number that identifies an arc.
@@ -54,8 +50,6 @@ extension LinkPlan {
         }
         func hasReverse(_ arc: Arc) -> Bool { codes.contains(code(arc.destination, arc.source)) }
 
-        // The heap topology is directed by definition, even if it is so small that each arc happens
-        // to have a reverse.
         let isHeapWithArcs = input.isHeap && !arcs.isEmpty
         let isDirected = isHeapWithArcs || !arcs.allSatisfy(hasReverse)
 
@@ -106,8 +100,6 @@ extension LinkPlan {
         return destinationPlace > 0 && (destinationPlace - 1) / arity == sourcePlace
     }
 
-    /// Returns the place of a node in the tree, counted level by level from the root, which is 0.
-    /// That is the node's index, unless an earlier node has been removed.
     private func placeInTree(of node: Int) -> Int {
         input.placesInTree.isEmpty ? node : input.placesInTree[node]
     }

@@ -5,15 +5,14 @@ import Text
 /// such as `→n6` at its source.
 ///
 /// The plan depends only on its `Input`, chiefly the nodes' boxes and the adjacency lists, so
-/// frames can share it. `ClusterPicture` draws it, and moves messages along its lines. An *arc* is
-/// one direction of a link. The plan is made in three steps:
+/// frames can share it. An *arc* is one direction of a link. The plan is made in three steps:
 ///
 /// 1. Choose the pairs of nodes that get a line (`LinkPlan+Pairs.swift`). In a directed tree, these
 ///    are parents and their children; most other arcs would cross the tree, so they are labels.
 ///    Dense graphs lose many links, which would hide the messages.
-/// 2. Route each line (`LinkPlan+Routing.swift`), usually in a shape that passes behind no other
-///    node: for example straight, curved, or an orthogonal detour. A line that passes behind a node
-///    seems to join that node.
+/// 2. Route each line, usually in a shape that passes behind no other node, because it would seem
+/// to join that node. The `router` offers the shapes, and returns nil for one that is blocked. The
+/// plan decides in which order the pairs and the shapes are tried.
 /// 3. Give labels to the arcs that are left without a line, with a `LabelPlacement`.
 ///
 /// Links that the user has added to the topology go through steps 2 and 3 after all others, so that
@@ -34,7 +33,7 @@ struct LinkPlan: Sendable {
     /// clutter. If false, only some lines get one, such as those on the path of a followed value.
     private(set) var hasAllArrowheads = false
     /// The router, with the cells of all boxes, lines and labels.
-    var router: LinkRouter
+    private(set) var router: LinkRouter
     /// The picture of the lines alone.
     private(set) var canvas: Canvas
     /// Entry i lists the arcs from node i that have a route, with their indices in `links`.
@@ -109,7 +108,7 @@ struct LinkPlan: Sendable {
     /// True if a message must not fly across the picture, but is shown only at its sender's label
     /// and at its receiver.
     func showsMessagesOnlyAtEnds(from source: NodeID, to destination: NodeID) -> Bool {
-        // Higher indices belong to services, such as a key-value store.
+        // Higher indices belong to services.
         let isBetweenNodes = max(source, destination).index < input.neighbors.count
         // The heap topology is drawn as a tree. To keep that readable, messages between its nodes
         // fly only along lines.
@@ -129,10 +128,8 @@ struct LinkPlan: Sendable {
 
     // MARK: Steps of the planning
 
-    var isTree: Bool { input.arity != nil }
-
     /// True if the nodes are wide enough to show their names, to which labels refer.
-    var hasNames: Bool { (input.boxes.first?.columns ?? 0) > 1 }
+    private var hasNames: Bool { (input.boxes.first?.columns ?? 0) > 1 }
 
     /// True if the graph is small and not a tree, and all its lines are long and simple enough for
     /// an arrowhead at each end.
@@ -179,11 +176,9 @@ struct LinkPlan: Sendable {
 
     // MARK: Adding lines
 
-    /// Adds a link, and returns true, unless `route` is nil.
-    ///
-    /// Lines with the same `bundle` number merge into a junction such as `┬` where they meet. The
-    /// number is the index of the node at which they fork; nil for a line that merges with none.
-    mutating func tryToAdd(_ pair: Pair, _ route: LinkRoute?, bundle: Int? = nil) -> Bool {
+    /// Adds a link, and returns true, unless `route` is nil. Without a `bundle`, the line merges
+    /// with no other.
+    private mutating func tryToAdd(_ pair: Pair, _ route: LinkRoute?, bundle: Int? = nil) -> Bool {
         guard let route else { return false }
 
         let source = NodeID(pair.source)
@@ -242,5 +237,162 @@ struct LinkPlan: Sendable {
     private mutating func addExplanations() {
         explanations = LabelPlacement(input, router: router).explanations(of: labels)
         for explanation in explanations { router.reserve(explanation.area) }
+    }
+
+    // MARK: Routing
+
+    // Each `route…` function adds the lines that it finds, and returns the pairs that still have
+    // none. `tryToAdd` does the adding, so `pairs.filter { !tryToAdd(…) }` does both.
+
+    /// The router's least search budget for added links. They are routed last, when the other lines
+    /// may have spent the budget.
+    private static let searchBudgetForAddedLinks = 200_000
+    /// The bulges that `LinkRouter.curve` is to try, best first.
+    static let bulges: [Double] = [0, 1, 2, 3, 4.5, 6, -1, -2, -3, 9, -4.5, -6, -9]
+    /// The bulges for a slanted line without any curve.
+    private static let noBulge: [Double] = [0]
+
+    /// True if lines take the shortest way, whatever they pass: while the nodes glide to a new
+    /// layout, and between dots, which are too close for detours.
+    private var usesDirectRoutes: Bool { input.isMoving || nodesAreDots }
+    private var nodesAreDots: Bool { !hasNames }
+
+    /// Adds the lines, and returns the pairs for which there is no room. Each line is an obstacle
+    /// for later ones, so simple shapes usually come first. `labelRows` has the top rows of the
+    /// nodes for which step 1 chose a label.
+    private mutating func routeLines(
+        _ pairs: [Pair], leavingRoomForLabelsIn labelRows: Set<Int> = []
+    )
+        -> [Pair]
+    {
+        var rest = pairs
+        if input.isSerpentine && !input.isMoving { rest = routeSerpentine(rest) }
+
+        if usesDirectRoutes { return routeDirectly(rest) }
+        // If the links may change in every frame, detours would jump about.
+        if input.linksMayChangeEachFrame { return routeWithoutDetours(rest) }
+
+        if isTree { rest = routeBranches(rest, leavingRoomForLabelsIn: labelRows) }
+        rest = routeStraight(rest)
+
+        // Among horizontal and vertical lines, a detour looks better than a curve.
+        let areMostLinesStraight = 4 * rest.count < pairs.count  // more than three quarters
+        return routeAroundNodes(rest, prefersDetours: isTree || areMostLinesStraight)
+    }
+
+    /// Adds straight lines within the rows of a winding line of nodes, and U-turns between rows
+    /// that touch.
+    private mutating func routeSerpentine(_ pairs: [Pair]) -> [Pair] {
+        pairs.filter { pair in
+            let turn = isStacked(pair) ? router.uTurn(from: pair.source, to: pair.destination) : nil
+            return !tryToAdd(pair, turn ?? router.straight(from: pair.source, to: pair.destination))
+        }
+    }
+
+    private mutating func routeDirectly(_ pairs: [Pair]) -> [Pair] {
+        pairs.filter { !tryToAdd($0, directRoute(from: $0.source, to: $0.destination)) }
+    }
+
+    /// Adds horizontal and vertical lines.
+    private mutating func routeStraight(_ pairs: [Pair]) -> [Pair] {
+        pairs.filter { !tryToAdd($0, router.straight(from: $0.source, to: $0.destination)) }
+    }
+
+    /// Adds straight or curved lines, or else lines that pass behind nodes.
+    private mutating func routeWithoutDetours(_ pairs: [Pair]) -> [Pair] {
+        pairs.filter { pair in
+            let route =
+                router.straight(from: pair.source, to: pair.destination)
+                ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
+                ?? directRoute(from: pair.source, to: pair.destination)
+            return !tryToAdd(pair, route)
+        }
+    }
+
+    /// Adds the forks of a tree. A fork is the set of lines from one parent to its children.
+    private mutating func routeBranches(_ pairs: [Pair], leavingRoomForLabelsIn labelRows: Set<Int>)
+        -> [Pair]
+    {
+        // In a crowded tree, forks may run to the right. The first to be routed gets the upper row.
+        // Take the branches a → c and b → d. If `a` came first, its line would block the way down
+        // from `b` (at the ╳), so the branches are routed from right to left.
+        //
+        //     b first          a first
+        //     a   b            a   b
+        //     │   ╰─────╮      ╰───╳─╮
+        //     ╰─────╮   │            │
+        //           c   d            c   d
+        //
+        // The pairs are in the order of their source nodes, which is left to right in each layer.
+        let rightToLeft: [Pair] = pairs.reversed()
+        return rightToLeft.filter { pair in
+            guard isBranch(pair.source, pair.destination) else { return true }
+            let parent = pair.source
+
+            // If the parent's layer has labels below it, the line first runs straight down past
+            // them. That piece is its stem.
+            let stemRows = labelRows.contains(input.boxes[parent].row) ? LinkLabel.rows : 0
+            let elbow = router.elbow(from: parent, to: pair.destination, stemRows: stemRows)
+            return !tryToAdd(pair, elbow, bundle: parent)
+        }
+    }
+
+    /// Adds slanted lines, curves and detours, for the shortest links first.
+    private mutating func routeAroundNodes(_ pairs: [Pair], prefersDetours: Bool) -> [Pair] {
+        pairs.sorted { length(of: $0) < length(of: $1) }.filter { pair in
+            let bulgesBeforeDetour = bulgesPreferredToDetour(
+                for: pair, prefersDetours: prefersDetours)
+            let route =
+                router.curve(from: pair.source, to: pair.destination, bulges: bulgesBeforeDetour)
+                ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: false)
+                ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
+            return !tryToAdd(pair, route)
+        }
+    }
+
+    /// Returns the bulges of the curves that look better than a detour, which is a matter of taste.
+    /// The other curves are tried only if there is no detour.
+    private func bulgesPreferredToDetour(for pair: Pair, prefersDetours: Bool) -> [Double] {
+        // The other lines of a tree have right angles.
+        if isTree { return [] }
+
+        // Between nodes that touch, a line has no cell. It must go around their outside.
+        let nodesTouch = directRoute(from: pair.source, to: pair.destination) == nil
+        if nodesTouch { return [] }
+
+        return prefersDetours ? Self.noBulge : Self.bulges
+    }
+
+    /// Adds the lines of links that the user has added, without moving any other line.
+    private mutating func routeAdded(_ pairs: [Pair]) -> [Pair] {
+        if usesDirectRoutes { return routeLines(pairs) }
+
+        router.raiseSearchBudget(to: Self.searchBudgetForAddedLinks)
+        return pairs.filter { pair in
+            let slanted = visibleSlantedLine(for: pair)
+            let route =
+                router.straight(from: pair.source, to: pair.destination) ?? slanted
+                ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: false)
+                ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
+                ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: true)
+            return !tryToAdd(pair, route)
+        }
+    }
+
+    /// Returns the slanted line for a pair; nil if it is blocked, or has at most two cells of its
+    /// own, which would make it hard to see.
+    private func visibleSlantedLine(for pair: Pair) -> LinkRoute? {
+        let line = router.curve(from: pair.source, to: pair.destination, bulges: Self.noBulge)
+        guard let line else { return nil }
+        let ownCellCount = line.steps.count { router.strokes[$0.cell] == nil }
+        return ownCellCount > 2 ? line : nil
+    }
+
+    /// Returns the straight line between two nodes, whatever it passes; nil if the nodes touch, so
+    /// that no cell lies between them.
+    func directRoute(from source: Int, to destination: Int) -> LinkRoute? {
+        LinkRoute(
+            from: input.boxes[source], to: input.boxes[destination], bulge: 0,
+            hasDots: router.usesBraille)
     }
 }

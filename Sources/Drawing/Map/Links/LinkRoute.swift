@@ -1,8 +1,8 @@
 /// The cells of a link's line, from its source to its destination, without those of both nodes.
 ///
-/// `LinkRouter` chooses the shape, and `LinkPlan` keeps a route for each link. A route consists
-/// either of horizontal and vertical box-drawing lines, or of a slanted or curved line, which is
-/// drawn in braille dots if the terminal has them. A braille cell has 2 dots across and 4 down.
+/// A route consists either of horizontal and vertical box-drawing lines, or of a slanted or curved
+/// line, which is drawn in braille dots if the terminal has them. A braille cell has 2 dots across
+/// and 4 down.
 struct LinkRoute: Sendable {
     /// The part of a line within one cell.
     enum Stroke: Equatable, Sendable {
@@ -128,7 +128,7 @@ struct LinkRoute: Sendable {
             let offset = bend * share * (1 - share)
             let dotX = Int((startX + across * share + normal.across * offset).rounded(.down))
             let dotY = Int((startY + down * share + normal.down * offset).rounded(.down))
-            // A cell has 2 × 4 dots. The shifts divide by 2 and 4, rounding down.
+            // The shifts divide by 2 and 4, rounding down.
             let cell = Point(column: dotX >> 1, row: dotY >> 2)
             if source.contains(cell) || destination.contains(cell) { continue }
 

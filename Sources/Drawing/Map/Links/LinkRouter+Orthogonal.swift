@@ -1,14 +1,4 @@
-/// The simple lines of horizontal and vertical pieces between the boxes of two nodes.
-///
-/// ```
-/// straight     uTurn    elbow
-/// n0 ─── n1    n0╮        n0
-///              n1╯     ╭──╯
-///                      n1
-/// ```
-///
-/// A `source` or `destination` is an index in `boxes`. The `endRow` and `endColumn` of a box are
-/// the first row and column beyond it. Lines with the same *bundle* number may join.
+/// The simple lines of horizontal and vertical pieces: straight lines, U-turns and elbows.
 extension LinkRouter {
     /// Returns a horizontal or vertical line; nil if the boxes are not aligned, or if it is
     /// blocked.
@@ -122,7 +112,6 @@ extension LinkRouter {
                     // The line has not left the source yet, so the path starts here instead.
                     path[0] = cell
                 case destination:
-                    // The line has arrived.
                     path.append(cell)
                     return LinkRoute(orthogonal: path)
                 case Self.noOwner:

@@ -1,7 +1,4 @@
 /// A priority queue of integers, least first, stored as a binary heap.
-///
-/// `LinkRouter` uses it for the states that its search for a detour has yet to visit.
-/// It packs the estimated cost of a state into the upper bits, so the cheapest comes out first.
 struct MinHeap {
     /// The items, level by level from the root. The children of the item at index i are at 2i+1 and
     /// 2i+2, and neither is less than it.

@@ -10,8 +10,8 @@ package import Engine
 /// present ID    n0   -    n1   n2
 /// ```
 extension Overlay {
-    /// The arcs (directions of links) that edits have added, between the nodes' present IDs. The
-    /// set still includes an arc whose link a later edit has taken away.
+    /// The arcs that edits have added, between the nodes' present IDs. The set still includes an
+    /// arc whose link a later edit has taken away.
     var addedArcs: Set<LinkPlan.Arc> {
         var arcs: Set<LinkPlan.Arc> = []
         for case .link(let one, let other, let isOneWay) in edits {

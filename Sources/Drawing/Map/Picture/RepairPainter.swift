@@ -147,9 +147,7 @@ struct RepairPainter {
 
         let arc = LinkPlan.Arc(from: source, to: destination)
         return Self.heavyRoutes.value(for: RouteKey(arc: arc, planInput: scene.plan.input)) {
-            var router = scene.plan.router
-            router.searchBudget = .max
-            router.closenessCost = Self.closenessCost
+            var router = scene.plan.router.unlimited(closenessCost: Self.closenessCost)
             guard
                 let route = router.detour(from: arc.source, to: arc.destination, mayOverlap: false)
             else { return nil }
