@@ -6,8 +6,7 @@
 /// the cost. While the temperature is above 0, it also keeps some that raise the cost a little, to
 /// get out of local minima. The amount of work is bounded.
 ///
-/// All points are in the units of `CellBox.point`: a column counts as 1 and a row as 2, because a
-/// cell is twice as high as wide. The constants are tuned values.
+/// All points are in the units of `CellBox.point`. The constants are tuned values.
 struct CellAnnealing {
     /// The height of a row, in the units of points.
     private static var rowHeight: Int { 2 }
@@ -25,7 +24,6 @@ struct CellAnnealing {
     /// Two boxes side by side count as too close if they have fewer free columns between them.
     private static let ampleColumnGap = 3
 
-    /// Entry i is the box of node i.
     private(set) var boxes: [CellBox]
     /// Entry i is the centre of box i, `boxes[i].point`, which the inner loops would otherwise
     /// compute each time. `place` keeps it up to date during `run`.
@@ -149,7 +147,6 @@ struct CellAnnealing {
         return point
     }
 
-    /// Returns a number from `-limit` through `limit`.
     private mutating func randomOffset(upTo limit: Int) -> Int {
         random.next(below: 2 * limit + 1) - limit
     }

@@ -1,5 +1,5 @@
 /// The rectangle of terminal cells that a node covers in the drawing of a graph. Rows grow
-/// downwards. `LayoutGraph.boxes(at:sizes:in:)` finds a box for each node.
+/// downwards.
 package struct CellBox: Hashable, Sendable {
     /// A number of columns and rows.
     package struct Size: Hashable, Sendable {

@@ -1,8 +1,7 @@
 /// A binary heap of nodes with the highest gain on top, and among equal gains the entry that was
 /// inserted last. The children of entry i are the entries 2i + 1 and 2i + 2.
 ///
-/// `GraphCut` uses it to choose the next node to move to the other side of a cut. A node's gain is
-/// the amount by which that move would lower the number of cut links.
+/// `GraphCut` uses it to choose the next node to move.
 struct GainQueue {
     struct Entry {
         let gain: Int

@@ -1,5 +1,5 @@
 /// A division of a graph's nodes into two sides, which `improve()` changes so that fewer links run
-/// between the sides. The sides keep their sizes. `LayoutGraph.bisection()` uses it.
+/// between the sides. The sides keep their sizes.
 ///
 /// The method is that of Fiduccia and Mattheyses, "A linear-time heuristic for improving network
 /// partitions", 1982.
@@ -95,7 +95,6 @@ struct GraphCut {
             }
         }
 
-        // Undo the moves after the best cut.
         for node in movedNodes[bestMoveCount...] { move(node) }
     }
 

@@ -52,8 +52,8 @@ extension LayoutGraph {
         let attemptCount = max(Self.minAttemptCount, affordableCount)
         let isVeryLarge = affordableCount <= Self.minAttemptCount
 
-        // Pivots are nodes far from each other. They give a quick layout in the plane, and each
-        // attempt starts its searches at one of them.
+        // The pivots give a quick layout in the plane, and each attempt starts its searches at one
+        // of them.
         let pivots = Pivots(of: self, count: max(Self.minCutPivotCount, attemptCount))
         let points = pivots.roughLayout()
 

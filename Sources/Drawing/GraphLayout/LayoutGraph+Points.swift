@@ -1,8 +1,8 @@
 /// Positions in the plane for the nodes of any graph.
 ///
-/// Each connected component is laid out alone, as `LayoutGraph+ConnectedLayout.swift` describes.
-/// This file puts the components together. It computes in units of one link, and converts from and
-/// to the unit of the positions that the caller gives.
+/// Each connected component is laid out alone, in units of one link: it starts from a guess, which
+/// `StressModel` then relaxes. The components are put together in the unit of the positions that
+/// the caller gives.
 extension LayoutGraph {
     /// A component in which no node has a given position, with a layout of its own.
     private struct LooseComponent {
@@ -126,8 +126,8 @@ extension LayoutGraph {
     /// Returns the layout `old` of a connected graph, with the nodes moved by at most `maxMove`
     /// towards places that suit the links better. Returns nil if all nodes are in one place.
     private func refining(_ old: [LayoutPoint], maxMove: Double) -> [LayoutPoint]? {
-        // `StressModel` moves nodes so that their distances approach their distances in hops.
-        // Scale the points to that unit, and use a small step, which only refines the layout.
+        // Scale the points to the model's unit, the hop, and use a small step, which only refines
+        // the layout.
         var model = StressModel(self)
         let scaled = model.scaled(old)
         let scaledExtent = scaled.bounds.size.length
@@ -163,4 +163,196 @@ extension LayoutGraph {
         // quotients would be so large that their squares could overflow.
         return max(1e-9 * extent, median)
     }
+
+    // MARK: A component without given positions
+
+    /// The most layouts from random points that are tried, besides the layout from pivots.
+    private static let maxRandomStartCount = 11
+    /// The estimated work that all components together may spend on layouts from random points.
+    private static let maxRandomStartWork = 120_000.0
+    /// The size of the random shifts that separate nodes which start in the same place.
+    private static let startNoise = 1e-3
+
+    /// Returns the best of several layouts. `timeShare`, from 0 to 1, is the part of the time for
+    /// the whole graph that this component may take.
+    private func layoutWithoutAnchors(timeShare: Double) -> [LayoutPoint] {
+        guard nodeCount > 2 else { return (0..<nodeCount).map { LayoutPoint(x: Double($0), y: 0) } }
+        var model = StressModel(self)
+        var random = LayoutRandom()
+
+        // The first layout starts from the distances to the pivots. Leaves of one parent can have
+        // the same distances, and so the same place, until noise is added.
+        let guess = model.scaled(Pivots(of: self, count: layoutPivotCount).roughLayout())
+        var first = guess.map { $0 + random.point() * Self.startNoise }
+        // The guess has a rough shape already, and is relaxed with a moderate step.
+        model.relax(&first, firstStep: model.moderateStep)
+        var layouts = [first]
+
+        // Further layouts start from random points, as many as there is time for.
+        for _ in 0..<randomStartCount(for: model, timeShare: timeShare) {
+            var points: [LayoutPoint] = neighbors.map { _ in random.point() }
+            // Random points have no shape to keep, so the step may rearrange everything.
+            model.relax(&points, firstStep: model.rearrangingStep)
+            layouts.append(points)
+        }
+
+        // A single layout needs no comparison, which saves counting its crossings.
+        guard layouts.count > 1 else { return inStandardOrientation(first) }
+
+        let costs: [Double] = layouts.map { cost(of: $0, in: model) }
+        let cheapest = sortedIndices(by: costs)[0]
+        return inStandardOrientation(layouts[cheapest])
+    }
+
+    /// Returns the number of layouts from random points that fit into `timeShare`.
+    private func randomStartCount(for model: StressModel, timeShare: Double) -> Int {
+        // Relaxing a layout costs one unit of work for each term of the model. Counting its
+        // crossings tests pairs of links, and 100 tests are taken to cost one unit.
+        let linkCount: Int = neighbors.reduce(0) { $0 + $1.count } / 2
+        let workPerLayout = Double(model.termCount) + Double(linkCount) * Double(linkCount) / 100
+        let affordableCount = Int(timeShare * Self.maxRandomStartWork / workPerLayout)
+        return min(Self.maxRandomStartCount, affordableCount)
+    }
+
+    /// The number of pivots for the first layout: 40, or down to 6 in a very large graph, because
+    /// each pivot costs a search of the whole graph.
+    private var layoutPivotCount: Int { max(6, min(40, 2_000_000 / nodeCount)) }
+
+    /// Returns the cost by which layouts are compared: the stress times the fourth root of the
+    /// number of crossings. Sixteen times as many crossings are thus about as bad as twice the
+    /// stress.
+    private func cost(of points: [LayoutPoint], in model: StressModel) -> Double {
+        // Both factors are kept above 0, so that the other factor still counts if one is perfect.
+        let crossings = Double(crossingCount(at: points) + 2)
+        let stress = model.stress(of: points) + 0.01
+        return stress * crossings.squareRoot().squareRoot()
+    }
+
+    // MARK: A component around given positions
+
+    /// Returns `given`, which has at least one position, with the missing positions filled in.
+    /// The nodes with a given position are the *anchors*, and do not move.
+    private func fillingInPositions(_ given: [LayoutPoint?]) -> [LayoutPoint] {
+        var points = given.map { $0 ?? .zero }
+        let isFixed = given.map { $0 != nil }
+        let anchors = isFixed.indices.filter { isFixed[$0] }
+        guard anchors.count < nodeCount else { return points }
+
+        // Work outwards from the anchors. Each node starts near those of its neighbours that are
+        // closer to an anchor, and so have a place already.
+        var hops = [Int](repeating: Self.unreached, count: nodeCount)
+        var random = LayoutRandom()
+        let nearestFirst = search(from: anchors, hops: &hops)
+        for node in nearestFirst.dropFirst(anchors.count) {
+            let placed = neighbors[node].filter { hops[$0] < hops[node] }.map { points[$0] }
+            points[node] = placed.centroid + random.point()
+        }
+
+        // If most positions are given, they are taken to be places on a map. There, the number of
+        // hops to a distant node says little about the distance, so only nearby nodes count.
+        let isMap = 2 * anchors.count > nodeCount
+        var model = StressModel(self, isFixed: isFixed, maxHops: isMap ? 2 : .max)
+        model.relax(&points, firstStep: model.stepAroundFixedNodes)
+        return points
+    }
+
+    // MARK: Orientation
+
+    // A finished layout may lie at any angle. Turning it needs the average of many directions, in
+    // which opposite vectors count as the same. A plain sum would cancel them, so the angles are
+    // doubled first, and the angle of the sum is halved:
+    //
+    //     10° and 190°   ──double──▶   20° and 20°   ──add──▶   20°   ──halve──▶   10°
+    //
+    // Doubling twice does the same for vectors at right angles, such as those at 10° and 100°.
+    //
+    // An angle is doubled by squaring the vector as a complex number (`squared`), which also
+    // squares its length. `halfAngle` halves the angle again, and returns a unit vector.
+
+    /// Returns the layout centred, turned so that its main axis is horizontal, and mirrored so that
+    /// the first node is in the upper left. y grows upwards.
+    private func inStandardOrientation(_ points: [LayoutPoint]) -> [LayoutPoint] {
+        let center = points.centroid
+        let axis = mainAxis(of: points, around: center)
+        // `axis` with its angle negated. Turning by this unit vector brings `axis` onto the x axis.
+        let reverseRotation = LayoutPoint(x: axis.x, y: -axis.y)
+        let turned = points.map { ($0 - center).rotated(by: reverseRotation) }
+
+        let isFirstOnRight = turned[0].x > 0
+        let isFirstBelow = turned[0].y < 0
+        let flip = LayoutPoint(x: isFirstOnRight ? -1 : 1, y: isFirstBelow ? -1 : 1)
+        return turned.map { LayoutPoint(x: $0.x * flip.x, y: $0.y * flip.y) }
+    }
+
+    /// Returns the unit vector that should become horizontal: the direction in which the points
+    /// spread most. If there is no such direction, or if the links form a grid, it is instead the
+    /// direction that makes the links level and upright.
+    private func mainAxis(of points: [LayoutPoint], around center: LayoutPoint) -> LayoutPoint {
+        let (doubledSpread, spreadsEvenly) = spreadDirection(of: points, around: center)
+        let (quadrupledLinks, isGrid) = linkDirection(at: points)
+        guard spreadsEvenly || isGrid else { return doubledSpread.halfAngle }
+
+        return linkAxis(from: quadrupledLinks, nearestTo: doubledSpread)
+    }
+
+    /// Returns that one of the links' two axes which is nearer to the direction of the spread. For
+    /// links at 10° and 100°, and points that spread at 80°, the vectors have these angles:
+    ///
+    ///                   plain   doubled   quadrupled
+    ///     first axis     10°      20°        40°
+    ///     second axis   100°     200°        40°
+    ///     spread         80°     160°
+    ///
+    /// Doubled, the two axes are opposite vectors, so the sign of one dot product decides between
+    /// them. Here 20° points away from 160°, so the result lies along the second axis.
+    private func linkAxis(from quadrupledLinks: LayoutPoint, nearestTo doubledSpread: LayoutPoint)
+        -> LayoutPoint
+    {
+        let doubledFirst = quadrupledLinks.halfAngle
+        let doubledSecond = doubledFirst * -1
+        let isSecondNearer = doubledFirst.dot(doubledSpread) < 0
+        return isSecondNearer ? doubledSecond.halfAngle : doubledFirst.halfAngle
+    }
+
+    /// Returns a vector at twice the angle at which the points spread most. `isEven` is true if
+    /// they spread about equally in all directions.
+    private func spreadDirection(
+        of points: [LayoutPoint], around center: LayoutPoint
+    ) -> (doubled: LayoutPoint, isEven: Bool) {
+        var sum = LayoutPoint.zero
+        // The length that `sum` would have if all points lay on a line. The squared offsets would
+        // then all point the same way, and their lengths would add up.
+        var greatestLength = 0.0
+        for point in points {
+            let offset = point - center
+            sum = sum + offset.squared
+            greatestLength += offset.length * offset.length
+        }
+        return (sum, sum.length < 0.05 * greatestLength)
+    }
+
+    /// Returns a vector at four times the average angle of the links. `isGrid` is true if most
+    /// links are parallel or at right angles.
+    private func linkDirection(at points: [LayoutPoint]) -> (quadrupled: LayoutPoint, isGrid: Bool)
+    {
+        var sum = LayoutPoint.zero
+        let links = links
+        for (first, second) in links {
+            let link = points[first] - points[second]
+            // Long and short links count alike, so the square is divided by its own length.
+            let squaredLength = max(.leastDivisor, link.length * link.length)
+            let doubledUnitVector = link.squared * (1 / squaredLength)
+            sum = sum + doubledUnitVector.squared
+        }
+
+        // Each link adds a unit vector. In a perfect grid, these all point the same way.
+        let greatestLength = Double(links.count)
+        return (sum, sum.length > 0.8 * greatestLength)
+    }
+}
+
+extension LayoutPoint {
+    /// The vector with twice the angle and the square of the length: the square as a complex
+    /// number.
+    fileprivate var squared: LayoutPoint { rotated(by: self) }
 }

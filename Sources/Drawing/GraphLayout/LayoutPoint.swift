@@ -26,7 +26,6 @@ package struct LayoutPoint: Hashable, Sendable {
         Self(x: point.x * factor, y: point.y * factor)
     }
 
-    /// Returns the dot product.
     func dot(_ other: Self) -> Double { x * other.x + y * other.y }
 
     /// Returns the vector turned by the angle of `other`, and scaled by the length of `other`. This

@@ -71,7 +71,6 @@ struct Pivots {
             Self.add(1 / Double(nodes.count), times: rows[pivot], to: &columnMeans)
         }
 
-        // Subtract from each column its mean.
         for pivot in nodes.indices { Self.add(-1, times: columnMeans, to: &rows[pivot]) }
         return rows
     }

@@ -1,5 +1,5 @@
 /// The distances that pairs of nodes in a connected graph should have in a drawing, and a way to
-/// move the nodes towards them. `LayoutGraph.points(keeping:)` is built on it.
+/// move the nodes towards them.
 ///
 /// Two nodes that are h hops apart should be drawn at distance h. Each such wish is a term, which
 /// acts like a spring. The stress of a layout is the weighted sum of the terms' squared errors.

@@ -1,7 +1,6 @@
 import Text
 
-/// The axes of a chart on a canvas, with ticks and labels. The charts of a run, such as
-/// `LatencyChart`, draw their data in `plot`, and let this type draw the axes around it.
+/// The axes of a chart on a canvas, with ticks and labels.
 ///
 /// ```
 ///  80┤

@@ -1,5 +1,5 @@
-/// Vertical bars without axes, drawn to an eighth of a cell. The histograms and `CoverageChart`
-/// draw their bars with it. In one row, the heights 1, 4 and 8 with a `peak` of 8 are `▁▄█`.
+/// Vertical bars without axes, drawn to an eighth of a cell. In one row, the heights 1, 4 and 8
+/// with a `peak` of 8 are `▁▄█`.
 package struct ColumnChart {
     /// One entry per bar, left to right.
     let heights: [Int]

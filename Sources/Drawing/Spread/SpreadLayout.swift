@@ -3,9 +3,7 @@ import Text
 
 /// The columns and labels of the nodes of a `SpreadTree`, in the most legible form that fits.
 ///
-/// A *hop* is a level of the tree: the nodes that are equally many messages away from its root, the
-/// origin. `SpreadPicture` draws each hop as a row. This type decides where in its row each node
-/// stands, and how it is written. The less room there is, the terser a row becomes:
+/// `SpreadPicture` draws each hop as a row. The less room there is, the terser a row becomes:
 ///
 /// ```
 ///  n3    n4    n5    n6     whole names, far apart
@@ -13,8 +11,6 @@ import Text
 ///  3 4 5 6                  shorter names
 ///  ●●●●                     dots, first in the most crowded rows
 /// ```
-///
-/// `candidateForms` lists these choices in order, and `TidyTree` finds the columns for each.
 struct SpreadLayout: Sendable {
     /// The largest cluster that is drawn node by node.
     static let maxNodeCount = 256

@@ -49,8 +49,7 @@ extension SpreadPicture {
     private func colorKey(within columns: Int) -> StyledText? {
         guard map.arrivalDisplay == .colors, let arrivalMap = map.arrivalMap else { return nil }
 
-        // The map offers its key in several wordings, longest first. One of them may explain the
-        // mark of a repair, such as anti-entropy, but here the notes do that.
+        // One of the map's wordings may explain the mark of a repair, but here the notes do that.
         let wordings = arrivalMap.wordings(.colors).all.filter { wording in
             !wording.spans.contains { $0.style == .repair }
         }
@@ -71,7 +70,6 @@ extension SpreadPicture {
         }
 
         let states = map.snapshot.nodeStates
-        // A presumed holder is a real node that should have the value, though no read has shown it.
         if nodes.contains(where: isPresumed) { notes.append(.faint("no colour: not read yet")) }
         if states.contains(.down) { explain(glyphs.down, .crashed, "down") }
         if states.contains(.paused) { explain(glyphs.paused, .paused, "paused") }

@@ -1,12 +1,8 @@
 import Engine
 import Text
 
-/// The look of a single node in the picture of a value's spread: its name or a dot, in the colour
-/// of the time at which the value arrived.
-///
-/// The *sign* of a node says that it is down or paused, or has lost the value. The *marks* of a
-/// node stand after it: its sign, a symbol if a repair such as anti-entropy brought the value, and
-/// symbols for the redundant copies that it has received, as in `n1◦`.
+/// The look of a single node: its name or a dot, in the colour of the time at which the value
+/// arrived.
 extension SpreadPicture {
     /// Returns true if `node` has the value at this moment.
     func holds(_ node: NodeID) -> Bool {
@@ -17,9 +13,6 @@ extension SpreadPicture {
         return valueSpread.holders.contains(node)
     }
 
-    /// Returns true if `node` is only *presumed* to have the value. This happens with real
-    /// programs, whose memory cannot be inspected: the observed messages suggest that the node has
-    /// the value, but none of its replies to clients has confirmed that yet.
     func isPresumed(_ node: NodeID) -> Bool { valueSpread?.presumedHolders.contains(node) ?? false }
 
     /// Returns the style whose colour stands for the time at which `node` got the value, as on the
@@ -30,7 +23,7 @@ extension SpreadPicture {
     }
 
     /// Returns the sign of a node that is down or paused, or has lost the value; nil for any other.
-    func sign(of node: NodeID) -> Cell? {
+    private func sign(of node: NodeID) -> Cell? {
         if let sign = map.snapshot.nodeStates[node.index].sign(in: glyphs) { return sign }
         let hasLost = treeSoFar.hasReachedByAnyPath(node) && !holds(node)
         return hasLost ? Cell(glyph: glyphs.emptyNode, style: .label) : nil
@@ -109,5 +102,89 @@ extension SpreadPicture {
             canvas[cell] = mark
             cell.column += 1
         }
+    }
+
+    // MARK: Waiting nodes
+
+    // The `WaitingArea` shows the nodes that are not in the tree.
+    //
+    // The strip is a *list* of the nodes if there is room, and otherwise a *count* above a gauge:
+    //
+    // ```
+    // A list:  ┊not yet      A count:  not yet
+    //          ┊n5                     412
+    //          ┊n6                     ░░░░░░
+    // ```
+    //
+    // The list has every node that is not in the tree. The count leaves out two kinds of them:
+    // nodes that are down, and nodes that have got the value, but by an unknown path.
+
+    /// The number of all nodes, in the tree or not.
+    private var clusterSize: Int { map.snapshot.nodeStates.count }
+
+    /// Returns the places of the nodes that are not in the tree; empty if they are only counted.
+    func waitingPlaces(in geometry: Geometry) -> [Place] {
+        guard geometry.waiting.hasPlaces else { return [] }
+        let listedNodes = (0..<clusterSize).map(NodeID.init).filter { !treeSoFar.contains($0) }
+        return listedNodes.enumerated().map { rank, node in
+            geometry.waiting.place(of: node, rank: rank)
+        }
+    }
+
+    /// Draws the strip: the list or the count, and a heading until all live nodes are reached.
+    func drawWaiting(in geometry: Geometry, on canvas: inout Canvas) {
+        // The first column is for the list's divider `┊`.
+        let strip = geometry.waiting.area.droppingColumns(1)
+        guard strip.columns > 0 else { return }
+
+        let places = waitingPlaces(in: geometry)
+        let states = map.snapshot.nodeStates
+        let unreachedCount = states.indices.count {
+            states[$0] != .down && !treeSoFar.hasReachedByAnyPath(NodeID($0))
+        }
+
+        if !places.isEmpty {
+            drawList(places, on: &canvas, in: geometry.waiting.area)
+        } else if unreachedCount > 0 {
+            drawCount(unreachedCount, on: &canvas, in: strip)
+        } else {
+            // The strip is empty, and has room for a closing note beside the tree's last row.
+            let lastRow = strip.line(geometry.scale.line(ofHop: treeSoFar.depth))
+            drawCompletion(on: &canvas, in: lastRow)
+        }
+
+        if unreachedCount > 0 { canvas.writeLine(.label(geometry.waiting.heading), in: strip) }
+    }
+
+    /// Draws a divider, and each node as its name or, if names do not fit, as a dot. Before a name
+    /// stands the sign of the node's state, such as that of a crash, if it has one.
+    private func drawList(_ places: [Place], on canvas: inout Canvas, in area: Rect) {
+        let divider = area.leftColumns(1).topRows(places.count + 1)
+        canvas.fill(divider, with: Cell(glyph: "┊", style: .frame))
+        for place in places {
+            draw(place, on: &canvas)
+            if !place.isDot, let sign = sign(of: place.node) {
+                canvas[place.area.column - 1, place.area.row] = sign
+            }
+        }
+    }
+
+    /// Writes `count` below the heading's line, and below that a gauge whose height is its share of
+    /// the cluster, rounded up.
+    private func drawCount(_ count: Int, on canvas: inout Canvas, in strip: Rect) {
+        canvas.writeLine(.metric(count.grouped), in: strip.line(1))
+        let gauge = strip.droppingRows(2).leftColumns(strip.columns - 1)
+        let height = (gauge.rows * count + clusterSize - 1) / clusterSize
+        canvas.fill(gauge.topRows(height), with: Cell(glyph: "░", style: .faint))
+    }
+
+    /// Writes `all 25` into `area` if all 25 nodes of the cluster have the value.
+    private func drawCompletion(on canvas: inout Canvas, in area: Rect) {
+        // If the value is so old that it is no longer tracked, assume that live nodes have it.
+        let holderCount = valueSpread?.holderCount ?? map.snapshot.liveCount
+        guard holderCount == clusterSize else { return }
+        let words = "all \(clusterSize.grouped)"
+        let text = StyledText(words.displayWidth <= area.columns ? words : "all", .informed)
+        canvas.writeLine(text, in: area)
     }
 }

@@ -2,9 +2,6 @@ package import Engine
 
 /// Finding nodes with the mouse and the arrow keys. Both methods take the `area` and the `scale`
 /// with which the picture was drawn.
-///
-/// The picture has a row for each *hop*, or level, of the tree along which a value spread. The
-/// *waiting* nodes, which are not in the tree yet, are listed to the right of it.
 extension SpreadPicture {
     /// Returns the node at or beside a cell of the screen; nil if there is none.
     package func node(at point: Point, in area: Rect, scale: HopScale) -> NodeID? {

@@ -1,10 +1,7 @@
 package import Engine
 
-/// The tree along which a value travelled: each node below the node from which it first got the
-/// value. `SpreadPicture` draws it.
-///
-/// The root is the *origin*, the node that got the value from a client. The *hop* of a node is its
-/// depth: the number of messages that brought the value there.
+/// The broadcast tree of a value: each node below the node from which it first got the value. The
+/// *hop* of a node is its depth, 0 for the origin.
 ///
 /// A node keeps its place if it loses the value in a crash and gets it again, so the tree only
 /// grows.
@@ -49,7 +46,6 @@ package struct SpreadTree: Equatable, Sendable {
         entries = Array(repeating: Entry(), count: snapshot.nodeStates.count)
 
         for (index, arrival) in arrivals.enumerated() {
-            // Only the first arrival at each node counts.
             guard !hasReachedByAnyPath(arrival.node) else { continue }
 
             // The first of all arrivals is at the origin.

@@ -37,8 +37,7 @@ struct WaitingArea {
         }
     }
 
-    /// Creates the strip in `picture`. `names` has the names of all nodes in ever shorter versions,
-    /// as in `ClusterSnapshot.nameVersions`.
+    /// Creates the strip in `picture`. `names` are the `ClusterSnapshot.nameVersions`.
     init(in picture: Rect, names: [[String]], nodeCount: Int) {
         let hasStrip =
             picture.columns >= Self.minPictureColumns && picture.rows >= Self.minPictureRows
