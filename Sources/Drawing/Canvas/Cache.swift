@@ -19,7 +19,6 @@ package final class Cache<Key: Equatable & Sendable, Value: Sendable>: Sendable 
     package func value(for key: Key, compute: () -> Value) -> Value {
         let stored: Value? = entries.withLock { entries in
             guard let index = entries.firstIndex(where: { $0.key == key }) else { return nil }
-            // Move the entry to the front, as the most recently used.
             if index > 0 { entries.insert(entries.remove(at: index), at: 0) }
             return entries[0].value
         }

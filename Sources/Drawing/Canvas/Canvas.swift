@@ -42,9 +42,8 @@ package struct Canvas: Hashable, Sendable {
         set {
             guard isInBounds(column, row) else { return }
             let index = row * columns + column
-            // If this cell is the right half of a wide glyph, erase the left half.
+            // Overwriting one half of a wide glyph erases the other.
             if cells[index].glyph == Cell.rightHalf { cells[index - 1].glyph = " " }
-            // If this cell is the left half, erase the right half.
             if column + 1 < columns, cells[index + 1].glyph == Cell.rightHalf {
                 cells[index + 1].glyph = " "
             }

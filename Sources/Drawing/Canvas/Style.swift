@@ -1,8 +1,7 @@
 /// The semantic style of a cell, which a theme maps to colours and attributes. The raw value
 /// represents the style in the screens that tests compare.
 ///
-/// The *value in focus* is the broadcast value whose spread the dashboard follows. A *filled* node
-/// is drawn in reverse video.
+/// A *filled* node is drawn in reverse video.
 package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     // MARK: Text and lines
 
@@ -53,11 +52,11 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case tree = "t"
     /// A link that a partition blocks.
     case cut = "X"
-    /// A useful message: it carries a value that is new to the receiver.
+    /// A useful message.
     case useful = "u"
     /// A redundant message.
     case redundant = "r"
-    /// An anti-entropy message, with which nodes find and send the values that one of them lacks.
+    /// An anti-entropy message.
     case repair = "R"
     /// The message that brought the value in focus to the other side of a healed partition.
     case crossing = "G"

@@ -106,7 +106,6 @@ extension Theme {
         }
     }
 
-    /// Returns the attributes in `monochrome`.
     private static func monochromeAttributes(of style: Style) -> Appearance.Attributes {
         switch style {
         case .plain, .label, .lagging, .bar, .pass, .comparison: []

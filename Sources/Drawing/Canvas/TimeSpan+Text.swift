@@ -10,7 +10,6 @@ extension TimeSpan {
     package var briefText: String {
         if self < .seconds(1) { return "\(wholeMilliseconds) ms" }
 
-        // The time is rounded to the nearest tenth of a second.
         let tenths = (microseconds + 50_000) / 100_000
         let showsTenths = tenths < 1_000
         return showsTenths ? "\((Double(tenths) / 10).fixed(1)) s" : "\(tenths / 10) s"

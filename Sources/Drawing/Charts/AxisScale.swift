@@ -100,7 +100,6 @@ package struct AxisScale {
         if isSuitable(powers) { return powers }
 
         if powers.count > count {
-            // Keep every `step`th power. The division rounds up.
             let step = (powers.count + count - 1) / max(1, count)
             return stride(from: 0, to: powers.count, by: step).map { powers[$0] }
         }

@@ -5,9 +5,8 @@ package import Engine
 /// `ChartLayout` decides where most things go. The initializer then draws the whole chart into
 /// `rows`. Each cell records the `Part` that it belongs to, so that the caller can colour it.
 ///
-/// A *mark* is a plotted point. Here, `a` and `●` are marks of two series, and the dots are the
-/// reference curve. The dashed border encloses the results that a *challenge*, an exercise with
-/// limits, allows.
+/// Here, `a` and `●` are the marks of two series, and the dots are the reference curve. The dashed
+/// border encloses the results that a challenge allows.
 ///
 /// ```
 ///   50┤         a
@@ -24,7 +23,6 @@ package struct CellChart {
         case frame
         /// The numbers and the unit beside the axes, and the caption.
         case tickLabel
-        /// The `ReferenceCurve`: the messages that a well-tuned design needs for each latency.
         case reference
         /// The border of the area that a challenge allows, and its name.
         case limit(ChallengeLimits)
@@ -168,8 +166,7 @@ package struct CellChart {
     }
 
     /// Draws a mark as the character of its series, such as `a`, or as a capital on the Pareto
-    /// front, where no other point is better. A mark is an `x` if some of its runs lost values or
-    /// could not be measured.
+    /// front. An incomparable point is an `x`.
     private mutating func draw(_ mark: ChartLayout.Mark) {
         let sign = chart.series[mark.series].sign
         let character: Character =
@@ -196,7 +193,6 @@ package struct CellChart {
         }
     }
 
-    /// Writes a label that the layout has placed.
     private mutating func write(_ label: ChartLayout.Label) {
         // The small chart of the dashboard keeps a label apart from the points around it.
         if chart.isSmall { eraseBackgroundPoints(beside: label) }
@@ -208,8 +204,8 @@ package struct CellChart {
         write(label.text, column: Int(label.box.x), row: Int(label.box.y), part)
     }
 
-    /// Erases the points directly before and after `label`, where they would look like a part of
-    /// its text, if they belong to a *background* series, one whose points labels may cover.
+    /// Erases the points of a background series directly before and after `label`, where they would
+    /// look like a part of its text.
     private mutating func eraseBackgroundPoints(beside label: ChartLayout.Label) {
         let row = Int(label.box.y)
         let start = Int(label.box.x)

@@ -5,10 +5,6 @@ import Engine
 /// The initializer places the labels greedily, the most important first. For each label, the layout
 /// offers a list of candidate boxes. The label takes the first box that covers none of the
 /// `obstacles`, and becomes an obstacle itself. A label without a free box is usually left out.
-///
-/// A chart is laid out in terminal cells or in SVG pixels. A *mark* is a plotted point; in cells,
-/// it is one character, such as `a`. A *challenge* is an exercise with limits on both axes, which
-/// the chart shows as the border of the allowed area.
 struct ChartLabeler {
     typealias Box = ChartLayout.Box
     typealias Label = ChartLayout.Label
@@ -77,8 +73,7 @@ struct ChartLabeler {
         }
     }
 
-    /// Labels the remaining points of the Pareto front, which no other point beats, and then the
-    /// points that are not on it.
+    /// Labels the remaining points of the Pareto front, and then the points that are not on it.
     private mutating func addUsualLabels(among visible: [Mark]) {
         var marks = visible.filter { $0.point.rank == .front && $0.point.labelPriority == .usual }
 

@@ -2,8 +2,8 @@ import Engine
 
 /// The candidate boxes for the labels of a chart, among which `ChartLabeler` chooses.
 ///
-/// There are three kinds of chart: a large one in pixels, a large one in cells, and the *small* one
-/// in the dashboard (`isSmall`), which is also in cells. In all of them, y grows downwards.
+/// There are three kinds of chart: a large one in pixels, a large one in cells, and the small one
+/// in the dashboard, which is also in cells.
 extension ChartLayout {
     /// The distance from the edge of a cell to its middle, where points and corners lie.
     private static let halfCell = 0.5
@@ -33,7 +33,7 @@ extension ChartLayout {
         }
     }
 
-    /// Returns boxes for `text` beside `mark`, a plotted point, the best first.
+    /// Returns boxes for `text` beside `mark`, the best first.
     func boxes(for text: String, beside mark: Mark) -> [Box] {
         let width = Double(text.count) * unit.characterSize.width
         let height = unit.characterSize.height

@@ -5,9 +5,6 @@ import Engine
 ///
 /// The initializer places the points (`marks`) and the reference curve by their values, and then
 /// lets `ChartLabeler` find room for the labels.
-///
-/// The *reference curve* shows the messages that a well-tuned design needs for each latency. A
-/// *challenge* is an exercise with limits on both, which allow the lower left part of the plot.
 struct ChartLayout {
     enum Unit {
         case pixel
@@ -76,8 +73,7 @@ struct ChartLayout {
     /// True if the label of each point follows its mark directly, as in `a16`, and is not among the
     /// `labels`.
     let appendsLabelsToMarks: Bool
-    /// The marks in the order to draw them: those on the Pareto front, which no competing point
-    /// beats, are last, and so on top.
+    /// The marks in the order to draw them: those on the Pareto front are last, and so on top.
     private(set) var marks: [Mark] = []
     /// The visible points of the reference curve, about one character apart.
     private(set) var referenceCurve: [Point] = []

@@ -1,10 +1,7 @@
 import Engine
 
-/// The parts of a chart that labels should not cover, as boxes. `ChartLabeler` reserves the plotted
-/// points (*marks*), the caption and the lines, and each label that it places.
-///
-/// Lengths are in the layout's `unit`: pixels for an SVG picture, or character cells for a chart in
-/// the terminal. y grows downwards.
+/// The parts of a chart that labels should not cover, as boxes in the layout's `unit`: the marks,
+/// the caption, the lines and the earlier labels.
 struct ChartObstacles {
     typealias Box = ChartLayout.Box
     typealias Point = ChartLayout.Point
@@ -16,7 +13,6 @@ struct ChartObstacles {
     private var plot: Box { layout.plot }
     private var unit: ChartLayout.Unit { layout.unit }
 
-    /// Creates an empty set of obstacles.
     init(in layout: ChartLayout) { self.layout = layout }
 
     /// Returns the number of reserved boxes that `box` overlaps.
@@ -31,7 +27,7 @@ struct ChartObstacles {
             Box(x: box.x - margin, y: box.y, width: box.width + 2 * margin, height: box.height))
     }
 
-    /// Keeps labels off the points, except those of a *background* series, which matter little.
+    /// Keeps labels off the points, except those of a background series, which matter little.
     mutating func reserveMarks() {
         for mark in layout.marks where !chart.series[mark.series].isBackground {
             // Stop just short of where the mark's own label begins, so that the label is free.
@@ -59,8 +55,8 @@ struct ChartObstacles {
         if unit == .pixel { reserveCurvesAndErrorBars() }
     }
 
-    /// Reserves the border of each *challenge*, an exercise with upper limits on latency (x) and on
-    /// messages (y). The results within both limits lie in the lower left of the plot:
+    /// Reserves the border of each challenge. The results within its limits lie in the lower left
+    /// of the plot:
     ///
     /// ```
     /// │╌╌╌╌╌╌╌╌┐ ← corner

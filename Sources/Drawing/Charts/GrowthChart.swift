@@ -64,7 +64,6 @@ package struct GrowthChart {
             .logarithmic, covering: series.flatMap(\.points).map { Double($0.nodeCount) })
     }
 
-    /// The chart as an SVG document.
     package var svg: String {
         var svg = SVGDocument(
             title: "\(countsRounds ? "Rounds" : "Latency") and cost against the number of nodes",
@@ -77,7 +76,6 @@ package struct GrowthChart {
         let costTitle = countsRounds ? "messages per node" : "messages per value"
         drawPlot(costTitle, top: lowerPlotTop, in: &svg) { $0.messagesPerBroadcast }
 
-        // Below the plots: the title of the horizontal axis, aligned to the right, and the legend.
         let bottom = lowerPlotTop + Self.plotHeight
         let axisTitleEnd = ChartLayout.Point(x: SVGDocument.right, y: bottom + Self.axisTitleOffset)
         svg.write("nodes", at: axisTitleEnd, as: "end")

@@ -3,7 +3,7 @@ package import Engine
 /// The latencies of the messages in a sequence diagram, and the slow messages among them.
 package struct MessageLatencies {
     /// The least time by which a latency must exceed the median to count as slow. The latencies of
-    /// real nodes (programs under test) vary a little, and that noise should not count.
+    /// real nodes vary a little, and that noise should not count.
     private static let minExcess = TimeSpan.milliseconds(5)
 
     /// Entry i is the latency of message i. It is nil for a client's request or reply, for a

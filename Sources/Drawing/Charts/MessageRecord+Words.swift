@@ -43,7 +43,7 @@ extension MessageRecord {
     /// itself is never shortened.
     package func label(within columns: Int) -> String {
         guard let type else { return payload(within: columns) }
-        // Only the message of a real node, a program under test, has a JSON `body`.
+        // Only the message of a real node has a JSON `body`.
         if let summary = body?.shortDescription {
             return Self.label(type: type, summary: summary, within: columns)
         }

@@ -21,11 +21,7 @@ extension TradeOffChart {
 ///     the legend of the series
 ///     the notes, which explain the limits and the symbols
 ///
-/// A *challenge* is an exercise with limits on messages and latency. Its *best* point has the
-/// fewest messages among the points within those limits. The *reference curve* gives the messages
-/// that a well-tuned design needs for each latency.
-///
-/// All lengths are in pixels, and y grows downwards. The argument `as:` gives CSS classes.
+/// All lengths are in pixels, and y grows downwards.
 private struct SVGChart {
     typealias Point = ChartLayout.Point
 
@@ -220,9 +216,8 @@ private struct SVGChart {
         }
 
         if explainsCurve {
-            // The "hub" is the well-tuned design, in which one node relays all values. Its "true
-            // latencies" are the times until all nodes have a value. They are "never lower" than
-            // the estimates from the clients' reads, by which the points are plotted.
+            // The "true latencies" are propagation latencies. They are "never lower" than the
+            // stable latencies, by which the points are plotted.
             notes.append("Grey curve: a well-run hub by true latencies, which are never lower.")
         }
         return notes

@@ -3,8 +3,8 @@ import Text
 
 /// One plotted point in the SVG picture of a `TradeOffChart`. All lengths are in pixels.
 ///
-/// Its rank decides its shape: a large marker on the Pareto front, where no other point beats it; a
-/// small marker off the front; and a cross if some run lost values or could not be measured.
+/// Its rank decides its shape: a large marker on the Pareto front, a small marker off the front,
+/// and a cross if it is incomparable.
 struct SVGChartMark {
     private let mark: ChartLayout.Mark
     private let layout: ChartLayout
@@ -65,8 +65,7 @@ struct SVGChartMark {
         return SVGDocument.marker(ofSeries: mark.series, at: mark.place, radius: radius)
     }
 
-    /// The ring around a point that meets the limits of a challenge with the fewest messages; empty
-    /// for any other point.
+    /// The ring around the best point for a challenge; empty for any other point.
     private var ring: String {
         guard point.isBest else { return "" }
         let center = mark.place

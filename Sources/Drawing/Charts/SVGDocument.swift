@@ -145,7 +145,6 @@ extension String {
     /// the two non-characters that XML forbids. The remaining characters that could control a
     /// terminal are replaced by a printable form.
     package var escapedForXML: String {
-        // The closure returns the replacement of a character, or nil to keep the character.
         escaping { scalar in
             switch scalar {
             case "&": "&amp;"

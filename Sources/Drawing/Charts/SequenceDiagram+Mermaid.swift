@@ -24,7 +24,6 @@ extension SequenceDiagram {
             "participant p\(index) as \(name(of: participant).escapedForMermaid)"
         }
 
-        // The note about omitted messages spans all lifelines.
         if let omissionNote, !participants.isEmpty {
             let span = participants.count > 1 ? "p0,p\(participants.count - 1)" : "p0"
             lines.append("Note over \(span): \(omissionNote.escapedForMermaid)")
@@ -88,7 +87,6 @@ extension String {
     /// The text is first cut after 500 Unicode scalars, so that a diagram of a single message stays
     /// below `maxMermaidLength` however long its title and names are.
     fileprivate var escapedForMermaid: String {
-        // The closure returns the replacement of a character, or nil to keep the character.
         String(unicodeScalars.prefix(500)).escaping { scalar in
             let isControlCharacter = scalar.value < 0x20
             if isControlCharacter { return " " }

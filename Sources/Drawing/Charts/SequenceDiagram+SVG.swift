@@ -5,8 +5,8 @@ import Text
 /// vertical lifeline for each participant, and a labelled arrow for each message.
 ///
 /// This file decides the horizontal positions and writes the elements. `Timeline` decides the
-/// vertical positions, and `SVGArrowLook` the *look* of an arrow: the colour, line and head that
-/// show what became of the message. All lengths are in pixels, and y grows downwards.
+/// vertical positions, and `SVGArrowLook` the look of an arrow. All lengths are in pixels, and y
+/// grows downwards.
 extension SequenceDiagram {
     /// The text with which `svg` begins in every version; `%` stands for any number. Before a
     /// program overwrites a file with a diagram, it checks that the file begins like this.

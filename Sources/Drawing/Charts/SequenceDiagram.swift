@@ -1,13 +1,13 @@
 package import Engine
 import Text
 
-/// A sequence diagram (Lamport diagram): a lifeline for each participant, an arrow for each
-/// message, and time downward. The dashboard, the SVG and the Mermaid text all show this model.
+/// The model of a sequence diagram, with a lifeline for each participant and an arrow for each
+/// message. The dashboard, the SVG and the Mermaid text all show it.
 package struct SequenceDiagram: Sendable {
     package enum Participant: Hashable, Comparable, Sendable {
         /// All clients, which share a lifeline.
         case clients
-        /// A node, or a service that nodes call, such as the key-value store `lin-kv`.
+        /// A node or a service.
         case node(NodeID)
     }
 

@@ -1,9 +1,7 @@
 package import Engine
 
-/// The data of a `TradeOffChart`: its points, grouped into series. Lower is better on both axes.
-///
-/// In the report of a sweep, which runs every combination of some options, a point is the mean of
-/// the runs of one combination.
+/// The data of the chart: its points, grouped into series. In the report of a sweep, a point is the
+/// mean of the runs of one combination.
 extension TradeOffChart {
     /// A measured result in the scatter plot, with its label.
     package struct Point {
@@ -38,8 +36,8 @@ extension TradeOffChart {
         package let name: String
         package var rank = Rank.dominated
         /// The names of the challenges for which this point needs the fewest messages, among the
-        /// points whose runs are all within the limits. A challenge is an exercise with limits on
-        /// messages and latency. A name is like `challenge 3d`, or `both` for 3d and 3e at once.
+        /// points whose runs are all within the limits. A name is like `challenge 3d`, or `both`
+        /// for 3d and 3e at once.
         package var bestForChallenges: [String] = []
         package var labelPriority = LabelPriority.usual
         /// The name of the plot that has the point; empty if the chart has a single plot.

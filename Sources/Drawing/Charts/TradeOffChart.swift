@@ -24,9 +24,8 @@ package struct TradeOff: Hashable, Sendable {
 /// A scatter plot of one metric against another, by default messages per operation against latency.
 /// Lower is better on both axes.
 ///
-/// A *challenge* is an exercise with a fixed workload and with limits on messages and latency. For
-/// runs of that workload (`isChallenge`), the chart also shows the `ChallengeLimits` and the
-/// `ReferenceCurve`, which gives the messages that a well-tuned design needs for each latency.
+/// For runs of a challenge's workload (`isChallenge`), the chart also shows the `ChallengeLimits`
+/// and the `ReferenceCurve`.
 ///
 /// This type holds the data and the scales. `ChartLayout` places them, `svg` draws them as a
 /// picture, and `CellChart` with characters.
@@ -127,8 +126,7 @@ package struct TradeOffChart {
     /// The title of the horizontal axis.
     package var xTitle: String {
         if let axes { return axes.x.title }
-        // A latency is the time until all nodes have a value. The *stable* latency is an estimate
-        // of it from the clients' reads, and is the latency that the challenges limit.
+        // The challenges limit the stable latency.
         return showsChallenge ? "maximum stable latency" : "longest latency"
     }
     var yTitle: String { axes?.y.title ?? "messages per operation" }
@@ -168,7 +166,6 @@ package struct TradeOffChart {
 
     // MARK: Points
 
-    /// The points of all series.
     package var points: [Point] { series.flatMap(\.points) }
 
     /// The plots of the chart, one for each distinct `Point.panel`. Each is a copy of the chart

@@ -3,7 +3,7 @@ package import Engine
 import Text
 
 /// The share of the live nodes that know one value, against the time since the cluster accepted the
-/// value from a client. The dashboard's value pane draws it.
+/// value from a client.
 ///
 /// ```
 /// 100%┤            ▂▅████████
@@ -13,7 +13,6 @@ import Text
 ///      0      200      400 ms
 /// ```
 package struct CoverageChart {
-    /// The events in which the nodes learned the value.
     let arrivals: ValueArrivals
     let snapshot: ClusterSnapshot
     /// The value's arrivals in the *earlier run*: the run as it was before the user rewound and

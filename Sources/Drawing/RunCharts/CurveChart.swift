@@ -218,7 +218,6 @@ package struct CurveChart {
         return Int((depth * Double(lastDotRow)).rounded())
     }
 
-    /// Returns the row of the canvas at `height`.
     private func row(of height: Double, in body: Rect) -> Int {
         body.row + dotRow(of: height, in: body) / 4
     }

@@ -1,7 +1,7 @@
 import Text
 
-/// The row of a `CurveChart` that stands for the goal: all nodes have the value. Each curve that
-/// has got there has its mark at its finishing time, and a label beside it.
+/// The goal row of a `CurveChart`. Each complete curve has its mark at its finishing time, and a
+/// label beside it.
 ///
 /// ```
 ///     pull 12 ○    ● push 16

@@ -2,7 +2,7 @@ package import Engine
 import Text
 
 /// Two histograms of latencies on one axis, which show the effect of a change, such as a cut in the
-/// network. The *baseline* side, without the change, is in grey above the *changed* side.
+/// network. The baseline is in grey above the *changed* side.
 ///
 /// ```
 ///  before the cut       max 400 ms
@@ -52,8 +52,7 @@ package struct HistogramPair {
     private let samplesPerValue: Int
     /// The label of the bar for the samples that are late or missing, in forms, longest first.
     package var lateOrMissingLabels: [String] = []
-    /// True to mark, on the changed side, the limits that Maelstrom's broadcast exercises set for
-    /// the median and the maximum latency.
+    /// True to draw the `LimitLines` on the changed side.
     package var hasLimits = false
     /// False if nothing came before the change, so that the changed side gets all rows.
     package var showsBaseline = true
@@ -141,7 +140,6 @@ package struct HistogramPair {
     /// The settings with which all bars of one histogram are drawn.
     private struct BarPainter {
         let histogram: Histogram
-        /// The share that fills the histogram's height.
         let peak: Int
         /// True to write the number of samples above each bar.
         let showsCounts: Bool

@@ -11,8 +11,8 @@ package enum LatencyScale: String, CaseIterable, Hashable, Sendable {
 /// latency to its bar, and a number of milliseconds to its column, counted from the axis's start.
 /// `LinearLatencyAxis` and `LogarithmicLatencyAxis` are the two kinds.
 ///
-/// A *hop* is the way of a message over one link. If each hop takes the same time, the latencies
-/// gather around the multiples of that time, and the axis keeps each such group in one bar.
+/// If each hop takes the same time, the latencies gather around the multiples of that time, and the
+/// axis keeps each such group in one bar.
 protocol LatencyAxis {
     /// The width of a bar in cells.
     var barColumns: Int { get }

@@ -2,8 +2,7 @@ package import Engine
 import Text
 
 /// A histogram of latencies. Each *sample* is a latency of a broadcast value: either one for the
-/// value as a whole, or one for each delivery of the value to a node. Vertical lines can mark the
-/// limits that Maelstrom's challenges, such as "3d", set for the median and the maximum.
+/// value as a whole, or one for each delivery of the value to a node.
 ///
 /// ```
 ///  values           ┊3d median limit
@@ -17,7 +16,7 @@ import Text
 /// to stay steady. A live chart with few rows is *compact*: it has no heading and no base line.
 package struct LatencyChart {
     let latencies: LatencyHistogram
-    /// True to mark the challenge's limits.
+    /// True to draw the `LimitLines`.
     let hasLimits: Bool
     let scale: LatencyScale
     /// Latencies to compare with, drawn as an outline; nil for none.
@@ -182,8 +181,6 @@ package struct LatencyChart {
         let longest = both.compactMap { $0?.maximum }.max() ?? .zero
         let maximum = expectations?.axisEnd(covering: longest) ?? longest
 
-        // If every link takes the same time, the latencies gather around its multiples, and the
-        // axis keeps each such group in one bar. Zero means that there is no such time.
         let hopTime = expectations?.hopTime ?? .zero
         guard scale == .logarithmic else {
             return LinearLatencyAxis(upTo: maximum, columns: columns, constantHopTime: hopTime)
@@ -200,5 +197,52 @@ package struct LatencyChart {
         let total = expectations?.expectedSampleCount(after: latencies.count) ?? latencies.count
         let factor = Double(total) / Double(comparison.count)
         return axis.countsPerBar(of: comparison).map { factor * Double($0) }
+    }
+
+    // MARK: Expectations
+
+    /// The expectations that keep the axes of a live histogram steady.
+    package struct Expectations {
+        /// The latency that the axis covers even while all latencies are shorter.
+        package var expectedLatency: TimeSpan
+        /// The number of samples that a value adds on its way through the cluster.
+        let samplesPerValue: Int
+        /// The time that a message takes over one link, if the bars should be aligned with its
+        /// multiples; otherwise zero.
+        package var hopTime = TimeSpan.zero
+
+        package init(expectedLatency: TimeSpan, samplesPerValue: Int) {
+            self.expectedLatency = max(.milliseconds(1), expectedLatency)
+            self.samplesPerValue = max(1, samplesPerValue)
+        }
+
+        /// Returns the end of an axis that covers `maximum`.
+        ///
+        /// So that the axis seldom changes, it starts at the expected latency and grows in four
+        /// steps, by a half and by a third in turn: from 800 ms to 1,200, 1,600, 2,400 and 3,200.
+        /// For a still longer `maximum`, as after a partition, it ends exactly there.
+        func axisEnd(covering maximum: TimeSpan) -> TimeSpan {
+            guard maximum <= expectedLatency * 4 else { return maximum }
+
+            var end = expectedLatency.microseconds
+            for step in 1...4 {
+                // A near miss, such as 803 ms on an axis of 800, is no reason to grow: the last bar
+                // also counts the latencies beyond the axis.
+                let margin = end / 60
+                if maximum.microseconds <= end + margin { break }
+
+                let growsByHalf = step == 1 || step == 3
+                end += growsByHalf ? end / 2 : end / 3
+            }
+            return .microseconds(end)
+        }
+
+        /// Returns the number of samples that a histogram with `count` samples will have once the
+        /// present value has arrived. With 25 samples per value, 60 samples will become 75.
+        ///
+        /// This assumes that values spread one at a time. If several do, the result can be too low.
+        func expectedSampleCount(after count: Int) -> Int {
+            max(1, (count + samplesPerValue - 1) / samplesPerValue) * samplesPerValue
+        }
     }
 }

@@ -9,13 +9,9 @@ import Text
 ///  ▂▂██▄▄┊
 /// ```
 ///
-/// The challenges are two broadcast exercises, named "3d" and "3e". Each limits the median and the
-/// maximum latency.
-///
 /// A line for whose label there is no room is left out, because nobody could tell what it means.
 /// The first limit beyond the axis is named at the right end, with `▶`, if there is room.
 struct LimitLines {
-    /// The latencies that are judged.
     let latencies: LatencyHistogram
     let axis: any LatencyAxis
     /// The area of the bars. The labels may also use the row above it.

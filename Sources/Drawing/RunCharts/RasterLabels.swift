@@ -17,7 +17,7 @@ struct RasterLabels {
     @Indirect var snapshot: ClusterSnapshot
     let glyphs: ClusterGlyphs
     let selectedNode: NodeID?
-    /// The node that lacks the most values, and their number; nil if none lacks any.
+    /// Nil if no node lacks a value.
     let slowest: Laggard?
     /// The nodes that get the `olderSign`.
     let nodesLackingOlderValues: NodeSet

@@ -3,7 +3,7 @@ import Text
 
 /// The names of a cluster's nodes for a narrow chart. If they are long, they lose the words that
 /// they all start or end with: `gossip-eu-1.example.org` becomes `eu-1`. Since every name loses the
-/// same text, different names stay different. `ValueSetChart` labels its nodes with them.
+/// same text, different names stay different.
 struct ShortNames: Sendable {
     /// Entry i is the name of node i.
     let names: [String]
@@ -16,7 +16,6 @@ struct ShortNames: Sendable {
     /// The width up to which names stay whole.
     private static let maxWholeColumns = 12
 
-    /// The parts of a snapshot from which the names are made.
     private struct Key: Equatable {
         let names: NodeNames
         /// The topology, whose graph file may give the nodes labels.

@@ -2,8 +2,8 @@ package import Engine
 import Text
 
 /// Histograms of a few samples each, on the same axes. A bar is a stack of *blocks*, one for each
-/// sample, and the newest block stands out. A race, which runs several clusters side by side, draws
-/// one histogram for each cluster, with a sample for each run that was scored.
+/// sample, and the newest block stands out. A race draws one histogram for each cluster, with a
+/// sample for each run that was scored.
 ///
 /// ```
 ///               3

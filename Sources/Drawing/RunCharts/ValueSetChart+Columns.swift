@@ -1,9 +1,8 @@
 import Engine
 import Text
 
-/// The form of the chart with a column for each node, and a row for each *entry*: a value or a
-/// range of values. The nodes stand in *groups* of five, of which the first is named. If they do
-/// not fit side by side, they continue in further *bands* below. This is one band:
+/// The form `columnPerNode`. The nodes stand in *groups* of five, of which the first is named. This
+/// is one band:
 ///
 /// ```
 ///  value n0    n5    n10

@@ -1,9 +1,8 @@
 import Engine
 import Text
 
-/// The form of the chart for an area that has no room for a matrix. Each *entry*, a value or a
-/// range of values, has a line: its label, a bar for the share of the live nodes that hold all its
-/// values, and a description of these holders.
+/// The form `list`. An entry's line has its label, a bar for the share of the live nodes that hold
+/// all its values, and a description of these holders.
 ///
 /// ```
 ///  0-30 ▰▰▰▰▰▰ all 29 nodes

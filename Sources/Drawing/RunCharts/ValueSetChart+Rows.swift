@@ -1,8 +1,7 @@
 import Engine
 import Text
 
-/// The form of the chart with a row for each node, and a column for each *entry*: a value or a
-/// range of values. If there are more nodes than rows, they continue in further *blocks*:
+/// The form `rowPerNode`, here in two blocks:
 ///
 /// ```
 ///      0-30 31 32       0-30 31 32

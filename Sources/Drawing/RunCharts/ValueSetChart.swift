@@ -12,7 +12,8 @@ import Text
 /// ```
 ///
 /// `ValueSets` divides the values into as many *entries*, such as `0-30` and `31`, as there is room
-/// for. This file has the parts that the forms share; each form is drawn in an extension.
+/// for. This file chooses the form, and has the parts that the forms share. Each form is drawn in
+/// an extension.
 package struct ValueSetChart {
     /// The area in which an entry was drawn, and the newest value of that entry.
     typealias EntryPlace = (place: Rect, value: ValueID)
@@ -99,14 +100,12 @@ package struct ValueSetChart {
     func cell(of entry: ValueSets.Entry, at index: Int, style: Style) -> Cell {
         guard states[index] != .down else { return Cell(glyph: "─", style: .crashed) }
 
-        // An entry consists of ranges: runs of consecutive values with the same holders.
         let node = NodeID(index)
         let heldRangeCount = entry.ranges.count { $0.holders.contains(node) }
         if heldRangeCount == 0 { return Cell(glyph: clusterGlyphs.missingValue, style: .faint) }
         if heldRangeCount < entry.ranges.count { return Cell(glyph: "▒", style: .faint) }
 
-        // A real program is only *presumed* to hold a value if it was sent the value, but none of
-        // its replies to clients has shown the value yet. The square is then hollow.
+        // The square is hollow if the node is only presumed to hold a value.
         let isPresumed = entry.ranges.contains { $0.presumedHolders.contains(node) }
         return Cell(glyph: isPresumed ? clusterGlyphs.presumedValue : "■", style: style)
     }
@@ -126,5 +125,86 @@ package struct ValueSetChart {
         canvas.write(
             label, column: start, row: place.row, style: sets.labelStyle(of: entry),
             width: place.columns)
+    }
+
+    // MARK: Choosing the form
+
+    // The forms are compared by their *capacity*: the number of entries (values, or ranges of
+    // values) for which they have room. It depends only on the area and the nodes, so the form
+    // stays while values come and go.
+
+    private enum Form: Equatable {
+        /// A row for each node. Rows that do not fit continue in further *blocks* to the right.
+        case rowPerNode(blockCount: Int)
+        /// A column for each node. Columns that do not fit continue in further *bands* below.
+        case columnPerNode(bandCount: Int)
+        /// A line for each entry, with a bar and the names or the number of its holders.
+        case list
+    }
+
+    /// The least capacity for which `rowPerNode` is used.
+    private static let minRowFormCapacity = 2
+    /// The capacity with which `rowPerNode` wins even if `columnPerNode` has more.
+    private static let ampleCapacity = 6
+
+    /// Returns the first form that applies:
+    ///
+    /// 1. `rowPerNode`, if it has room for 2 entries, and also for 6 or as many as `columnPerNode`.
+    /// 2. `columnPerNode`, if it has room for 2 entries, or for 1 with all nodes in a single band.
+    /// 3. `list`.
+    private func bestForm(for shortNames: ShortNames) -> Form {
+        guard let blockCount = neededBlockCount, let bandCount = neededBandCount else {
+            return .list
+        }
+        let rowCapacity = rowFormCapacity(blockCount: blockCount)
+        let columnCapacity = columnFormCapacity(bandCount: bandCount, names: shortNames)
+
+        let areRowsPreferred = rowCapacity >= Self.ampleCapacity || rowCapacity >= columnCapacity
+        if rowCapacity >= Self.minRowFormCapacity, areRowsPreferred {
+            return .rowPerNode(blockCount: blockCount)
+        }
+
+        let minColumnCapacity = bandCount == 1 ? 1 : 2
+        if columnCapacity >= minColumnCapacity { return .columnPerNode(bandCount: bandCount) }
+        return .list
+    }
+
+    // MARK: The capacity of rows
+
+    /// The width that is assumed for an entry: three digits and a gap.
+    private static let assumedEntryColumns = 4
+    /// The width that is assumed to stay free in each block.
+    private static let assumedMarginColumns = 2
+
+    /// The number of blocks that `rowPerNode` needs; nil if no node fits below the row of headings.
+    private var neededBlockCount: Int? {
+        let nodesPerBlock = area.rows - 1
+        guard nodesPerBlock > 0 else { return nil }
+        return states.count.dividedRoundingUp(by: nodesPerBlock)
+    }
+
+    /// Estimates the number of entries that fit beside the names in a block.
+    private func rowFormCapacity(blockCount: Int) -> Int {
+        let room = area.columns / blockCount - nameColumns - Self.assumedMarginColumns
+        return room / Self.assumedEntryColumns
+    }
+
+    // MARK: The capacity of columns
+
+    /// The number of bands that `columnPerNode` needs; nil if the area is too narrow for it.
+    private var neededBandCount: Int? {
+        // The nodes stand in groups of five. If they need several bands, no group is divided.
+        var nodesPerBand = area.columns - Self.minLabelColumns
+        if states.count > nodesPerBand { nodesPerBand -= nodesPerBand % Self.groupSize }
+        guard nodesPerBand > 0 else { return nil }
+        return states.count.dividedRoundingUp(by: nodesPerBand)
+    }
+
+    /// Returns the number of entries that fit into a band; zero if the names do not suit the form.
+    private func columnFormCapacity(bandCount: Int, names: ShortNames) -> Int {
+        // Only the first node of a group is named. That name must be narrower than the group, and
+        // the others must follow from it, as n6 and n7 do from n5.
+        let canNameGroups = names.areConsecutive && names.columns < Self.groupSize
+        return canNameGroups ? entriesPerBand(bandCount: bandCount) : 0
     }
 }

@@ -22,7 +22,7 @@ extension ValueSets {
 
     /// A row or column of a `ValueSetChart`, which stands for one or more values.
     ///
-    /// A `HeldRange` is a run of consecutive values that the same nodes hold. An entry is one of:
+    /// An entry is one of:
     ///
     /// - a single range, labelled with its numbers: `0-30`;
     /// - adjacent ranges that were merged for lack of room, labelled in the same way;
@@ -55,7 +55,6 @@ extension ValueSets {
             isNonConsecutive = gatheredCount < values.count
         }
 
-        /// The newest of the values.
         var newestValue: ValueID { ValueID(values.upperBound) }
 
         /// The nodes that hold all of the values.

@@ -1,14 +1,12 @@
 package import Engine
 import Text
 
-/// The values of a single node, written as a set. The node has them in ranges of consecutive
-/// values, and each range is one *word* of the text.
+/// The values of a single node, written as a set, in which each range is one *word*.
 extension ValueSets {
     /// Returns the values of `node` as a set, such as `{0-30 32}`, after the text `start`, in at
     /// most `rows` lines. An ellipsis replaces the middle of a long set: `{0-30 32 … 97-99}`.
     ///
-    /// Values that a real node is only presumed to hold, to judge by the observed messages, are
-    /// faint and in parentheses.
+    /// Values that a real node is only presumed to hold are faint and in parentheses.
     package func lines(of node: NodeID, after start: StyledText, columns: Int, rows: Int)
         -> [StyledText]
     {

@@ -6,8 +6,8 @@ import Engine
 /// that layout. As far as possible, the other nodes stay where they are: a removed node leaves a
 /// gap, and `AddedNodePlacer` finds each added node a place near its first neighbours.
 ///
-/// Edits name nodes by their edit numbers (`Overlay.editNumber(of:)`): first the nodes of the
-/// unedited topology, then the added nodes in order.
+/// Edits name nodes by their edit numbers (`Overlay.editNumber(of:)`), which never change: first
+/// the nodes of the unedited topology, then the added nodes in order.
 extension ClusterLayout {
     /// The largest number of added nodes for which places are searched.
     private static let maxAddedNodes = 200
