@@ -75,6 +75,8 @@ struct ClusterPicture {
         drawNoteOnLabels()
     }
 
+    // MARK: Notes
+
     /// Adds a note to a free corner that some links are left out.
     private mutating func drawHiddenLinksNote() {
         guard scene.plan.omitsLinks else { return }

@@ -72,6 +72,7 @@ final class ClusterScene {
         focusValue.map(message.content.carries) ?? false
     }
 
+    /// Returns true if `node` holds the value in focus or, without a focus, is up to date.
     func isHolder(_ node: NodeID) -> Bool {
         // Real nodes whose workload broadcasts no values, such as a counter, are judged by their
         // answers to clients.
