@@ -18,7 +18,7 @@ enum LatencyMeasure: String, CaseIterable, Hashable {
 
     /// Returns the headings for the largest latency, longest first. `origin` is the name of the
     /// node at which all values began; nil if there are several.
-    func maximumHeadings(from origin: String?) -> [String] {
+    func maximumHeadings(fromOrigin origin: String?) -> [String] {
         let long: String
         let short: String
         switch self {

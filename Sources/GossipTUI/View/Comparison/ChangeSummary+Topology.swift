@@ -38,7 +38,7 @@ extension ChangeSummary {
         }
 
         let originName = measured.changed.origin.map { snapshot.names[$0] }
-        headings = measure.maximumHeadings(from: originName)
+        headings = measure.maximumHeadings(fromOrigin: originName)
         var sideBars = Pair { side in
             Self.bar(of: measured[side], names[side], measure, in: snapshot)
         }
@@ -80,7 +80,7 @@ extension ChangeSummary {
         sideBars.baseline.style = .faint
         sideBars.baseline.isComputed = true
 
-        headings = LatencyMeasure.lastNode.maximumHeadings(from: snapshot.names[value.origin])
+        headings = LatencyMeasure.lastNode.maximumHeadings(fromOrigin: snapshot.names[value.origin])
         setBars(sideBars)
         if let measured {
             titles = Self.verdict(on: sideBars, with: Pair(baseline: computed, changed: measured))

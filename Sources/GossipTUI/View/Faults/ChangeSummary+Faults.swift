@@ -39,7 +39,7 @@ extension ChangeSummary {
     private mutating func addLatencyBars(of faults: FaultProgress, in cluster: ClusterState) {
         let snapshot = cluster.snapshot
         let before = faults.episode.periods.baseline
-        headings = LatencyMeasure.lastNode.maximumHeadings(from: nil)
+        headings = LatencyMeasure.lastNode.maximumHeadings(fromOrigin: nil)
 
         // The first bar is left out if the present settings differ from those before the faults.
         // The bars would then show the effect of the settings too.
