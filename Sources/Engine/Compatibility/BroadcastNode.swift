@@ -15,7 +15,6 @@
 public struct BroadcastNode: Sendable {
     /// The protocol's state machine, which acts only through `host`.
     private var machine: HostedNode
-    /// The values, neighbours and timers of the node, and the outputs for the current input.
     private var host: OutputHost
 
     /// Creates node `id` of `nodeCount`, which holds no values. `random` must be a stream that no

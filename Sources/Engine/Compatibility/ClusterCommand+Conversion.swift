@@ -42,7 +42,6 @@ extension ClusterCommand {
 }
 
 extension LiveChange {
-    /// Returns the change to the links of `topology`.
     package static func topology(_ topology: Topology) -> LiveChange { .overlay(topology.overlay) }
 
     package init(_ change: ScenarioChange) {
@@ -58,7 +57,7 @@ extension LiveChange {
 
 extension ScenarioChange {
     /// Creates the public form of a change. A topology that `Topology` lacks appears as the grid.
-    /// A pace, which sets the gap between values, appears as the rate of one value per gap.
+    /// A pace appears as the rate of one value per gap.
     init(_ change: LiveChange) {
         switch change {
         case .overlay(let overlay): self = .topology(Topology(overlay) ?? .grid)

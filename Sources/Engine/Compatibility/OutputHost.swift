@@ -54,7 +54,6 @@ struct OutputHost: NodeHost, Sendable {
 
     // MARK: Timers
 
-    /// Sets the timer with this number, or cancels it if `deadline` is nil.
     mutating func set(_ timer: Int, at deadline: Instant?) {
         if timer == NodeTimer.antiEntropy.rawValue {
             report(.antiEntropy, at: deadline)

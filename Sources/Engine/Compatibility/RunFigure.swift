@@ -54,7 +54,6 @@ public enum RunFigure: Hashable, Sendable {
         self == .incompleteCount ? Metric.missing.shortHeading : metric.shortHeading
     }
 
-    /// The package's form of the statistic.
     package var metric: Metric {
         switch self {
         case .messagesPerOperation: .messagesPerOperation

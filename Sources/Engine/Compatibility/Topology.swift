@@ -32,7 +32,6 @@ public enum Topology: String, CaseIterable, Hashable, Sendable {
         self.init(rawValue: builtInName)
     }
 
-    /// The overlay with the same links.
     package var overlay: Overlay {
         switch self {
         case .grid: .grid

@@ -1,4 +1,3 @@
-/// The listing of a snapshot's messages in flight.
 extension ClusterSnapshot {
     /// A limit on the work of `role`: for a message with several values, only this many of the
     /// newest incomplete values are tried.

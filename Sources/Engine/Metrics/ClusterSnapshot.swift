@@ -85,10 +85,8 @@ public struct ClusterSnapshot: Hashable, Sendable {
     /// True if the end of the scenario's script has stopped the run before it was over.
     package var endsEarly = false
 
-    /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues { protocolState.metrics }
 
-    /// The topology that the nodes use.
     package var overlay: Overlay { observedOverlay ?? scenario.overlay }
 
     /// The approximate maximum number of messages in a snapshot. More could not be distinguished on
@@ -121,7 +119,6 @@ public struct ClusterSnapshot: Hashable, Sendable {
         self.isHealable = isHealable
     }
 
-    /// The nodes that have crashed, and have not restarted.
     package var downNodes: NodeSet {
         NodeSet(nodeStates.indices.filter { nodeStates[$0] == .down }.map(NodeID.init))
     }

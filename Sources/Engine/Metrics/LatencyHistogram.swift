@@ -115,7 +115,6 @@ public struct LatencyHistogram: Hashable, Sendable {
         return totalMicroseconds / Double(count * 1_000)
     }
 
-    /// Adds a latency to `exactLatencies`, or gives that list up beyond `exactLimit`.
     private mutating func insertExactLatency(_ latency: TimeSpan) {
         // `take` moves the list out of the property, so that the insertion does not copy it.
         guard count <= Self.exactLimit, var kept = exactLatencies.take() else {

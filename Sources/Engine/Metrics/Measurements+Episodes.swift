@@ -14,7 +14,6 @@ extension Measurements {
         }
     }
 
-    /// Records the share of the messages that the network model loses from now on.
     mutating func recordNetworkLoss(_ share: Double, at instant: Instant) {
         updateFaults(at: instant) { $0.recordNetworkLoss(share, at: instant) }
     }

@@ -18,8 +18,7 @@ extension Measurements {
         }
     }
 
-    /// Passes to the log that `node` has learned `value`. Call it before the ledger records the new
-    /// holder.
+    /// Call it before the ledger records the new holder.
     @inline(never)
     mutating func trackLateness(
         of value: ValueID, at node: NodeID, from source: NodeID?, instant: Instant
@@ -54,7 +53,6 @@ extension Measurements {
         if means == .repair { missingCurve.recordRepair() }
     }
 
-    /// Returns true if a fault has been in the way of `value`.
     func hasMetFault(_ value: ValueID) -> Bool {
         lateDeliveryLog?.isAffectedByFault(value) ?? false
     }

@@ -7,7 +7,6 @@ extension Measurements {
         var statistics = valueStatistics(
             of: periods.current, searchingFrom: firstPossiblyIncompleteInPeriod, at: now)
 
-        // The traffic of the current period is that of the whole run without the ended periods.
         statistics.traffic = traffic.since(periods.endedTraffic)
         statistics.earlierMessageCount = periods.endedTraffic.serverSendCount
         statistics.earlierOperationCount = periods.endedTraffic.operationCount
@@ -28,7 +27,6 @@ extension Measurements {
         return statistics
     }
 
-    /// Returns the statistics at `now` of an earlier period.
     func statistics(of ended: PeriodLog.EndedPeriod, at now: Instant) -> RunFigures {
         var statistics = valueStatistics(
             of: ended.period, searchingFrom: ledger.firstPossiblyIncomplete, at: now)

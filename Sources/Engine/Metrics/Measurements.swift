@@ -65,7 +65,6 @@ public struct Measurements: Sendable {
 
     // MARK: Events
 
-    /// Records the next event of the run.
     @inline(__always)
     package mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
@@ -74,7 +73,6 @@ public struct Measurements: Sendable {
                 message.content, from: message.source, to: message.destination, at: instant)
         case .delivered(let message):
             countMessageArrival(message.content, number: message.number)
-            // The values learned next came in this message.
             lateDeliveryLog?.messageBeingDelivered = (message.sentAt, message.content.kind)
         case .learned(let node, let value, let source):
             learn(value, at: node, from: source, instant: instant)
@@ -115,8 +113,8 @@ public struct Measurements: Sendable {
         count(in: period) { $0.countSent(content, bytes: bytes) }
     }
 
-    /// Records that a message has arrived. It counts as not useful at first; if the receiver learns
-    /// a value from the message, `learn` corrects the outcome.
+    /// Counts the message as not useful at first; if the receiver learns a value from it, `learn`
+    /// corrects the outcome.
     @inline(__always)
     mutating func countMessageArrival(_ content: Message.Content, number: Int) {
         let valueCount = content.valueCount
@@ -135,7 +133,6 @@ public struct Measurements: Sendable {
         }
     }
 
-    /// Changes the outcome of the message that arrived last.
     @inline(__always)
     mutating func setLatestOutcome(_ outcome: MessageOutcome) {
         guard let arrival = latestArrival, arrival.outcome != outcome else { return }
@@ -148,7 +145,6 @@ public struct Measurements: Sendable {
         count(in: periods.periodID(ofMessage: message.number, with: message.content), add)
     }
 
-    /// Applies `add` to the traffic of the whole run, and to that of `period`.
     @inline(__always)
     private mutating func count(in period: PeriodLog.PeriodID, _ add: (inout TrafficCounts) -> Void)
     {
@@ -219,8 +215,7 @@ public struct Measurements: Sendable {
         lateDeliveryLog?.record(.nodes(nodes, .killed), at: instant, ledger)
     }
 
-    /// Records that every live node holds `value` for the first time. `isByCrash` is true if that
-    /// is because the last nodes without it have crashed.
+    /// `isByCrash` is true if the value is complete because the last nodes without it have crashed.
     private mutating func recordFirstCompletion(
         _ value: ValueID, after latency: TimeSpan, at instant: Instant, isByCrash: Bool = false
     ) {
@@ -358,7 +353,6 @@ public struct Measurements: Sendable {
             if case .network(let network) = change { recordNetworkLoss(network.loss, at: instant) }
             periods.record(change, at: instant, totals: (ledger.valueCount, traffic, sendRate))
 
-            // If the change has begun a new period, move up to its first value.
             firstPossiblyIncompleteInPeriod = max(
                 firstPossiblyIncompleteInPeriod, periods.firstValue)
         case .nodes(let nodes, .restarted):

@@ -17,8 +17,7 @@ struct PeriodLog: Sendable {
     struct EndedPeriod: Sendable {
         var period: RunPeriod
         let end: Instant
-        /// The number of the first message after the period. Messages are numbered in sending
-        /// order.
+        /// The number of the first message after the period.
         let nextMessageNumber: Int
         /// The change that ended it.
         let change: LiveChange
@@ -50,7 +49,6 @@ struct PeriodLog: Sendable {
             of: Scenario(), start: .zero, firstValue: 0, hasExactQuantiles: keepsDetail)
     }
 
-    /// Sets the scenario with which the run begins.
     mutating func begin(_ scenario: Scenario) { current.scenario = scenario }
 
     /// The number of the first value of the current period: 90 in the diagram.
@@ -124,7 +122,6 @@ struct PeriodLog: Sendable {
         if keepsDetail { _latestEpisode.update(update) }
     }
 
-    /// Applies `count` to the traffic of the ended period at `index`, and to `endedTraffic`.
     @inline(__always)
     mutating func countTraffic(inEndedPeriod index: Int, _ count: (inout TrafficCounts) -> Void) {
         count(&ended[index].traffic)
@@ -141,7 +138,6 @@ struct PeriodLog: Sendable {
     // The two `periodID` methods change nothing. They are marked `mutating` to use the log in
     // place, because they are called for each message.
 
-    /// Returns the period in which `value` was broadcast.
     @inline(__always)
     mutating func periodID(of value: ValueID) -> PeriodID {
         guard value.index < firstValue, let index = ended.index(of: value) else { return .current }
@@ -173,8 +169,8 @@ struct PeriodLog: Sendable {
 
     // MARK: Latencies
 
-    // The recording of latencies. After a fault has begun, a value may count a second time in
-    // `latestEpisode`, which has two periods of its own.
+    // After a fault has begun, a value may count a second time in `latestEpisode`, which has two
+    // periods of its own.
 
     var deliveryLatencies: LatencyHistogram {
         ended.reduce(current.deliveries) { sum, earlier in earlier.period.deliveries.adding(sum) }
@@ -205,15 +201,11 @@ struct PeriodLog: Sendable {
         updateLatestEpisode { $0?.updatePeriods(of: value, update) }
     }
 
-    /// Records that a value has reached every live node at `instant`.
+    /// Records that a value has become complete.
     ///
-    /// - Parameters:
-    ///   - completion: The value, and the time that it took.
-    ///   - stableLatency: The time until the last client read that lacked the value.
-    ///   - timelyLatencies: The latencies of its deliveries if it is *timely*, which means known to
-    ///     be unaffected by faults; otherwise nil. A period keeps these apart, as a sample of how
-    ///     its settings perform without faults.
-    ///   - instant: The time of the completion.
+    /// `timelyLatencies` are the latencies of its deliveries if it is known to be unaffected by
+    /// faults; otherwise nil. A period keeps these apart, as a sample of how its settings perform
+    /// without faults.
     mutating func record(
         _ completion: RunPeriod.Completion, stableLatency: TimeSpan,
         timelyLatencies: [TimeSpan]?, at instant: Instant

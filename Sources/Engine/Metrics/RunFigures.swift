@@ -12,8 +12,7 @@ public struct RunFigures: Hashable, Sendable {
     var earlierMessageCount = 0
     /// The number of client operations before the change.
     var earlierOperationCount = 0
-    /// The times from accepting a value until every live node held it for the first time, for each
-    /// value accepted since then that has got that far.
+    /// The propagation latencies of the values accepted since then that have been complete.
     public var propagation = LatencyHistogram()
     /// The time from accepting a value until its delivery, for each delivery of those values.
     package var deliveryLatencies = LatencyHistogram()
@@ -22,9 +21,8 @@ public struct RunFigures: Hashable, Sendable {
     /// The number of nodes that take part. A node does not count if it was down when the first
     /// value of the whole run was accepted, and has not restarted.
     var nodeCount = 0
-    /// The stable latencies, each of which ends with the last client read that lacked the value.
-    /// Reads only sample the nodes, so a stable latency is usually shorter than the propagation
-    /// latency.
+    /// The stable latencies. Reads only sample the nodes, so a stable latency is usually shorter
+    /// than the propagation latency.
     ///
     /// This normally covers the same values as `propagation`. When a watched run without changes
     /// has finished, it is replaced by the latencies of Maelstrom's report, which can also cover

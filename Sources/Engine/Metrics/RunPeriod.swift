@@ -1,8 +1,6 @@
-/// The values that were broadcast in one part of a run, and their latencies. `PeriodLog` begins a
-/// period at each change of settings, and the dashboard compares periods.
+/// The values that were broadcast in one period of a run, and their latencies.
 ///
-/// A value counts in the period in which it was broadcast, however late it arrives. So a period
-/// still gets latencies after its end. There are three kinds of latency:
+/// A period still gets latencies after its end; see `PeriodLog`. There are three kinds:
 ///
 /// * `deliveries`: from the start of a value until one node has it;
 /// * `propagation`: from the start of a value until it is complete;
@@ -34,7 +32,6 @@ package struct RunPeriod: Hashable, Sendable {
         package fileprivate(set) var slowest: Completion?
     }
 
-    /// The settings of the period.
     @Indirect package internal(set) var scenario: Scenario
     package private(set) var start: Instant
     /// The numbers of its values. The upper bound is `Int.max` until the period ends.
@@ -61,7 +58,6 @@ package struct RunPeriod: Hashable, Sendable {
         stable = LatencyHistogram(isExact: isExact)
     }
 
-    /// True if the period takes no further values.
     var hasEnded: Bool { values.upperBound != Int.max }
 
     /// Ends the period at a moment when the run has `valueCount` values.
@@ -92,7 +88,6 @@ package struct RunPeriod: Hashable, Sendable {
         if wereClientsStopped { scenario.workload = earlier.scenario.workload }
     }
 
-    /// Records `count` deliveries with the same latency.
     @inline(__always)
     mutating func recordDeliveries(_ count: Int, after latency: TimeSpan) {
         deliveries.record(latency, count: count)

@@ -47,14 +47,12 @@ struct WatchLog: Sendable {
         var transmission = Transmission()
     }
 
-    /// Creates an empty log of a cluster of `nodeCount` nodes.
     init(nodeCount: Int) {
         loads = Array(repeating: NodeLoad(), count: nodeCount)
         suspicions = SuspicionLog(nodeCount: nodeCount)
         redundancy = RedundancyLog(nodeCount: nodeCount)
     }
 
-    /// Records a line that a protocol file has printed.
     mutating func record(_ line: NodeLogLine) {
         _ = printedLines.append((journal.eventCount, line))
         if line.isWarning, warnings.count < Self.maxWarnings { warnings.append(line.text) }
@@ -66,7 +64,6 @@ struct WatchLog: Sendable {
         messages.note(transmission, of: message.number)
     }
 
-    /// Records the next event of the run.
     mutating func fold(_ event: RunEvent, at instant: Instant) {
         messages.fold(event, number: journal.eventCount, at: instant)
         journal.fold(event, at: instant)
@@ -194,7 +191,6 @@ struct WatchLog: Sendable {
         costs.countNewValue(value)
     }
 
-    /// Returns true for a node, and false for one of Maelstrom's services, such as a key-value
-    /// store. The services have the addresses after the last node.
+    /// Returns false for a service. The services have the addresses after the last node.
     private func isNode(_ address: NodeID) -> Bool { address.index < loads.count }
 }

@@ -21,8 +21,8 @@ package struct RecordedEvent: Hashable, Sendable {
 
     package let instant: Instant
     package let event: RunEvent
-    /// The effect of a delivered message on its receiver, such as useful or redundant, as the
-    /// tester has judged it from the message and its body.
+    /// The outcome of a delivered message, as the tester has judged it from the message and its
+    /// body.
     package var outcome: MessageOutcome?
     /// True if, by now, some value is *hidden*: a node has got it, although no message to the node
     /// seemed to contain it.

@@ -24,7 +24,6 @@ public struct Recording: Sendable {
     public let hasValues: Bool
     /// True if nodes keep logs, registers or lists under keys.
     public let hasKeys: Bool
-    /// The events, by number.
     private(set) var events = ValueTable<RecordedEvent>()
 
     /// The number of the first event that has not been forgotten.

@@ -8,11 +8,10 @@
 /// The methods below leave two kinds of times as measured:
 ///
 /// * Those of a run with the cluster and load of challenges 3d and 3e, whose limits on latency
-/// include the jitter.
+///   include the jitter.
 /// * Those of a long path on which the value may have waited, such as for a repair. The tolerance
 ///   grows with each hop, so on a long path it could hide the wait.
 extension ClusterSnapshot {
-    /// A path with more hops than this is long.
     private static let maxShortPathHops = 10
 
     /// Returns a latency as the screen shows it. `settings` are those under which it was measured;

@@ -19,8 +19,7 @@ public struct Experiment: Sendable {
     }
 
     /// Runs the scenario like `run`, but more slowly, and also returns a report on the groups of
-    /// nodes, such as regions, between which the network's latency map sets the latencies. That
-    /// report is nil if there are fewer than two groups.
+    /// the network's latency map. That report is nil if there are fewer than two groups.
     package func runByGroups(
         while isWanted: (RunProgress) -> Bool = { _ in true }
     ) -> (report: RunReport, groups: GroupReport?) {

@@ -6,7 +6,6 @@ extension MeteredRun {
         /// The searches of a node's lists that are charged when a timer fires: the mean number of
         /// neighbours if the protocol keeps a mesh of peers, and otherwise 0.
         private(set) var searchesPerTimer = 0
-        /// True if the nodes keep version vectors.
         private(set) var usesVectors = false
     }
 }

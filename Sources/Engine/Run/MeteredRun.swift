@@ -1,6 +1,5 @@
 /// A simulated cluster that counts its work, so that a run can be stopped when it gets too costly.
-/// Unlike a limit on real time, a limit on work has the same effect on every machine. Lessons run
-/// their clusters with it, and `RunSample` measures metrics in it.
+/// Unlike a limit on real time, a limit on work has the same effect on every machine.
 ///
 /// Events alone say little about time and memory: a message may carry many values, and building the
 /// links may take longer than the run. Such costs are estimated in *steps*. A step is a unit of
@@ -52,7 +51,6 @@ package struct MeteredRun: Sendable {
     /// The `activity` at which `listLength` is measured again.
     private var nextListMeasurement = 0
 
-    /// The estimates that depend on the present protocol and topology.
     private var protocolCosts = ProtocolCosts()
 
     /// The suspicions and deaths that the failure detectors have declared so far; nil if there is
@@ -176,7 +174,6 @@ package struct MeteredRun: Sendable {
             .map(holdings.holders)
     }
 
-    /// The nodes that are not down.
     var liveNodes: [NodeID] {
         let states = cluster.simulation.outages.states
         return states.indices.filter { states[$0] != .down }.map(NodeID.init)
@@ -190,7 +187,6 @@ package struct MeteredRun: Sendable {
         return matrix
     }
 
-    /// Returns the statistics of the present topology.
     mutating func graphStatistics() -> GraphStatistics {
         steps += 50 * nodeCount + 10 * linkCount
         return graph.statistics
@@ -213,7 +209,6 @@ package struct MeteredRun: Sendable {
         return isImplicit ? nodeCount * (nodeCount - 1) : cluster.simulation.links.storedCount
     }
 
-    /// The steps for building the links.
     private var linkSteps: Int {
         cluster.simulation.currentScenario.overlay.steps(forLinks: linkCount)
     }
@@ -305,7 +300,6 @@ package struct MeteredRun: Sendable {
         steps += (counted.details.roundCount - old.details.roundCount) * roundSteps
     }
 
-    /// Charges the faults that have begun or ended, and the crashes.
     private mutating func chargeFaults(since old: Counts, inFlightCount: Int) {
         // Each time, the simulation works out the combined effect of the active faults again. The
         // estimate covers each pair of nodes, whose link a fault may block, each node once more
@@ -321,12 +315,11 @@ package struct MeteredRun: Sendable {
         if crashCount > 0 { steps += crashCount * valueSteps }
     }
 
-    /// Measures `listLength` again, and charges the steps for doing so.
     private mutating func measureListLength() {
         // Measuring visits every node, so a large cluster is measured less often.
         nextListMeasurement = activity + max(2_000, 10 * nodeCount)
 
-        // Only a protocol with messages and state of its own (a *strategy*) has its lists counted.
+        // Only a protocol with a strategy has its lists counted.
         let hasStrategy = cluster.simulation.currentScenario.broadcastProtocol.strategyType != nil
         var total = 0
         if hasStrategy {

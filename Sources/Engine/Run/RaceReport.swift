@@ -1,5 +1,4 @@
-/// The results of a race: two scenarios, the contenders `a` and `b`, run under the same seeds and
-/// compared seed by seed.
+/// The results of a race of two contenders, `a` and `b`, compared seed by seed.
 ///
 /// The two runs under one seed are a `Heat`. A `Comparison` summarizes one metric over all heats,
 /// and the `verdict` says which side is cheaper and which is faster.
@@ -100,7 +99,6 @@ public struct RaceReport: Sendable {
         heats.count { $0[side].isWithin(limits) }
     }
 
-    /// Returns the results of `side` in the challenges that apply to it.
     package func results(of side: Side) -> [ChallengeResult] {
         let scenario = self[side].scenario
         return BroadcastChallenge.applicable(scenario, chosen: chosenChallenge).map { challenge in

@@ -46,7 +46,6 @@ public struct RaceVerdict: Hashable, Sendable {
         speed: (better: String, equal: String)
     ) -> String? {
         let name = { (side: RaceReport.Side) in names[side == .a ? 0 : 1] }
-        // The sentence begins with the cheaper side or, if there is none, with the faster side.
         guard let subject = cheaper ?? faster else { return nil }
 
         // A trade-off: one side is cheaper, and the other is faster.

@@ -19,7 +19,7 @@ struct RunCheckpoints: Sendable {
         /// The first checkpoint counts as 0.
         fileprivate let bytes: Int
 
-        /// Creates the checkpoint after `previous`, which is nil for the first checkpoint.
+        /// `previous` is nil for the first checkpoint.
         fileprivate init(_ run: WatchedRun, commandCount: Int, after previous: Checkpoint?) {
             // A run of real programs holds their recorded events. Leave those out, or the
             // checkpoint would keep them in memory after the history has discarded them.
@@ -31,7 +31,7 @@ struct RunCheckpoints: Sendable {
 
     /// The size limit of all checkpoints together, by `WatchedRun.estimatedBytes`.
     private static let maxBytes = 80_000_000
-    /// The maximum number of checkpoints. More checkpoints shorten a replay, but take more memory.
+    /// More checkpoints shorten a replay, but take more memory.
     private static let maxCount = 64
 
     /// The limits for the nearby checkpoints among them.
@@ -47,7 +47,7 @@ struct RunCheckpoints: Sendable {
     /// The checkpoints that cover the run, in order of time. The first is the beginning of the
     /// history.
     private var all: [Checkpoint]
-    /// The nearby checkpoints, in order of time.
+    /// In order of time.
     private var nearby: [Checkpoint] = []
     /// The minimum simulated time between the checkpoints in `all`.
     private(set) var interval = shortestInterval

@@ -34,7 +34,6 @@ extension RunHistory {
         }
     }
 
-    /// Goes back to the latest event of `kind`. Returns false and changes nothing if it finds none.
     private mutating func stepBack(toLatest kind: EventKind, since limit: Instant) -> Bool {
         // The search itself moves `run`, the state that is shown, so a failure must be undone.
         let original = self
@@ -56,7 +55,6 @@ extension RunHistory {
         let shown = run.moment
         var segmentEnd = shown
 
-        // `beginning` is the moment of the oldest checkpoint.
         while segmentEnd > beginning {
             guard segmentEnd.instant >= limit else { return nil }
             restoreLastCheckpoint { $0.run.moment < segmentEnd }

@@ -52,7 +52,6 @@ public struct RunHistory: Sendable {
 
     /// The commands given, in order.
     public private(set) var entries: [Entry] = []
-    /// The number of commands carried out in `run`.
     private var appliedCount = 0
     /// The commands carried out in `run`.
     package var appliedEntries: ArraySlice<Entry> { entries.prefix(appliedCount) }
@@ -62,7 +61,6 @@ public struct RunHistory: Sendable {
     }
 
     private(set) var checkpoints: RunCheckpoints
-    /// The faults and changes that have been collected from the run, for `markedEvents`.
     private var markLog = RunMarks()
 
     /// The events of real nodes; nil for a simulated cluster.
@@ -353,6 +351,5 @@ public struct RunHistory: Sendable {
 
     var checkpointCount: Int { checkpoints.count }
 
-    /// The approximate size of all checkpoints.
     var checkpointBytes: Int { checkpoints.bytes }
 }

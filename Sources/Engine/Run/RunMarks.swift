@@ -14,7 +14,6 @@ struct RunMarks: Sendable {
     /// the number of the next event to search.
     private var searchedCount = 0
 
-    /// Adds the marks among the events of `run` that have not been searched yet.
     mutating func collect(from run: WatchedRun) {
         guard run.journal.eventCount > searchedCount else { return }
         append(
@@ -22,7 +21,6 @@ struct RunMarks: Sendable {
             searchedUpTo: run.journal.eventCount)
     }
 
-    /// Adds the marks among the events of real nodes that have not been searched yet.
     mutating func collect(from recording: Recording) {
         let eventCount = recording.events.count
         let unsearched = (searchedCount..<eventCount).lazy.map { number in
@@ -34,7 +32,6 @@ struct RunMarks: Sendable {
         )
     }
 
-    /// Discards the marks of the event with this number and of all later events.
     mutating func removeAll(fromEvent number: Int) {
         events.removeAll { $0.number >= number }
         searchedCount = min(searchedCount, number)

@@ -22,9 +22,7 @@ public struct RunOutcome: Hashable, Sendable {
     public let isValid: Bool
     /// True if the scenario's script ended the run before it could be judged.
     package var endsEarly = false
-    /// True if the run ended early with a value that some node lacked and no node spread any more.
     package var hasStoppedValues = false
-    /// True if the run was judged invalid, or ended early with a stopped value.
     package var hasFailed: Bool { !isValid || hasStoppedValues }
 
     /// The values of `Metric.storedInOutcomes`, in that order. An element is nil if there was
@@ -34,9 +32,7 @@ public struct RunOutcome: Hashable, Sendable {
     /// 1.5`. A missing key means "not measured", and a nil value means "there was nothing to
     /// measure".
     package var readings: [String: Double?] = [:]
-    /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues = [:]
-    /// The traffic by kind of message.
     package var trafficByKind: [KindCounts.Entry] = []
     /// The messages by their outcome, such as useful or redundant; all zero if the run comes from a
     /// file.
@@ -150,7 +146,6 @@ public struct RunOutcome: Hashable, Sendable {
         readings.keys.contains(operand.readingKey) || value(of: operand) != nil
     }
 
-    /// Enters `value` in `readings`, even if it is nil.
     private mutating func setReading(_ value: Double?, of operand: Quantity) {
         readings.updateValue(value, forKey: operand.readingKey)
     }

@@ -21,9 +21,7 @@ public struct RunReport: Sendable {
     /// The number of nodes by which the metrics per node are divided. A node that has been down
     /// since before the first value took no part in the run, and is not counted.
     let participantCount: Int
-    /// The kinds of changes and faults that have occurred.
     let disturbances: Disturbances
-    /// The record of how the run followed its script.
     package private(set) var scriptResult = ScriptResult()
 
     /// True if the caller stopped the run before the end that its scenario has.
@@ -103,7 +101,6 @@ public struct RunReport: Sendable {
     /// The results that the protocol gives of itself; empty for real nodes.
     package private(set) var protocolReport = ProtocolReport()
 
-    /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues { protocolReport.metrics }
 
     // MARK: The verdict
@@ -168,7 +165,6 @@ public struct RunReport: Sendable {
         addReach(from: measurements)
     }
 
-    /// Adds the number of nodes that are down, and the share of the nodes that values have reached.
     private mutating func addReach(from measurements: Measurements) {
         let ledger = measurements.ledger
 
@@ -187,7 +183,6 @@ public struct RunReport: Sendable {
         epidemic.reachedShare = ledger.reachedShare(of: ledger.nodeCount - epidemic.excludedCount)
     }
 
-    /// Returns the time, the rounds and the messages until the values reached `level`.
     package func coverage(_ level: Coverage.Level) -> Coverage {
         switch level {
         case .ninety: coverages.ninety
@@ -214,7 +209,6 @@ public struct RunReport: Sendable {
         return report
     }
 
-    /// Adds the values that are missing, and the facts that may explain why.
     private mutating func addMissingValues(_ states: ValueStates, in cluster: SimulatedCluster) {
         missingValues = states.incompleteCountsByState
 
@@ -278,16 +272,14 @@ public struct RunReport: Sendable {
         return hasDiedOut ? .diedOut : .limit
     }
 
-    /// Adds the warning that values may have got through only thanks to *forced healing*: when its
-    /// clients stop, a run normally ends the faults that are still active.
+    /// When its clients stop, a run normally ends the faults that are still active.
     private mutating func addForcedHealing(
         of cluster: SimulatedCluster, _ measurements: Measurements?
     ) {
         guard let healingTime = cluster.simulation.convergence.forcedHealingTime else { return }
         let ledger = (measurements ?? cluster.simulation.trace.measurements).ledger
 
-        // Count all values that were spreading at `healingTime` and reached all live nodes later.
-        // The count is 0 if none was overdue (unusually old), since nothing then points to a fault.
+        // The count is 0 if no value was overdue, since nothing then points to a fault.
         let valueCount = ledger.spreadingCountIfAnyOverdue(at: healingTime)
         if valueCount > 0 { forcedHealing = (instant: healingTime, valueCount: valueCount) }
     }

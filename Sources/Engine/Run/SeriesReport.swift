@@ -1,5 +1,4 @@
-/// The results of a *series*: one scenario, run under many consecutive seeds, which shows how much
-/// of a result is chance.
+/// The results of a series, which show how much of a result is chance.
 public struct SeriesReport: Sendable {
     /// The scenario, with the seed of the first run.
     public let scenario: Scenario

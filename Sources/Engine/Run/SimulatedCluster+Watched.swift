@@ -10,13 +10,12 @@ extension SimulatedCluster: WatchedCluster {
     var neighbors: [[NodeID]] { simulation.neighborLists }
     var valueStates: ValueStates { valueStates() }
 
-    /// Returns the nodes that hold `value`. A durable node keeps its own clients' values on disk.
-    /// It counts as a holder even if it has restarted and has yet to load them.
+    /// A durable node counts as a holder of its own clients' values even if it has restarted and
+    /// has yet to load them.
     func spread(of value: ValueID) -> ValueSpread {
         simulation.includingStoredCopy(simulation.trace.measurements.ledger.spread(of: value))
     }
 
-    /// The largest cluster for which a snapshot counts the values that wait for a batch.
     private static let maxNodesWithQueuedValueCounts = 400
     /// The number of newest values that a protocol's monitor may inspect in a snapshot.
     private static let maxMonitoredValues = 1_000
@@ -46,7 +45,6 @@ extension SimulatedCluster: WatchedCluster {
         return snapshot
     }
 
-    /// Gives each message of `snapshot` the time that it waits in its sender's uplink.
     private func addQueuingDelays(to snapshot: inout ClusterSnapshot) {
         let uplinks = simulation.trace.watchLog.uplinks
         guard !uplinks.isEmpty else { return }

@@ -39,8 +39,7 @@ extension SweepReport {
             isFreeOfFailures && measuredCount(by: axes) == outcomes.count
         }
 
-        /// Returns the value of `quantity`; nil if it is unknown or not finite. A quantity is a
-        /// formula whose operands are settings of the scenario or results of the run.
+        /// Returns the value of `quantity`; nil if it is unknown or not finite.
         private func value(of quantity: Quantity, in outcome: RunOutcome) -> Double? {
             let value = quantity.value { operand in
                 operand.metric.setting(in: scenario) ?? outcome.value(of: operand)
@@ -58,7 +57,6 @@ extension SweepReport {
         /// True if no run has failed, and all have both quantities that challenges limit.
         public var isComparable: Bool { isFreeOfFailures && measuredCount == outcomes.count }
 
-        /// Judges the runs by the rules of `challenge`.
         package func result(in challenge: BroadcastChallenge) -> ChallengeResult {
             challenge.result(of: outcomes, in: scenario)
         }

@@ -29,7 +29,6 @@ public struct TracedRun: Sendable {
     /// The numbers that a protocol file has recorded so far; nil if there are none.
     package var recordedCurves: RecordedCurves? { RecordedCurves(cluster) }
 
-    /// The course of the scenario's script so far.
     package var scriptResult: ScriptResult { cluster.scriptResult }
 
     /// The progress of the run.

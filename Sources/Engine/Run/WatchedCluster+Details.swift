@@ -12,7 +12,6 @@ private enum CostStatus {
     /// stay so and keep costing messages for a long time.
     case stranded
 
-    /// The form in which `CostLog.meanCost` takes the status.
     var role: CostLog.ValueRole {
         switch self {
         case .outOfScope: .excluded
@@ -28,7 +27,6 @@ extension WatchedCluster {
     /// The statistics since the last change of settings or load, including the cost per value.
     var statistics: RunFigures { statistics(valueStates) }
 
-    /// Returns the same statistics for a caller that already has the `states` of the values.
     func statistics(_ states: ValueStates) -> RunFigures {
         var statistics = measurements.statistics(at: now, in: phase)
         statistics.valueCost = valueCost(of: statistics.traffic, since: statistics.since, states)
@@ -149,7 +147,6 @@ extension WatchedCluster {
 
     // MARK: Holders
 
-    /// Implements `WatchedRun.heldRanges(limit:)`.
     func heldRanges(limit: Int) -> [HeldRange] {
         let ledger = measurements.ledger
 

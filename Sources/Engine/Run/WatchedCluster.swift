@@ -4,7 +4,6 @@
 /// A snapshot of a simulation also reads the simulator's own state.
 protocol WatchedCluster: Sendable {
     var now: Instant { get }
-    /// The number of events that have happened.
     var eventCount: Int { get }
     var phase: RunPhase { get }
     /// The scenario at the start.

@@ -77,7 +77,6 @@ extension WatchedRun {
         return record.sentAt - arrivalAtSender.at
     }
 
-    /// The faults of the run so far.
     package var faultLog: FaultLog { cluster.measurements.faults }
 
     /// The latest faults, and what they have cost; nil if there were none.
@@ -137,7 +136,7 @@ extension WatchedRun {
     }
 
     /// Selects all messages from or to a single node. For several nodes, it selects the messages
-    /// among them, and between them and a service, such as a key-value store.
+    /// among them, and between them and a service.
     private func criteria(forMessagesOf nodes: NodeSet) -> Criteria {
         let isSingleNode = nodes.count == 1
         let nodeCount = currentScenario.nodeCount

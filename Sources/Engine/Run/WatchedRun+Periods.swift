@@ -40,7 +40,6 @@ extension WatchedRun {
         return (ended[changeIndex].end, periods.joinedPeriod(at: beforeIndex))
     }
 
-    /// True if a client waits for the reply to a request.
     package var hasOpenRequests: Bool {
         let traffic = cluster.measurements.traffic
         return traffic.operationCount > traffic.replyCount + traffic.timeOutCount
@@ -99,7 +98,6 @@ package struct UndisturbedValues: Hashable, Sendable {
 }
 
 extension RunPeriod {
-    /// The undisturbed values that every live node holds.
     fileprivate var completeUndisturbedValues: UndisturbedValues {
         // This histogram has one sample for each such value: its time to reach all live nodes.
         let timesToAllNodes = timely.propagation

@@ -21,7 +21,7 @@ package struct MessageTrail: Hashable, Sendable {
     package let destination: NodeID
     package let kind: Message.Kind
     package let result: Result
-    /// True if the message carried the *focused* value, whose spread the map shows.
+    /// True if the message carried the value in focus.
     package var carriesFocusedValue = false
     /// The number of values that a repair has brought; 0 for any other result.
     package var repairedCount = 0
@@ -155,7 +155,6 @@ extension WatchedRun {
             + repaired.reversed().map { trail(of: $0, .repaired) }
     }
 
-    /// Returns true if a fault had delayed the oldest of the values that `repair` brought.
     private func broughtDelayedValue(_ repair: RepairLog.Entry) -> Bool {
         guard let value = repair.oldestNewValue,
             let lateNodes = cluster.measurements.lateDeliveryLog?.lateNodes(of: value)

@@ -62,7 +62,6 @@ public struct WatchedRun: Sendable {
     /// Creates the run of a cluster that was created with `isObserved`, and so has a `WatchLog`.
     init(_ cluster: SimulatedCluster) { self.cluster = cluster }
 
-    /// Creates the run of `recording`, at its start.
     init(_ recording: Recording) { cluster = RecordedCluster(recording) }
 
     /// Replaces the run's recording of real nodes with `recording`, a later state of it that may
@@ -101,7 +100,6 @@ public struct WatchedRun: Sendable {
         Moment(instant: cluster.now, eventCount: cluster.eventCount)
     }
 
-    /// True if the run is a recording of real nodes.
     package var hasRealNodes: Bool { cluster is RecordedCluster }
 
     /// The phase of the run.

@@ -3,9 +3,7 @@
 /// Users give it to see how a protocol copes with one particular loss or reordering. If its message
 /// has not been sent yet, the simulation keeps the command until then.
 package struct MessageCommand: Hashable, Sendable {
-    /// The thing that happens to the message.
     package enum Effect: Hashable, Sendable {
-        /// The message is lost.
         case drop
         /// A copy follows the message after the link's mean latency, but at least 1 ms.
         case duplicate
@@ -13,7 +11,6 @@ package struct MessageCommand: Hashable, Sendable {
         case delay(TimeSpan)
     }
 
-    /// The way in which a command names its message.
     package enum Target: Hashable, Sendable {
         /// The message with this number, in flight or not sent yet.
         case number(Int)

@@ -3,7 +3,6 @@
 /// This file defines all presets. Each is written as its differences from the default `Scenario`,
 /// or from another preset. "Blog" in a name means the article.
 package struct NamedScenario: Hashable, Sendable {
-    /// The name on a command line.
     package let name: String
     /// A description in one line.
     package let summary: String
@@ -29,7 +28,6 @@ package struct NamedScenario: Hashable, Sendable {
             frontier3e, lowLatency,
         ] + memberlistPresets + [epidemic, ethereum]
 
-    /// Returns the scenario called `name`; nil if there is none.
     package static func named(_ name: String) -> Scenario? {
         all.first { $0.name == name }?.scenario
     }

@@ -1,8 +1,7 @@
 /// The settings of the random fault injector: the kinds of faults that occur while clients are
 /// active, and their frequency.
 ///
-/// The name comes from Jepsen, the testing framework on which Maelstrom is built. A simulation
-/// carries the settings out with `NemesisTimeline`s.
+/// The name comes from Jepsen. A simulation carries the settings out with `NemesisTimeline`s.
 public struct Nemesis: Hashable, Sendable {
     /// A family of faults. Maelstrom has the first three, under the same names.
     public enum Family: String, CaseIterable, Hashable, Sendable {
@@ -76,7 +75,6 @@ struct NemesisTimeline: Sendable {
 }
 
 extension Nemesis.Family {
-    /// Returns a random fault of this family for a cluster of `nodeCount` nodes.
     func drawFault(nodeCount: Int, random: inout RandomStream) -> Fault {
         switch self {
         case .partition:

@@ -39,7 +39,6 @@ package struct NodeShare: Hashable, Sendable, CustomStringConvertible {
 ///     cut n3>20%    the share is their destinations: `isDestination`
 package struct FaultShare: Hashable, Sendable {
     private let share: NodeShare
-    /// True if the share is the destinations of the fault's links, as in `cut n3>20%`.
     let isDestination: Bool
 
     package init(_ share: NodeShare, isDestination: Bool) {

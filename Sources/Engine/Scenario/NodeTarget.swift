@@ -1,7 +1,7 @@
 /// The nodes that a crash or a pause affects: named nodes, or a number of random nodes.
 ///
-/// The random targets are those of Jepsen, the testing framework on which Maelstrom is built. Their
-/// nodes are drawn when the fault starts. Below, n is the number of nodes in the cluster.
+/// The random targets are those of Jepsen. Their nodes are drawn when the fault starts. Below, n is
+/// the number of nodes in the cluster.
 public enum NodeTarget: Hashable, Sendable {
     /// These nodes.
     case nodes(NodeGroup)

@@ -2,7 +2,7 @@
 /// times for the dashboard.
 extension Scenario {
     /// True if a hop takes more than its link's latency, because of a bandwidth limit or a
-    /// validation time, for which a node checks a value before it forwards it.
+    /// validation time.
     package var hasSlowSenders: Bool {
         network.hasBandwidthLimit || broadcastProtocol.validationTime > .zero
     }

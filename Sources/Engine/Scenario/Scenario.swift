@@ -114,7 +114,6 @@ public struct Scenario: Hashable, Sendable {
             || script?.steps.contains(where: \.command.isBroadcast) == true
     }
 
-    /// True if there are scheduled or random faults.
     package var hasFaults: Bool { !faults.isEmpty || !nemesis.families.isEmpty }
 
     private mutating func chooseNodesOfPercentageFaults() {

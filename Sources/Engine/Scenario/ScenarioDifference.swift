@@ -44,6 +44,5 @@ package struct ScenarioDifference: Hashable, Sendable {
     /// grid and a ring do.
     package var replacesTopology: Bool { scenarios.differs { $0.overlay.base } }
 
-    /// True if the two sides batch their values differently.
     package var changesBatches: Bool { scenarios.differs { $0.broadcastProtocol.batching } }
 }

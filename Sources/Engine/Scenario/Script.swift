@@ -1,6 +1,5 @@
 /// Commands that a cluster gets at fixed times, such as `--do 'kill 30%@0s'`, or the commands of a
-/// stored session of the dashboard. A script is a part of the `Scenario`, and the
-/// `SimulatedCluster` that runs the scenario follows it.
+/// stored session of the dashboard.
 ///
 /// A script keeps the commands as they were typed, and is the same for every seed. Each run
 /// *resolves* them for itself, in `Scenario.scriptedCommands`:
@@ -115,6 +114,5 @@ package struct ScriptResult: Sendable {
     /// The commands that had no effect, because the message that they name was never sent.
     package var unusedCommands: [MessageCommand] = []
 
-    /// The number of commands that have been given.
     var givenCommandCount: Int { eventCountsAtCommands.count }
 }

@@ -71,7 +71,6 @@ package enum ScriptCommand: Hashable, Sendable {
         }
     }
 
-    /// True if the command begins a fault.
     var isFault: Bool {
         switch self {
         case .strike, .fixed(.strike), .fixed(.partition): true
@@ -79,7 +78,6 @@ package enum ScriptCommand: Hashable, Sendable {
         }
     }
 
-    /// True if the command gives a node a new value.
     var isBroadcast: Bool {
         switch self {
         case .firstBroadcast, .fixed(.broadcast): true

@@ -34,7 +34,6 @@ struct ConvergenceState: Sendable {
         queue.insert(.endOfRound, at: .zero + roundEnd)
     }
 
-    /// Notes that the end of the round has left the queue.
     mutating func endRound() { isEndOfRoundQueued = false }
 
     // MARK: The monitor

@@ -44,10 +44,8 @@ struct EventQueue: Sendable {
     private var earliestLateTime = Int64.max
     /// The events that lie too far ahead for `buckets`.
     private var distantEntries = Heap<Ranked<Entry>>()
-    /// The number of events added so far.
     private(set) var insertionCount = 0
 
-    /// The approximate size in memory.
     var estimatedBytes: Int {
         (buckets + spareStorage).reduce(currentEntries.bufferBytes) { $0 + $1.bufferBytes }
             + 2 * (lateEntries.count + distantEntries.count) * MemoryLayout<Ranked<Entry>>.stride

@@ -41,7 +41,6 @@ struct OperationSchedule: Sendable {
     /// Holds the operation that is due until `resume` is called.
     mutating func waitForClient() { isWaitingForClient = true }
 
-    /// Queues the operation that has waited for a client.
     mutating func resume(at now: Instant, in queue: inout EventQueue) {
         isWaitingForClient = false
         schedule(at: now, in: &queue)

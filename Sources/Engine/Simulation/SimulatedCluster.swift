@@ -12,11 +12,9 @@ struct SimulatedCluster: Sendable {
     private(set) var simulation: Simulation
     private(set) var nodes: SimulatedNodes
     let scriptedCommands: [TimedLiveCommand]
-    /// The course of the script so far.
     private var scriptProgress = ScriptResult()
     /// The time of the script's next command, or of its end; `.distantFuture` if there is neither.
     private var nextCommandTime = Instant.distantFuture
-    /// The state of the predictions by which a protocol file has events computed in advance.
     private var lookahead = CombinedLookahead()
 
     /// Creates a cluster at time zero, and starts all nodes. A run that spreads a single value may
@@ -82,15 +80,12 @@ struct SimulatedCluster: Sendable {
         }
     }
 
-    /// Carries out a command immediately; ignored if the run is over.
     mutating func apply(_ command: LiveCommand) { simulation.apply(command, &nodes) }
 
     // MARK: The buffered trace
 
-    /// Returns the events buffered since the last call.
     mutating func takeTrace() -> [TimedEvent] { simulation.trace.take() }
 
-    /// Passes the buffered events to `receiver`, without allocating a new array.
     mutating func drainTrace(to receiver: (RunEvent, Instant) -> Void) {
         simulation.trace.drain(to: receiver)
     }
@@ -140,7 +135,6 @@ struct SimulatedCluster: Sendable {
         return true
     }
 
-    /// Handles all events that are due at `instant` or before, and moves the clock there.
     mutating func run(until instant: Instant) {
         // Only a protocol file looks ahead, and not while the dashboard observes it, because the
         // user may give a command at any time.
@@ -204,7 +198,6 @@ struct SimulatedCluster: Sendable {
         }
     }
 
-    /// Turns this copy of a cluster into the dry run of `certainCalls`.
     mutating func beginDryRun() { simulation.beginDryRun() }
 
     // MARK: The script
@@ -258,7 +251,6 @@ struct SimulatedCluster: Sendable {
 
     // MARK: Control runs
 
-    /// Buffers the trace from now on, and frees what was measured. The run stays the same.
     mutating func stopMeasuring() { simulation.stopMeasuring() }
 
     /// Stops the cluster's own requests, apart from the final reads.

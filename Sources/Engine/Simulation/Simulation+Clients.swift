@@ -12,10 +12,8 @@
 /// The last two, and broadcasts by the user, come from extra clients, which are created as needed
 /// and so never have to wait.
 extension Simulation {
-    /// The time that a client waits for a reply.
     static var clientTimeout: TimeSpan { .seconds(5) }
 
-    /// The time that a durable node takes to store a value.
     static var storingTime: TimeSpan { .milliseconds(5) }
 
     // MARK: Scheduling
@@ -58,7 +56,6 @@ extension Simulation {
         scheduleOperation()
     }
 
-    /// Broadcasts the next paced value at a running node.
     private mutating func broadcastPacedValue(_ nodes: inout some ClusterNodes) {
         let origin = operations.takePacedTurn(
             among: runningNodes, of: &clients, losesMessages: network.model.loss > 0, at: now)
@@ -80,7 +77,6 @@ extension Simulation {
         outages.states.indices.filter { outages.states[$0] == .running }
     }
 
-    /// Broadcasts a value at the node that the user has chosen.
     mutating func broadcastManually(at node: NodeID, _ nodes: inout some ClusterNodes) {
         broadcastFromExtraClient(node, &nodes)
         reportManualBroadcast(at: node, &nodes)
@@ -114,7 +110,6 @@ extension Simulation {
         submit(operation, &nodes)
     }
 
-    /// Sends a request towards its node.
     mutating func submit(_ operation: ClientOperation, _ nodes: inout some ClusterNodes) {
         if isNetworkIdeal {
             serve(operation, &nodes)

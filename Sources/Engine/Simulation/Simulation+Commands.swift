@@ -56,7 +56,6 @@ extension Simulation {
 
     // MARK: Changes of settings
 
-    /// Changes a setting of `currentScenario`, and puts it into effect.
     private mutating func changeScenario(_ change: LiveChange, _ nodes: inout some ClusterNodes) {
         let previousProtocol = currentScenario.broadcastProtocol
         updateScenario(with: change)
@@ -64,7 +63,6 @@ extension Simulation {
         adaptConvergenceTests(previousProtocol: previousProtocol)
     }
 
-    /// Passes a change of `currentScenario` on to the part of the simulation that it concerns.
     private mutating func putIntoEffect(_ change: LiveChange, _ nodes: inout some ClusterNodes) {
         switch change {
         case .overlay, .broadcastProtocol:

@@ -40,7 +40,6 @@ extension Simulation {
         return NodeID(origin)
     }
 
-    /// Schedules the next test, if the run needs tests.
     private mutating func scheduleEndOfRound() {
         guard !hasRealNodes, initialScenario.endsAtConvergence || hasOwnGoal else { return }
         convergence.scheduleEndOfRound(ofLength: roundLength, at: now, in: &queue)
@@ -85,9 +84,8 @@ extension Simulation {
 
     // MARK: The end of the gossip
 
-    /// Returns the ending of the run's only value; nil if the run should go on. The value is
-    /// *complete* if all live nodes hold it. Once the gossip is over, a complete value has
-    /// *converged*, and an incomplete value has *died out*.
+    /// Returns the ending of the run's only value; nil if the run should go on. Once the gossip is
+    /// over, a complete value has *converged*, and an incomplete value has *died out*.
     ///
     /// An empty network does not prove that the gossip is over, since a node may send again later.
     /// The first step that applies decides.

@@ -48,7 +48,6 @@ extension Simulation {
         applyFaults([faults.begin(fault, cause: cause)], &nodes)
     }
 
-    /// Ends the faults for which `isOver` returns true.
     mutating func endFaults(
         _ nodes: inout some ClusterNodes, where isOver: (ActiveFault) -> Bool
     ) {
@@ -71,7 +70,6 @@ extension Simulation {
         if changesNodes { applyNodeFaults(&nodes) }
     }
 
-    /// Replaces the network's blocked links with those of the active faults.
     private mutating func applyCuts() {
         let oldCut = network.blockedLinks
         let newCut = BlockedLinks.union(of: faults.active.compactMap(\.blockedLinks))
@@ -90,7 +88,6 @@ extension Simulation {
         record(.cut(newCut))
     }
 
-    /// Gives the network the losses, duplications and delays of the active faults.
     private mutating func applyImpairments() {
         let impairing = faults.active.filter { $0.impairment != nil }
         network.impairments = impairing.compactMap(\.impairment)

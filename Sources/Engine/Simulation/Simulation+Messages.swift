@@ -187,7 +187,6 @@ extension Simulation {
         return true
     }
 
-    /// Gives `message` to its receiver, unless the receiver is stopped.
     @inline(__always)
     private mutating func deliver(_ message: QueuedMessage, to nodes: inout some ClusterNodes) {
         let receiver = message.destination
@@ -227,7 +226,6 @@ extension Simulation {
         }
     }
 
-    /// Delivers an item that has waited for a paused node.
     mutating func deliverWaiting(_ item: TransitItem, to nodes: inout some ClusterNodes) {
         switch item {
         case .message(let message): deliver(message, to: &nodes)
@@ -247,7 +245,6 @@ extension Simulation {
 }
 
 extension Message {
-    /// Creates the full message from its compact form and its content.
     @inline(__always)
     init(_ queued: QueuedMessage, _ content: Content) {
         self.init(

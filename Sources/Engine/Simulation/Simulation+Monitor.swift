@@ -1,6 +1,5 @@
 /// The calls to the protocol's monitor, and the routes that the dashboard derives with its help.
 extension Simulation {
-    /// Starts the monitor of the current protocol.
     mutating func installMonitor() {
         let monitor =
             hasRealNodes ? nil : currentScenario.broadcastProtocol.traits.reporting.monitor
@@ -33,7 +32,6 @@ extension Simulation {
         convergence.restartMonitor(at: now)
     }
 
-    /// Returns the cluster as a monitor sees it.
     func monitoredCluster(_ nodes: some ClusterNodes) -> MonitoredCluster {
         // Durable nodes soon start by themselves, so none is reported as dormant.
         let reportedDormantNodes = hasDurableNodes ? NodeSet() : outages.dormantNodes
@@ -58,8 +56,7 @@ extension Simulation {
 
     // MARK: Routes
 
-    /// Gives the `LateDeliveryLog`, if the run has one, the present *routes*: the links that values
-    /// take while nothing goes wrong. They tell which nodes get a value late because of a fault.
+    /// Gives the `LateDeliveryLog`, if the run has one, the present `Routes`.
     mutating func updateRoutes(of nodes: some ClusterNodes) {
         guard trace.measurements.lateDeliveryLog != nil else { return }
 

@@ -51,7 +51,6 @@ extension Simulation {
         operations.recountNodes(outages.states, holdings)
     }
 
-    /// Returns the nodes that belong to any of `groups`.
     func nodeSet(unionOf groups: [NodeGroup]) -> NodeSet {
         groups.reduce(NodeSet()) { $0.union($1.nodes(nodeCount: initialScenario.nodeCount)) }
     }
@@ -71,7 +70,6 @@ extension Simulation {
         for item in outages.takeWaiting(for: killed) { dropAtDownNode(item) }
     }
 
-    /// Restarts crashed nodes, which are dormant at first.
     private mutating func restart(_ restarted: NodeSet, of nodes: inout some ClusterNodes) {
         record(.nodes(restarted, .restarted))
         nodes.carryOut(.restarted, of: restarted, in: currentScenario)

@@ -60,7 +60,6 @@ extension Simulation {
 
     // Each sends the `count` messages of a relay, and adds them to `messageCount`.
 
-    /// Sends each message on its own, because they may arrive at different times, or not at all.
     @inline(__always)
     private mutating func sendSeparately(_ relay: Relay, _ count: Int) {
         forEachMessage(of: relay) { simulation, message in
@@ -70,7 +69,6 @@ extension Simulation {
         countMessages(count)
     }
 
-    /// Puts each message into the inbox of its receiver, on Maelstrom's network.
     @inline(__always)
     private mutating func addToInboxes(_ relay: Relay, _ count: Int, due: Instant) {
         let hasIdleReceiver = threads.post(
@@ -85,7 +83,6 @@ extension Simulation {
         }
     }
 
-    /// Adds the messages to a relay batch, on an ideal network.
     @inline(__always)
     private mutating func addToBatch(_ relay: Relay, _ count: Int, due: Instant) {
         let isAdded = relayBatches.append(

@@ -35,7 +35,6 @@ struct Simulation: Sendable {
     /// The scenario with the changes made since the start.
     private(set) var currentScenario: Scenario
 
-    /// The simulated time.
     private(set) var now = Instant.zero
     private(set) var phase = RunPhase.operating
     /// The number of events handled so far. Each message of a `RelayBatch` counts as one.
@@ -52,7 +51,6 @@ struct Simulation: Sendable {
     /// *Maelstrom's* network, the messages and requests to a node wait for its one delivery thread.
     let isNetworkIdeal: Bool
     var threads: DeliveryThreads
-    /// The contents of the messages in flight.
     var messageStore = MessageStore()
     /// The number of messages sent so far, which is also the number of the next message.
     private(set) var messageCount = 0
@@ -70,7 +68,6 @@ struct Simulation: Sendable {
     let hasDurableNodes: Bool
     /// The node whose code runs now. Messages are sent and timers are set on its behalf.
     private(set) var actingNode = NodeID(0)
-    /// The values that each node holds.
     var holdings: Holdings
     var timers: Timers
     /// The disk of each node; empty unless the nodes are durable.
@@ -237,7 +234,6 @@ struct Simulation: Sendable {
     @inline(__always)
     mutating func countMessages(_ count: Int) { messageCount += count }
 
-    /// Adds `event` to the trace.
     mutating func record(_ event: RunEvent) { trace.record(event, at: now) }
 
     /// Buffers the trace from now on, and frees what was measured. The run stays the same.
@@ -253,7 +249,6 @@ struct Simulation: Sendable {
         expectedEvents = []
     }
 
-    /// True in a dry run.
     var isLookingAhead: Bool { expectedEvents != nil }
 
     mutating func expect(_ event: ExpectedEvent) { expectedEvents?.append(event) }

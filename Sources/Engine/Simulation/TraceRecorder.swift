@@ -1,4 +1,4 @@
-/// The receiver of a simulation's trace, the sequence of its `RunEvent`s.
+/// The receiver of a simulation's trace.
 ///
 /// Every event goes into `digest`. The rest depends on the kind of run:
 ///
@@ -115,8 +115,7 @@ struct TraceRecorder: Sendable {
         of content: Message.Content, in message: QueuedMessage, at now: Instant
     ) {
         watchLog.recordDelivery(of: content, in: message, at: now)
-        // The receiver is about to learn the values in this message. Tell the log of deliveries
-        // which message carried them.
+        // The receiver is about to learn the values in this message.
         measurements.lateDeliveryLog?.messageBeingDelivered = (message.sentAt, content.kind)
     }
 
@@ -229,7 +228,6 @@ struct TraceRecorder: Sendable {
         buffered.append(TimedEvent(instant: now, event: event))
     }
 
-    /// Removes and returns the buffered events.
     mutating func take() -> [TimedEvent] {
         defer { buffered = [] }
         return buffered

@@ -43,7 +43,6 @@ struct ValuePacer: Sendable {
 
     /// The latest value of any client; nil before the first.
     private var latestValue: ValueID?
-    /// The number of nodes that hold the latest value.
     private var holderCount = 0
     private var liveCount: Int
     /// The values of the current burst that are still to be sent; nil between bursts.

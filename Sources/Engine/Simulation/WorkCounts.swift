@@ -7,7 +7,6 @@ struct WorkCounts: Sendable {
     var listItemCount = 0
     /// The messages that carry a whole set of values, or its digest.
     var setMessageCount = 0
-    /// The timers of nodes that have fired.
     var firedTimerCount = 0
     /// The times that a failure detector has changed the status of a node.
     var memberStatusChangeCount = 0
@@ -18,7 +17,6 @@ struct WorkCounts: Sendable {
     /// The times that one or more nodes have crashed.
     var crashCount = 0
 
-    /// Counts the lists and sets in a message that is being sent.
     mutating func count(_ content: Message.Content) {
         switch content.payload {
         case .one: break

@@ -65,7 +65,6 @@ public struct Journal: Sendable {
 
     // MARK: Recording
 
-    /// Records the next event of the run.
     mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .sent(let message):
@@ -114,7 +113,6 @@ public struct Journal: Sendable {
         if let evicted = notes[kind.rawValue].append(note) { freeSlot(of: evicted.event) }
     }
 
-    /// Frees the slot of an evicted event, if it has one.
     @inline(__always)
     private mutating func freeSlot(of event: Note.Event) {
         switch event {
@@ -128,7 +126,6 @@ public struct Journal: Sendable {
 
     // MARK: Queries
 
-    /// The approximate size of the contents of the messages that are kept.
     var contentBytes: Int { contents.estimatedBytes }
 
     /// Returns the newest `count` events of these kinds, oldest first. O(kinds × capacity) at
@@ -174,7 +171,6 @@ public struct Journal: Sendable {
             .sorted { $0.number < $1.number }
     }
 
-    /// Returns the events of one kind, newest first, created lazily.
     private func newestFirst(of kind: Kind) -> LazyMapSequence<Range<Int>, NumberedEvent> {
         let notes = notes[kind.rawValue]
         return (0..<notes.count).lazy.map { expand(notes[age: $0]) }
@@ -191,7 +187,6 @@ public struct Journal: Sendable {
         return NumberedEvent(number: note.number, instant: note.instant, event: event)
     }
 
-    /// Returns the full message for a compact one, whose content may lie in a slot.
     private func restoreContent(of message: QueuedMessage) -> Message {
         Message(message, contents.content(message.content))
     }

@@ -18,7 +18,6 @@ package struct MessageBody: Hashable, Sendable {
         self.shortDescription = words
     }
 
-    /// The number of bytes that are kept.
     var byteCount: Int { bytes.count }
 
     /// The JSON text, which is incomplete if the body `isTruncated`.

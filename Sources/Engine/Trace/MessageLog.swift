@@ -1,4 +1,4 @@
-/// The latest messages of a run, each with what became of it. Sequence diagrams are drawn from it.
+/// The latest messages of a run, each with what became of it.
 ///
 /// The log is built from the run's events. Sending a message adds a `MessageRecord`, and later
 /// events update that record: the delivery or loss of the message, and the values that its receiver
@@ -33,17 +33,14 @@ package struct MessageLog: Sendable {
 
     // MARK: Recording
 
-    /// Records the next event of the run.
     package mutating func fold(_ event: RunEvent, number eventNumber: Int, at instant: Instant) {
         switch event {
-        // Messages between nodes.
         case .sent(let message): recordSending(of: message, event: eventNumber)
         case .delivered(let message): recordDelivery(of: message.number, at: instant)
         case .learned(let node, let value, from: .some): recordLearning(of: value, by: node)
         case .duplicated(let message): recordDuplication(of: message.number)
         case .dropped(let message, let reason): recordDrop(of: message.number, reason, at: instant)
 
-        // Requests of clients, and their replies.
         case .invoked(let operation):
             addClientMessage(.request(operation), of: operation, event: eventNumber, at: instant)
         case .completed(let operation):
@@ -61,7 +58,6 @@ package struct MessageLog: Sendable {
         }
     }
 
-    /// Adds the record of a message, which was sent by the event with this number.
     mutating func recordSending(of message: Message, event eventNumber: Int) {
         // A record is found by its position, so message numbers must be consecutive. A trace that
         // was read from an edited file may skip numbers. The log then forgets the earlier messages.
@@ -145,7 +141,6 @@ package struct MessageLog: Sendable {
         }
     }
 
-    /// Records the time that a message spends in its sender's uplink.
     mutating func note(_ transmission: Transmission, of number: Int) {
         messages.update(number) { $0.transmission = transmission }
     }

@@ -1,6 +1,6 @@
 /// The result of sending a message between nodes. Each message has exactly one outcome.
 ///
-/// Reports and the dashboard count the outcomes to show how much of a protocol's traffic is wasted.
+/// The counts of the outcomes show how much of a protocol's traffic is wasted.
 package enum MessageOutcome: String, CaseIterable, Sendable {
     /// The message brought its receiver at least one new value.
     case useful
@@ -14,7 +14,6 @@ package enum MessageOutcome: String, CaseIterable, Sendable {
     case undelivered
 }
 
-/// The number of messages with each outcome.
 package struct OutcomeCounts: Hashable, Sendable {
     // The counters are separate properties, because they change with every message, and an array
     // would put them on the heap.
@@ -36,7 +35,6 @@ package struct OutcomeCounts: Hashable, Sendable {
         }
     }
 
-    /// The number of messages.
     package var total: Int { useful + redundant + empty + control + undelivered }
 
     /// The outcomes that at least one message has, in the order of their declaration.
@@ -53,7 +51,6 @@ package struct OutcomeCounts: Hashable, Sendable {
         }
     }
 
-    /// Moves `count` messages from one outcome to another, for example when they are delivered.
     @inline(__always)
     mutating func move(_ count: Int = 1, from old: MessageOutcome, to new: MessageOutcome) {
         add(-count, to: old)

@@ -5,7 +5,6 @@
 /// as a node here. The `let` properties are known when the message is sent, and the log updates the
 /// others as the message travels.
 package struct MessageRecord: Hashable, Sendable {
-    /// The parties between which a message travels.
     package enum Kind: Hashable, Sendable {
         /// A message between nodes or services, with its number in the trace.
         case message(Int)
@@ -16,7 +15,6 @@ package struct MessageRecord: Hashable, Sendable {
         case reply(ClientOperation, OperationFailure?)
     }
 
-    /// The state of a message's journey.
     package enum Fate: Hashable, Sendable {
         case inFlight
         case delivered
@@ -43,7 +41,6 @@ package struct MessageRecord: Hashable, Sendable {
     package internal(set) var transmission = Transmission()
     /// The delay that the user's commands have added.
     package internal(set) var commandedDelay = TimeSpan.zero
-    /// The number of times that the message was duplicated.
     package internal(set) var duplicateCount: Int32 = 0
     /// The number of copies that are still in flight, including the original.
     package internal(set) var copiesInFlight: Int32 = 1
@@ -83,6 +80,5 @@ package enum MessageFilter: Hashable, Sendable {
     case value(ValueID)
     /// The messages among these nodes. For a single node, all messages that it sends or receives.
     case nodes(NodeSet)
-    /// The messages that are still in flight.
     case inFlight
 }

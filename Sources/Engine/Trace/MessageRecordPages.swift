@@ -17,7 +17,6 @@ struct MessageRecordPages: Sendable {
     private var pages: [[MessageRecord]] = []
     /// Entry i is the approximate size of `pages[i]`.
     private var pageBytes: [Int] = []
-    /// The sum of `pageBytes`.
     private var totalBytes = 0
     /// The number of the first record that is kept.
     private(set) var start = 0

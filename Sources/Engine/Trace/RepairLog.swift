@@ -1,13 +1,11 @@
 /// The latest repair messages that brought new values, or that a cut stopped. The dashboard's map
 /// draws them as trails.
 ///
-/// A *repair* is a message that carries values outside their usual dissemination, as anti-entropy
-/// does. The `MessageLog` of all messages is not enough to draw repairs. The receiver of a repair
-/// may flood the new values onwards, and the many messages of that flood can push the repair out of
-/// that log at once.
+/// Only repairs that carry values count here. The `MessageLog` of all messages is not enough to
+/// draw repairs. The receiver of a repair may flood the new values onwards, and the many messages
+/// of that flood can push the repair out of that log at once.
 struct RepairLog: Sendable {
     struct Entry: Sendable {
-        /// The number of the message in the run.
         let number: Int
         let source: NodeID
         let destination: NodeID

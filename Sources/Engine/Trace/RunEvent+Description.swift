@@ -1,7 +1,6 @@
 /// The description of an event in a trace: its name, and the members that a `TraceEventWriter`
 /// gets.
 extension RunEvent {
-    /// The name of the event in a trace.
     package var name: String {
         switch self {
         case .sent: "sent"

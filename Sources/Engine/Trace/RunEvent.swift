@@ -40,7 +40,6 @@ package enum RunEvent: Hashable, Sendable {
     case entered(RunPhase)
 }
 
-/// An event with its time.
 package struct TimedEvent: Hashable, Sendable {
     package let instant: Instant
     package let event: RunEvent

@@ -23,10 +23,8 @@ struct TraceDigest: Hashable, Sendable {
     /// The wrapping sum of the hashes of all deliveries.
     private var deliverySum: UInt64 = 0
 
-    /// The digest of the events so far.
     var value: UInt64 { state ^ deliverySum }
 
-    /// Adds one event with its time.
     mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .sent(let message):
@@ -71,7 +69,6 @@ struct TraceDigest: Hashable, Sendable {
         foldFrequent(.relay, instant, firstMessageNumber, Self.pack(node.rawValue, value.rawValue))
     }
 
-    /// Adds the sending of the message with this number.
     mutating func foldSending(
         of content: Message.Content, _ number: Int, from source: NodeID, to destination: NodeID,
         at instant: Instant
@@ -91,7 +88,6 @@ struct TraceDigest: Hashable, Sendable {
         foldFrequent(.learning, instant, value.index, nodes)
     }
 
-    /// Adds the arrival of the message with this number.
     @inline(__always)
     mutating func addDelivery(
         _ number: Int, from source: NodeID, to destination: NodeID, at instant: Instant
@@ -101,7 +97,6 @@ struct TraceDigest: Hashable, Sendable {
         deliverySum &+= Self.mix(0, .delivery, instant, number, ends)
     }
 
-    /// Adds the start or the completion of a client's operation.
     private mutating func foldOperation(
         _ kind: Kind, _ operation: ClientOperation, _ instant: Instant
     ) {
@@ -117,7 +112,6 @@ struct TraceDigest: Hashable, Sendable {
 
     // MARK: Contents of messages
 
-    /// Adds a protocol's own data in a message, such as an offer that names some values.
     private mutating func foldControl(_ controlMessage: ControlMessage) {
         fold(controlMessage.verb)
         for value in controlMessage.namedValues { fold(value.index) }

@@ -54,7 +54,6 @@ struct SetFullChecker: Sendable {
     /// The three facts of each value, as far as they have been recorded: an entry may lack each
     /// node's latest read, which `reads(holders:)` adds. Recording a read twice is harmless.
     private var readsByValue = ValueTable<ValueReads>()
-    /// Entry i is for node i.
     private var readStates: [ReadState]
     /// True if a client has ever got the reply to a read.
     private var hasReads = false
@@ -85,8 +84,7 @@ struct SetFullChecker: Sendable {
         }
     }
 
-    /// Records that a client got its reply. The reply to a read showed all values that the node
-    /// holds.
+    /// The reply to a read has shown all values that the node holds.
     mutating func recordReply(_ operation: ClientOperation, at instant: Instant) {
         let historyIndex = nextHistoryIndex()
         let node = operation.node
@@ -102,7 +100,6 @@ struct SetFullChecker: Sendable {
                 node: node, invokedAt: invocation.instant, completedAt: instant,
                 invocation: invocation.historyIndex, completion: historyIndex)
 
-            // The reply has shown the node's values, so clients know of them now.
             for holding in holdingsOfUnknownValues where holding.node == node {
                 markKnown(holding.value, at: instant, historyIndex, reader: node)
             }
@@ -133,7 +130,6 @@ struct SetFullChecker: Sendable {
     /// Records that `node` got a value that it did not hold.
     @inline(__always)
     mutating func learn(_ value: ValueID, at node: NodeID) {
-        // Without a completed read or an unknown value, there is nothing to record.
         if hasReads || unknownValueCount > 0 { recordLearning(of: value, at: node) }
     }
 

@@ -1,5 +1,4 @@
-/// Maelstrom's results of the broadcast workload, with its names. `SetFullChecker` computes them
-/// from the clients' reads, and reports print them.
+/// Maelstrom's results of the broadcast workload, with its names.
 ///
 /// A value is *known* once its broadcast, or a read that shows it, has completed. Its *stable
 /// latency* runs from then until the last read without the value was invoked.

@@ -80,7 +80,6 @@ public struct ValueReads: Sendable {
 
     // MARK: Recording
 
-    /// Records that the value is known, unless it was known before.
     mutating func markKnown(at instant: Instant, _ historyIndex: Int32, reader: NodeID?) {
         known = known ?? Knowledge(at: instant, reader: reader, completion: historyIndex)
     }

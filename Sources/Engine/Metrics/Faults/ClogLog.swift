@@ -1,5 +1,5 @@
-/// The delays that clogs added to the messages of a run. A `ValueJourney` keeps this log, to
-/// explain a slow hop.
+/// The delays that clogs added to the messages of a run, by which a `ValueJourney` explains a slow
+/// hop.
 ///
 /// Messages are numbered in sending order, so the log stores nothing per message. For each change
 /// of the clogs, it stores the number of the first message that was sent after the change.
@@ -20,7 +20,6 @@ struct ClogLog: Sendable {
         stretches.append(Stretch(firstMessageNumber: number, clogs: clogs))
     }
 
-    /// Returns the delay that clogs added to message `number` from `source` to `destination`.
     func delay(
         ofMessage number: Int, from source: NodeID, to destination: NodeID
     ) -> TimeSpan {

@@ -45,7 +45,6 @@ struct DueTimes: Sendable {
         if hops.count > Self.maxKeptHopCount { hops = [] }
     }
 
-    /// Returns the first of the due times of `nodes`.
     func earliest(among nodes: NodeSet) -> Instant {
         dueTime(afterHops: nodes.lazy.map(hopCount).min() ?? mostHops)
     }

@@ -1,5 +1,4 @@
-/// The latest faults of a run, and what they have cost. `PeriodLog` keeps this record, from which
-/// the dashboard gives its answer to a fault.
+/// The latest faults of a run, and what they have cost.
 ///
 /// An *episode* begins with a fault in a healthy cluster. Further faults join it as long as one is
 /// active, or values are still missing.
@@ -57,7 +56,6 @@ package struct FaultEpisode: Hashable, Sendable {
     /// Records new settings, under which the period since the fault runs on.
     mutating func recordSettings(_ scenario: Scenario) { periods.changed.scenario = scenario }
 
-    /// Applies `update` to the periods in which `value` counts.
     mutating func updatePeriods(of value: ValueID, _ update: (inout RunPeriod) -> Void) {
         if periods.baseline.values.contains(value.index) { update(&periods.baseline) }
         if earlierValues.contains(value.index) { includesEarlierValues = true }

@@ -1,7 +1,7 @@
 /// The cuts, crashes, pauses and dropped messages of a run, which say why a value was late or lost.
 ///
 /// There are two main queries: `stoppedState` says why a value no longer spreads, and `blockage`
-/// finds the fault to blame for a slow hop. An *outage* is a crash or a pause of one node.
+/// finds the fault to blame for a slow hop.
 package struct FaultLog: Sendable {
     /// The duration of one cut, pause or crash.
     package struct Period: Hashable, Sendable {
@@ -173,7 +173,6 @@ package struct FaultLog: Sendable {
         }
     }
 
-    /// The crashes and pauses of all nodes.
     package var allOutages: [Period] { Array(outages.joined()) }
 
     /// Returns the crashes and pauses of `node`, oldest first.

@@ -1,6 +1,5 @@
 /// Finding the nodes that faults keep from a value, and deciding at a fault's end which of them
-/// have lost time. A delivery to such a node usually counts as late, so that the dashboard can tell
-/// a fault's delay from a slow protocol.
+/// have lost time.
 extension LateDeliveryLog {
     /// Marks the nodes that the `obstacles` keep from a value as `blocked`.
     /// `instant` is the time at which the value begins, or a later one at which the faults change.
@@ -57,8 +56,7 @@ extension LateDeliveryLog {
         setOverallDeadline(of: spread)
 
         // If the faults change while the value is under way, they are also blamed for each later
-        // delivery by a repair, such as anti-entropy. A value that is just beginning gets no such
-        // deadline here.
+        // delivery by a repair. A value that is just beginning gets no such deadline here.
         let isValueUnderWay = spread.acceptedAt < instant
         if isValueUnderWay { setRepairDeadline(of: spread, to: instant) }
     }

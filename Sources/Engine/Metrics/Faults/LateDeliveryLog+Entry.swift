@@ -56,8 +56,8 @@ extension LateDeliveryLog {
         /// is late at any node.
         var overallDeadline = Instant.distantFuture
         /// The time at which a fault interrupted the value, such as when a lost copy was due. If a
-        /// *repair*, such as anti-entropy, delivers the value after that, the delivery is taken
-        /// to make up for the fault, and is late even before the `overallDeadline`.
+        /// repair delivers the value after that, the delivery is taken to make up for the fault,
+        /// and is late even before the `overallDeadline`.
         var repairDeadline = Instant.distantFuture
 
         // MARK: Queries
@@ -80,7 +80,6 @@ extension LateDeliveryLog {
 
         // MARK: Changes
 
-        /// Records that the active faults leave no route to `nodes`.
         mutating func block(_ nodes: NodeSet, at instant: Instant, routeVersion: Int) {
             blocked = nodes
             self.routeVersion = routeVersion

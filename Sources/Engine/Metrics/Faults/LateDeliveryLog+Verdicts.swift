@@ -20,7 +20,6 @@ extension LateDeliveryLog {
         guard hasCrashed || isAffectedByFault(spread.value) else { return nil }
 
         let sentAt = messageBeingDelivered.sentAt
-        // Any message but the normal spreading of new values is a repair, as in anti-entropy.
         let isRepair = messageBeingDelivered.kind != .dissemination
         let latestOutageEnd = faults.outages(of: node).last?.end ?? .zero
 
@@ -60,7 +59,6 @@ extension LateDeliveryLog {
         update(spread) { $0.removeFromDelayed(reachable) }
     }
 
-    /// Returns the nodes at which a delivery of `value` was late.
     func lateNodes(of value: ValueID) -> NodeSet { self[value]?.arrivedLate ?? NodeSet() }
 
     // MARK: Missing values
@@ -90,7 +88,7 @@ extension LateDeliveryLog {
             delayed.insert(node)
         }
 
-        // Only a value that has stopped depends on a repair, such as anti-entropy.
+        // Only a value that has stopped depends on a repair.
         let awaitsRepair =
             entry.repairDeadline < now
             && entry.hasStoppedSpreading(at: now, hopTime: routes.hopTime)

@@ -74,7 +74,6 @@ struct LateDeliveryLog: Sendable {
 
     // MARK: New values
 
-    /// Records that a node has accepted a new value from a client.
     mutating func recordAcceptance(_ spread: ValueSpread, _ ledger: SpreadLedger) {
         markBlockedNodes(of: spread, at: spread.acceptedAt)
         if isRecovering(ledger) || isClogged(at: spread.acceptedAt) {
@@ -123,7 +122,6 @@ struct LateDeliveryLog: Sendable {
         }
     }
 
-    /// Replaces the clogs with those among `faults`.
     private mutating func recordClogs(among faults: [Fault], at instant: Instant) {
         if clogDelay > .zero {
             lastCloggedArrival = max(lastCloggedArrival, instant + clogDelay + routes.hopTime)
@@ -169,7 +167,7 @@ struct LateDeliveryLog: Sendable {
     // * If the message was randomly lost, or the exact routes are unknown, the log falls back on
     //   two deadlines for all nodes. The *overall deadline* is the time when the value would
     //   usually have reached them all. The *repair deadline* is the same time as n1's deadline, but
-    //   applies only to *repairs*: messages that make up for a loss, as in anti-entropy.
+    //   applies only to repairs.
     //
     // If nodes send to random peers, n2 never depended on n1. It is late only if n1 passes the
     // value on to it.
@@ -183,7 +181,7 @@ struct LateDeliveryLog: Sendable {
         // Ignore a node's whole set, as in anti-entropy: a later round usually makes up for it.
         if case .all = message.content.payload { return }
         let receiver = message.destination
-        // Services, such as a key-value store, are numbered after the nodes.
+        // Services are numbered after the nodes.
         let isBetweenNodes = max(message.source, receiver).index < nodeCount
         guard isBetweenNodes else { return }
 

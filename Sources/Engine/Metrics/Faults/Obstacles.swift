@@ -1,16 +1,12 @@
-/// The faults that stop or delay messages at one instant. `LateDeliveryLog` keeps them up to date,
-/// to find the nodes that they keep from a value.
+/// The faults that stop or delay messages at one instant.
 struct Obstacles: Sendable {
-    /// The links that are cut.
     var cuts = BlockedLinks.none
-    /// The links to which a fault adds a delay.
     var clogs = BlockedLinks.none
     /// The nodes that are paused or down.
     var stoppedNodes = NodeSet()
 
     var isEmpty: Bool { cuts.isEmpty && clogs.isEmpty && stoppedNodes.isEmpty }
 
-    /// Returns true if a fault stops or delays a message from `source` to `destination`.
     func hinder(from source: NodeID, to destination: NodeID) -> Bool {
         stoppedNodes.contains(source) || stoppedNodes.contains(destination)
             || cuts.contains(from: source, to: destination)

@@ -41,7 +41,7 @@ public struct OutageLog: Hashable, Sendable {
     }
 
     /// Records that `nodes` are paused or down from `instant` on. If such a node is already in an
-    /// outage, that outage ends first, and is kept if `keepsPast`.
+    /// outage, that outage ends first.
     mutating func begin(_ nodes: NodeSet, _ state: NodeState, at instant: Instant, keepsPast: Bool)
     {
         end(nodes, at: instant, keepsPast: keepsPast)

@@ -45,7 +45,6 @@ struct Routes: Equatable, Sendable {
 }
 
 extension Routes {
-    /// Creates the routes over `links` under the settings of `scenario`.
     init(_ links: [[NodeID]]?, in scenario: Scenario) {
         let broadcast = scenario.broadcastProtocol
         let network = scenario.network

@@ -21,7 +21,6 @@ struct TimelyLatencyBuffer: Sendable {
         value.index < table.count ? table[value.index] : nil
     }
 
-    /// Makes room for the deliveries of a new value in a cluster of `nodeCount` nodes.
     mutating func begin(_ value: ValueID, nodeCount: Int) {
         while table.count <= value.index { table.append(nil) }
         table.update(value.index) { latencies in
@@ -33,7 +32,6 @@ struct TimelyLatencyBuffer: Sendable {
         if expiredIndex >= 0 { table.update(expiredIndex) { $0 = nil } }
     }
 
-    /// Adds the latency of a delivery. If the delivery is late, discards the value's list instead.
     mutating func record(_ latency: TimeSpan, of value: ValueID, isLate: Bool) {
         guard value.index < table.count else { return }
         table.update(value.index) { latencies in

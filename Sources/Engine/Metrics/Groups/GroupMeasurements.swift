@@ -25,7 +25,6 @@ struct GroupMeasurements: Sendable {
 
     private(set) var measurements: Measurements
 
-    /// The assignment of the nodes to the groups.
     private let division: NamedGroups
     /// Entry i holds the results of group i so far.
     private var groups: [GroupReport.Group]
@@ -34,7 +33,6 @@ struct GroupMeasurements: Sendable {
     private var traffic: [GroupReport.Traffic]
     /// Entry i is the progress of value i in each group.
     private var spreads = ValueTable<GroupSpread>()
-    /// The nodes that are not down.
     private var live: NodeSet
     /// Entry i is the number of live nodes in group i.
     private var liveCounts: [Int32]
@@ -43,7 +41,6 @@ struct GroupMeasurements: Sendable {
     /// The age from which a value that a node lacks counts as missed. A younger value may simply
     /// still be in flight, or wait for a batch.
     private let gracePeriod: TimeSpan
-    /// True while some link is blocked.
     private var isCut = false
 
     init(_ scenario: Scenario, in division: NamedGroups) {
@@ -73,7 +70,6 @@ struct GroupMeasurements: Sendable {
             groups: groups, traffic: traffic, sharesNodesEvenly: division.areEven)
     }
 
-    /// Records the next event of the run.
     mutating func fold(_ event: RunEvent, at instant: Instant) {
         // 1. Record deliveries and crashes. A crash needs the values that the nodes held, which
         // `measurements` forgets in step 2.

@@ -1,7 +1,5 @@
-/// The results of a run for each group of nodes, such as a data centre. The groups come from the
-/// run's latency map.
+/// The results of a run for each group of nodes of its latency map.
 package struct GroupReport: Sendable {
-    /// The results of one group.
     package struct Group: Sendable {
         package let name: String
         package let nodeCount: Int

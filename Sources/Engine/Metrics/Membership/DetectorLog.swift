@@ -14,7 +14,6 @@ struct DetectorLog {
     /// The time from which the first suspicion and the first death are measured, such as the start
     /// of the run or the first command of a script.
     private let start: Instant
-    /// The nodes that have been suspected.
     private(set) var suspects = NodeSet()
     /// The nodes that have been declared dead without having crashed.
     private(set) var falselyDeclaredDead = NodeSet()
@@ -49,7 +48,6 @@ struct DetectorLog {
         falselyDeclaredDead = falselyDeclaredDead.union(NodeSet(deadWithoutCrash))
     }
 
-    /// Records the nodes that are down, and whether all live nodes have declared them dead.
     private mutating func recordCrashes(in matrix: MembershipMatrix, at now: Instant) {
         for index in matrix.rows.indices {
             // A node that is down has no row.

@@ -10,7 +10,6 @@ package struct FailureRumor: Hashable, Sendable {
         package let at: Instant
     }
 
-    /// The node that the rumour is about.
     package let node: NodeID
     /// The time at which its outage began or, if there was none, of the first suspicion.
     package let start: Instant

@@ -1,5 +1,4 @@
-/// The status that each node's failure detector gives to each other node, at one instant: alive,
-/// suspect or dead. The dashboard draws it, and `DetectorLog` computes metrics from samples of it.
+/// The status that each node's failure detector gives to each other node, at one instant.
 package struct MembershipMatrix: Hashable, Sendable {
     /// The membership list of one node. Any node that is in neither set counts as alive.
     package struct Row: Hashable, Sendable {
@@ -32,9 +31,8 @@ package struct MembershipMatrix: Hashable, Sendable {
     package let probes: [IndirectProbe]
     /// The union of all rows: the nodes that at least one node suspects, or has declared dead.
     package let unionOfRows: Row
-    /// The sides of a split brain, in which each live node has declared all nodes of the other
-    /// sides dead. Each side is ascending, and the sides are in the order of their first nodes.
-    /// Empty if there is no split brain.
+    /// The sides of a split brain; empty if there is none. Each side is ascending, and the sides
+    /// are in the order of their first nodes.
     package let splitBrainSides: [[NodeID]]
 
     /// Creates the matrix. O(nodes²) in a split brain.

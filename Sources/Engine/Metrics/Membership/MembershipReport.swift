@@ -15,13 +15,10 @@ package struct MembershipReport: Sendable {
         package let at: Instant
         /// The time until a node suspected it, or directly declared it dead.
         package internal(set) var timeToSuspicion: TimeSpan?
-        /// The time until a node declared it dead.
         package internal(set) var timeToDeclaration: TimeSpan?
-        /// The time until half of the live nodes knew of the crash.
         package internal(set) var timeUntilHalfKnow: TimeSpan?
         /// The time until 99 % of the live nodes knew of the crash.
         package internal(set) var timeUntilNearlyAllKnow: TimeSpan?
-        /// The time until all live nodes knew of the crash.
         package internal(set) var timeUntilAllKnow: TimeSpan?
     }
 

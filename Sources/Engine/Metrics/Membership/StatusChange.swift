@@ -2,10 +2,8 @@
 /// `node` has `status`.
 struct StatusChange: Hashable, Sendable {
     let at: Instant
-    /// The observer.
     let by: NodeID
     let status: MemberStatus
-    /// The node that the belief is about.
     let node: NodeID
 }
 
@@ -24,7 +22,6 @@ struct MembershipLog: Sendable {
     private(set) var statusChanges: [StatusChange] = []
     private(set) var outageChanges: [OutageChange] = []
 
-    /// Records the next event of the run.
     mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .believed(let observer, let status, let node):

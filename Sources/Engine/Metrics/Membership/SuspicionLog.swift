@@ -1,9 +1,9 @@
-/// The latest suspicions of a failure detector and their spread, which `WatchLog` keeps for the
-/// dashboard. Its size does not depend on the length of the run.
+/// The latest suspicions of a failure detector and their spread. Its size does not depend on the
+/// length of the run.
 ///
 /// An *alarm* begins when a node is first suspected or declared dead, and ends when another node
-/// accepts its *refutation*, the node's announcement that it is alive. An *outage* is an actual
-/// crash or pause, which may or may not be the cause of an alarm.
+/// accepts its *refutation*, the node's announcement that it is alive. An actual outage may or may
+/// not be the cause of an alarm.
 struct SuspicionLog: Sendable {
     /// The state of the latest alarm about a node.
     private enum AlarmState: Sendable {
@@ -20,7 +20,6 @@ struct SuspicionLog: Sendable {
         var alarm = AlarmState.neverRaised
     }
 
-    /// The largest number of alarms that are kept.
     private static let capacity = 8
     /// The time that a refutation is assumed to take to reach every node. Until then, some nodes
     /// may still pass on the old suspicion, which must not count as a new alarm.
@@ -41,7 +40,6 @@ struct SuspicionLog: Sendable {
 
     // MARK: Beliefs
 
-    /// Records that a node has changed its belief about another node.
     mutating func add(_ change: StatusChange) {
         let node = change.node
         let record = records[node] ?? Record()
@@ -82,7 +80,6 @@ struct SuspicionLog: Sendable {
 
     // MARK: Outages
 
-    /// Records that nodes have crashed, paused, restarted or resumed.
     mutating func add(_ change: OutageChange) {
         let isStart = change.change == .killed || change.change == .paused
         if isStart {

@@ -1,5 +1,5 @@
 /// The message counts of each of the newest values. They give the mean cost of a value, and the
-/// number of messages that have carried one. Only an observed run keeps this log, in `WatchLog`.
+/// number of messages that have carried one.
 ///
 /// For the cost, each message is *charged* to one value. A message that disseminates a list of
 /// values is charged to the first. Any other message, such as an empty batch, an acknowledgement or
@@ -50,13 +50,10 @@ struct CostLog: Sendable {
     /// The entries of the newest values, indexed by value number. The slice keeps its indices when
     /// the oldest entries are removed.
     private(set) var entries: ArraySlice<Entry> = []
-    /// The number of values that nodes have accepted.
     private var acceptedCount = 0
-    /// The number of values that nodes had accepted before the last change.
     private var acceptedCountBeforeChange = 0
     /// The number of messages in the whole run.
     private var sentCount = 0
-    /// The first value since the last change.
     private(set) var firstValueSinceChange = ValueID(0)
     /// The value in whose entry the latest delivered message counts as useful; nil while that
     /// message has brought nothing new.
@@ -154,8 +151,7 @@ struct CostLog: Sendable {
 
     // MARK: The mean cost
 
-    // The mean number of messages per value, over the whole run or since the last change of
-    // settings.
+    // The mean number of messages per value, over the whole run or since the last change.
     //
     // A value that is still spreading has caused only some of its messages, and would lower the
     // mean. So such values are taken out, with the messages that are charged to them:

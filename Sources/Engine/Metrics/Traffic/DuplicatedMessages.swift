@@ -15,7 +15,6 @@ struct DuplicatedMessages: Sendable {
 
     var isEmpty: Bool { copies.isEmpty }
 
-    /// Records that the network has duplicated the message with this number.
     mutating func addCopy(of number: Int) { copies[number, default: Copies()].inFlightCount += 1 }
 
     /// Removes a copy that has arrived, and returns the outcome that earlier copies have given its

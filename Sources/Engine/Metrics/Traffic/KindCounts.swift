@@ -1,9 +1,8 @@
 /// The messages and bytes that nodes have sent, by kind. They are part of `TrafficCounts`, whose
 /// `byKind` gives the finished list.
 ///
-/// The kind of a message is its *verb* in lower case: the name of a protocol's own message, such as
-/// Plumtree's `graft`. Without a verb, the kind is `push` if the message belongs to
-/// dissemination, and otherwise `anti-entropy`.
+/// The kind of a message is its verb in lower case, such as Plumtree's `graft`. Without a verb, the
+/// kind is `push` if the message belongs to dissemination, and otherwise `anti-entropy`.
 package struct KindCounts: Hashable, Sendable {
     /// The counts of one kind.
     package struct Entry: Hashable, Sendable {
@@ -77,18 +76,16 @@ package struct KindCounts: Hashable, Sendable {
 }
 
 extension Message.Content {
-    /// True if the message is of the kind `anti-entropy`.
     @inline(__always)
     var isAntiEntropy: Bool { kind != .dissemination && controlMessages.isEmpty }
 }
 
 extension TrafficCounts {
-    /// The number of messages of the kind `anti-entropy`.
     var antiEntropyCount: Int {
         kinds.entries.first { $0.kind == KindCounts.antiEntropy }?.messageCount ?? 0
     }
 
-    /// The share of that kind in the messages between nodes.
+    /// The share of the kind `anti-entropy` in the messages between nodes.
     package var antiEntropyShare: Double {
         Double(antiEntropyCount) / Double(max(1, serverSendCount))
     }

@@ -33,7 +33,6 @@ struct RedundancyLog: Sendable {
     /// The numbers of the values that have a `total`.
     var newestValues: Range<Int> { max(0, valueCount - Self.newestValueLimit)..<valueCount }
 
-    /// Makes room for a new value.
     mutating func begin(_ value: ValueID) {
         while valueCount <= value.index {
             clearCounters(ofValue: valueCount)
@@ -41,7 +40,6 @@ struct RedundancyLog: Sendable {
         }
     }
 
-    /// Sets the total and the row of the value with that number to 0.
     private mutating func clearCounters(ofValue number: Int) {
         totals[number % Self.newestValueLimit] = 0
         guard rowCount > 0 else { return }

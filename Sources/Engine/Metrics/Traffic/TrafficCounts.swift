@@ -1,8 +1,8 @@
 /// The counts of messages and operations, by the rules of Maelstrom's network statistics.
 /// `Measurements` keeps them for the whole run, and `since` gives those of a part of it.
 ///
-/// As in Maelstrom, a *server* is a node, and an *operation* is a client's request. A *copy* is one
-/// value in one message, whereas a *duplicate* is a whole message that the network has repeated.
+/// As in Maelstrom, a *server* is a node. A *copy* is one value in one message, whereas a
+/// *duplicate* is a whole message that the network has repeated.
 public struct TrafficCounts: Hashable, Sendable {
     /// Messages sent between nodes, including acknowledgements, messages to the sender itself and
     /// messages lost or cut later.
@@ -26,7 +26,7 @@ public struct TrafficCounts: Hashable, Sendable {
     /// Duplicates of messages between nodes, made by the network. They are not counted as sent, but
     /// as received, cut or lost.
     public var duplicateCount = 0
-    /// Copies of values that arrived; a message with three values counts as three.
+    /// Copies of values that arrived.
     public var deliveredCopies = 0
     /// The delivered copies that were new to their receiver.
     public var usefulCopies = 0
@@ -40,7 +40,6 @@ public struct TrafficCounts: Hashable, Sendable {
     public var replyCount = 0
     /// Operations whose clients gave up waiting.
     public var timeOutCount = 0
-    /// The sent messages by kind, such as Plumtree's `graft`; plain pushes of values are left out.
     private(set) var kinds = KindCounts()
     /// The sent messages by their outcomes so far. A message starts as `undelivered`, and moves to
     /// an outcome such as `useful` or `redundant` when it arrives.
@@ -91,7 +90,6 @@ public struct TrafficCounts: Hashable, Sendable {
         deliveredCopies == 0 ? nil : Double(usefulCopies) / Double(deliveredCopies)
     }
 
-    /// The messages that were dropped by cut links, by the network, or at nodes that are down.
     package var droppedCount: Int { cutCount + lostCount + downCount }
 
     /// The delivered copies that their receivers had already.

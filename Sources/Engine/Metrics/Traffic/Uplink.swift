@@ -27,10 +27,8 @@ package struct Uplink: Hashable, Sendable {
         package let delay: TimeSpan
     }
 
-    /// A message with values.
     package struct Copy: Hashable, Sendable {
         package let message: Message
-        /// The time that the message waits in the queue, and the time that it takes to upload.
         package let transmission: Transmission
         package internal(set) var status = Status.stillNeeded
         /// The first notice that was sent before the copy arrived; nil if none has come in.

@@ -2,8 +2,8 @@
 /// is often over before a user could read it, so it is kept until the node's next period begins.
 ///
 /// Each message is passed to `add` when it is sent, and to `finish` when it arrives or is lost. A
-/// period consists of *copies* alone, the messages with values. Other messages take time in the
-/// uplink too, but the dashboard does not list them.
+/// period consists of copies alone. Other messages take time in the uplink too, but the dashboard
+/// does not list them.
 ///
 /// The copies of a long period fall into three parts:
 ///
@@ -85,11 +85,9 @@ struct UplinkLog: Sendable {
         pending[message.number] = (message.source, transmission)
     }
 
-    /// Makes the period of `node` ready for a further copy.
     private mutating func preparePeriod(of node: Int, at now: Instant) {
         while periods.count <= node { periods.append(BusyPeriod()) }
 
-        // If the last byte of the previous period has left, a new period begins.
         let isIdle = periods[node].end <= now
         if isIdle { periods[node] = BusyPeriod(start: now) }
 

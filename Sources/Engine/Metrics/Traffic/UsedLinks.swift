@@ -13,7 +13,6 @@ struct UsedLinks: Sendable {
     /// The largest cluster in which a topology is recognized.
     static let maxNodes = 200
 
-    /// The adjacency lists of the suggested topology.
     let suggested: [[NodeID]]
     /// Entry i holds the nodes with which node i has exchanged a message, in either direction.
     private var used: [NodeSet]
@@ -22,8 +21,7 @@ struct UsedLinks: Sendable {
     /// The time at which the newest link was first used.
     private var lastNewLinkAt = Instant.zero
 
-    /// Creates the links of a cluster of `nodeCount` nodes. `overlay` is the suggested topology;
-    /// nil if there is none.
+    /// `overlay` is the suggested topology; nil if there is none.
     init(nodeCount: Int, overlay: Overlay?) {
         suggested =
             overlay?.neighbors(nodeCount: nodeCount) ?? Array(repeating: [], count: nodeCount)

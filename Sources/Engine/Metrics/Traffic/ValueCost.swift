@@ -1,11 +1,9 @@
 /// The number of messages per value, without the values that are still spreading. `CostLog`
 /// computes it.
 package struct ValueCost: Hashable, Sendable {
-    /// The number of messages per value.
     package var messageCount: Double
-    /// The number of useful messages per value.
     package var usefulCount: Double
-    /// The number of messages per value that belong to anti-entropy.
+    /// The messages per value that belong to anti-entropy.
     package var gossipCount = 0.0
     /// The mean number of new values in a useful message.
     package var newValuesPerUsefulMessage = 1.0
@@ -28,7 +26,6 @@ package struct ValueCost: Hashable, Sendable {
         usefulCount = messageCount * Double(outcomes[.useful]) / Double(max(1, endedCount))
     }
 
-    /// Creates a cost.
     package init(messageCount: Double, usefulCount: Double) {
         self.messageCount = messageCount
         self.usefulCount = usefulCount

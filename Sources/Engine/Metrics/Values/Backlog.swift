@@ -1,5 +1,4 @@
-/// The deliveries that have not happened yet, for some values. The dashboard shows these counts
-/// with its latency histogram.
+/// The deliveries that have not happened yet, for some values.
 ///
 /// A delivery is *missing* if a fault has kept the value from the node, or if the value has stopped
 /// spreading. Any other is *under way*.
@@ -21,7 +20,6 @@ package struct Backlog: Hashable, Sendable {
 
     package var hasMissing: Bool { missing.valueCount > 0 }
 
-    /// Adds a value of a cluster with `liveCount` live nodes.
     mutating func add(_ entry: ValueStates.Entry, liveCount: Int, isRunOver: Bool) {
         add(
             lackingCount: liveCount - entry.holders.count, missingCount: entry.missingNodes.count,

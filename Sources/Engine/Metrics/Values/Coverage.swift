@@ -1,6 +1,5 @@
-/// The time, the rounds and the messages until a share of the live nodes held a value. Reports and
-/// metrics show it for 90 % and 95 %. `SpreadLedger` keeps a `Progress` for each value, and adds
-/// them up in a coverage.
+/// The time, the rounds and the messages until a share of the live nodes held a value.
+/// `SpreadLedger` keeps a `Progress` for each value, and adds them up in a coverage.
 ///
 /// With several values, each result is the mean over the values. It is infinite if any value never
 /// got that far, and nil if there is no value.

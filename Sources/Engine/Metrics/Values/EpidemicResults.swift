@@ -1,5 +1,5 @@
 /// The results of a run in the terms of epidemic protocols: the rounds that the values needed, and
-/// the share of the nodes that they reached. They are part of a `RunReport`.
+/// the share of the nodes that they reached.
 package struct EpidemicResults: Sendable {
     /// The mean number of rounds until all live nodes had a value, or until the protocol met its
     /// own goal; nil if that never happened, or if gossip does not run in rounds.

@@ -1,5 +1,5 @@
 /// The parts of a hop, from when one node learned a value until the next node learned it from that
-/// node. The `explain` command and the dashboard show them for the path of a value.
+/// node.
 ///
 ///     knownAt               sentAt                          arrivedAt
 ///        ├ validation ┼ waiting ┼ queue ┼ upload ┼ flight ┼ pause ┤
@@ -45,7 +45,6 @@ package struct HopTimes: Hashable, Sendable {
         flight = max(.zero, arrivedAt - sentAt - transmission.total)
     }
 
-    /// Creates the sums of the parts of `hops`.
     package init(sumOf hops: [HopTimes]) {
         for hop in hops {
             validation = validation + hop.validation
@@ -65,13 +64,11 @@ package struct HopTimes: Hashable, Sendable {
         flight = actualFlight
     }
 
-    /// The time of the whole hop.
     package var total: TimeSpan { Part.allCases.reduce(.zero) { sum, part in sum + self[part] } }
 
     /// All parts with their times, in order.
     package var parts: [(part: Part, span: TimeSpan)] { Part.allCases.map { ($0, self[$0]) } }
 
-    /// The time of one part.
     package subscript(part: Part) -> TimeSpan {
         switch part {
         case .validation: validation

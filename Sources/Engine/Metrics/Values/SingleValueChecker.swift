@@ -1,8 +1,7 @@
 /// Judges one value by the clients' reads, as Maelstrom does, for a `ValueJourney`.
 ///
-/// It wraps a `SetFullChecker`, the checker for all values, and tells it only of the reads and of
-/// this value's broadcast. Other events of clients are *skipped*: they take their place in the
-/// numbered history of the run, and have no other effect.
+/// It wraps a `SetFullChecker`, and tells it only of the reads and of this value's broadcast. Other
+/// events of clients are *skipped*: they take their place in the history, and have no other effect.
 struct SingleValueChecker: Sendable {
     /// The value's number in `checker`, which sees no other value.
     private static let onlyValue = ValueID(0)

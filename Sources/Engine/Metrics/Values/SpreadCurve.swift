@@ -1,6 +1,5 @@
-/// The number of nodes that hold one value over time, with the messages until then. A
-/// `ValueJourney` records the curve, and the `explain` command prints it. A node that holds the
-/// value is *informed*.
+/// The number of nodes that hold one value over time, with the messages until then. A node that
+/// holds the value is *informed*.
 ///
 /// If gossip runs in rounds, the curve has a point for each round in which the informed nodes, the
 /// live nodes or the message count changed. Otherwise, it has a point for each instant at which the
@@ -34,10 +33,8 @@ package struct SpreadCurve: Sendable {
         self.clock = clock
     }
 
-    /// The points up to the last change of the informed or the live nodes, in order.
     package var points: [Point] { Array(allPoints.prefix(shownPointCount)) }
 
-    /// Records a change of the informed or the live nodes.
     mutating func record(informedCount: Int, liveCount: Int, at instant: Instant) {
         updateLastPoint(at: instant)
         shownPointCount = allPoints.count

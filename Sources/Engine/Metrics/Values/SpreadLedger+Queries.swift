@@ -21,7 +21,6 @@ extension SpreadLedger {
     /// True if a node has accepted `value`, which may have any number.
     func hasOrigin(_ value: ValueID) -> Bool { value.index < valueCount && isAccepted(value) }
 
-    /// True if a node has accepted `value` at `start` or later.
     func wasAccepted(_ value: ValueID, since start: Instant) -> Bool {
         hasOrigin(value) && entries[value.index].acceptedAt >= start
     }
@@ -58,12 +57,10 @@ extension SpreadLedger {
     /// down, every accepted value counts as missing.
     package var firstMissingValue: ValueID? { values(heldByFewerThan: max(1, liveCount)).first }
 
-    /// Returns the number of accepted `values` that some live node lacks.
     func incompleteCount(among values: Range<Int>) -> Int {
         values.clamped(to: 0..<entries.count).count(where: isIncomplete)
     }
 
-    /// Returns the first of the accepted `values` that some live node lacks.
     func firstIncomplete(among values: Range<Int>) -> (value: ValueID, acceptedAt: Instant)? {
         values.clamped(to: 0..<entries.count).first(where: isIncomplete)
             .map { (ValueID($0), entries[$0].acceptedAt) }
@@ -107,7 +104,6 @@ extension SpreadLedger {
     /// these are all accepted values.
     public var incomplete: [ValueID] { values(heldByFewerThan: nodeCount) }
 
-    /// Returns the accepted values that fewer than `limit` nodes hold, ascending.
     func values(heldByFewerThan limit: Int) -> [ValueID] {
         entries.indices.map(ValueID.init).filter {
             isAccepted($0) && entries[$0.index].holderCount < limit

@@ -1,16 +1,15 @@
 /// The nodes that hold each value, and the time that it took to reach every live node.
-/// `Measurements` keeps the ledger, and reports read their propagation latencies from it.
 ///
-/// A value is *accepted* when its first node, the origin, learns it. It is *complete* while every
-/// live node holds it. A crash can complete a value, and a restart makes it incomplete again, but
-/// its latency remains that of the first completion. The nodes of one fault crash simultaneously,
-/// so a value that is lost with them does not count as complete.
+/// A value is *accepted* when its first node, the origin, learns it. A crash can complete a value,
+/// and a restart makes it incomplete again, but its latency remains that of the first completion.
+/// The nodes of one fault crash simultaneously, so a value that is lost with them does not count as
+/// complete.
 ///
 /// This file records the changes, and the extensions read them.
 public struct SpreadLedger: Sendable {
     /// The record of one value.
     struct Entry: Sendable {
-        /// The node that accepted the value from a client; nil before.
+        /// Nil until the value is accepted.
         var origin: NodeID?
         var acceptedAt = Instant.zero
         /// The nodes that hold the value; empty if they are only counted.
@@ -21,7 +20,6 @@ public struct SpreadLedger: Sendable {
         var latency: TimeSpan?
         /// The time until 99 % of the live nodes held the value; nil before.
         var nearlyCompleteAfter: TimeSpan?
-        /// The times and the messages until 90 % and 95 % of the live nodes held the value.
         var progressTo90 = Coverage.Progress()
         var progressTo95 = Coverage.Progress()
 
@@ -66,12 +64,10 @@ public struct SpreadLedger: Sendable {
         didSet { thresholds = Thresholds(liveCount: liveCount) }
     }
     private var thresholds: Thresholds
-    /// Entry i is the record of value i.
     private(set) var entries = ValueTable<Entry>()
     /// A lower bound on the numbers of the incomplete values: every live node holds all values
     /// before it. A search for incomplete values can start here.
     private(set) var firstPossiblyIncomplete = 0
-    /// The number of values that a node has accepted.
     private(set) var acceptedCount = 0
 
     init(nodeCount: Int, keepsHolders: Bool = true) {
@@ -101,7 +97,6 @@ public struct SpreadLedger: Sendable {
         }
         if isOrigin { acceptedCount += 1 }
 
-        // Below the lowest threshold, there is no progress to record.
         guard holderCount >= thresholds.ninety else { return nil }
         return recordProgress(of: value, holderCount: holderCount, at: instant)
     }
@@ -191,7 +186,6 @@ public struct SpreadLedger: Sendable {
         return completed
     }
 
-    /// Records that `nodes` restarted without any values.
     mutating func restart(_ nodes: NodeSet) {
         liveCount += nodes.count
 

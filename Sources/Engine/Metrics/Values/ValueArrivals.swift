@@ -1,5 +1,4 @@
-/// The arrivals of one value at the nodes that learned it. The dashboard draws the value's
-/// broadcast tree from them, and `ArrivalLog` keeps them for the newest values.
+/// The arrivals of one value at the nodes that learned it, which form its broadcast tree.
 ///
 /// The first arrival is at the origin. An arrival from another node names its sender, so a path is
 /// found by going back from sender to sender.
@@ -15,7 +14,6 @@ public struct ValueArrivals: Hashable, Sendable {
         public let source: NodeID?
         /// The purpose of the message; nil for a client.
         public let kind: Message.Kind?
-        /// The `earlierCopyCount` of the `transmission`.
         private var earlierCopyCount: UInt16 = 0
         /// The time from sending the message until it arrived, in microseconds.
         private let transit: UInt32
@@ -104,12 +102,9 @@ public struct ValueArrivals: Hashable, Sendable {
 
     /// Returns the hops by which the value last reached `node`, starting at its origin. Each hop
     /// has the arrival at its receiver, and a breakdown of the time that it took. O(arrivals).
-    ///
-    /// `validationTime` is the time for which a node checks a value before it forwards the value.
     package func path(
         to node: NodeID, validationTime: TimeSpan
     ) -> [(arrival: Arrival, times: HopTimes)] {
-        // Each hop leads from the arrival at its sender to the arrival at its receiver.
         let path = backwardPath(from: node).reversed()
         return zip(path, path.dropFirst()).map { atSender, atReceiver in
             // A node validates only values from other nodes, and not those from its client.

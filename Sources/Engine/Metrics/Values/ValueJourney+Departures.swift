@@ -15,7 +15,6 @@ extension ValueJourney {
         /// Puts a message without the value into its uplink, where it may delay a carrier.
         mutating func sendOther(_ message: Message) { _ = uplinks?.send(message, isCarrier: false) }
 
-        /// Puts a carrier into its uplink, and returns the circumstances of its sending.
         mutating func sendCarrier(_ message: Message, under broadcastProtocol: BroadcastProtocol)
             -> Carrier.Departure
         {

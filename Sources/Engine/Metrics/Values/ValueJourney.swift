@@ -20,7 +20,6 @@ public struct ValueJourney: Sendable {
     public private(set) var phase = RunPhase.operating
     /// The scenario with its changes so far; nil if it is not known.
     private(set) var scenario: Scenario?
-    /// The faults of the run, and the nodes that may have missed a value in a dropped message.
     package private(set) var faults = FaultLog()
     private(set) var clogs = ClogLog()
 
@@ -36,7 +35,6 @@ public struct ValueJourney: Sendable {
 
     // MARK: All messages, with or without the value
 
-    /// The number of messages sent.
     private var sentCount = 0
     /// The number of messages between nodes that arrived.
     public private(set) var deliveryCount = 0
@@ -59,7 +57,6 @@ public struct ValueJourney: Sendable {
     // MARK: The nodes
 
     private(set) var nodes: [NodeRecord]
-    /// The number of nodes that are not down.
     private var liveCount: Int
     /// The number of nodes that hold the value now.
     public private(set) var heldCount = 0
@@ -77,11 +74,9 @@ public struct ValueJourney: Sendable {
 
     /// The reason why some live node lacks the value, or `complete`.
     package var state = ValueState.unknown
-    /// The record of how the run followed its script, the commands that the scenario schedules.
     package var scriptResult: ScriptResult?
     /// A timer that was due too late for the run, and might have sent the value.
     package var timerDueAfterEnd: LateTimer?
-    /// The hash that identifies the run.
     package internal(set) var digest: UInt64?
 
     // MARK: Following a run
@@ -103,10 +98,8 @@ public struct ValueJourney: Sendable {
         departures.startUplinks(of: scenario)
     }
 
-    /// True once a client has asked for the broadcast of the value.
     private var hasBeenBroadcast: Bool { broadcast != nil }
 
-    /// Records the next event of the run.
     package mutating func fold(_ event: RunEvent, at instant: Instant) {
         now = instant
         recordInFaultLog(event)
@@ -140,7 +133,6 @@ public struct ValueJourney: Sendable {
         faults.record(event, at: now)
     }
 
-    /// Applies a change of settings to `scenario`, if that is known.
     private mutating func apply(_ change: LiveChange) {
         guard var changed = scenario else { return }
         let old = changed.network
@@ -194,13 +186,11 @@ public struct ValueJourney: Sendable {
         creditSender(of: carrier)
     }
 
-    /// Adds `change` to the number of carriers in flight to `receiver`, if that is a node.
     @inline(__always)
     private mutating func countUnderWay(_ change: Int, to receiver: NodeID) {
         if isNode(receiver) { nodes[receiver.index].underWayCount += change }
     }
 
-    /// Counts `carrier` in its sender's latest learning.
     @inline(__always)
     private mutating func creditSender(of carrier: Carrier) {
         guard isNode(carrier.source), let index = nodes[carrier.source.index].latestLearningIndex
@@ -208,7 +198,6 @@ public struct ValueJourney: Sendable {
         learnings[index].sentCount += 1
     }
 
-    /// Counts a message in `curve` if the message is charged to this value; see `CostLog`.
     @inline(__always)
     private mutating func countInCurve(_ message: Message) {
         let chargedValue = message.content.chargedValue ?? newestValue
@@ -282,8 +271,8 @@ public struct ValueJourney: Sendable {
         let source: NodeID
     }
 
-    /// Returns false for a service that real nodes call, such as the key-value store `lin-kv`.
-    /// Services are numbered after the nodes. They hold no values, and have no `NodeRecord`.
+    /// Returns false for a service. Services are numbered after the nodes. They hold no values, and
+    /// have no `NodeRecord`.
     @inline(__always)
     private func isNode(_ address: NodeID) -> Bool { address.index < nodes.count }
 
@@ -367,7 +356,6 @@ public struct ValueJourney: Sendable {
         curve?.record(informedCount: heldCount, liveCount: liveCount, at: now)
     }
 
-    /// Records that every live node holds the value, unless that has happened before.
     private mutating func recordCompletion(
         byLearning learning: Int? = nil, byCrashOf crashed: NodeSet = NodeSet()
     ) {

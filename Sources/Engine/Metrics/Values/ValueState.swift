@@ -1,5 +1,5 @@
 /// The reason why some live node lacks a value, or `complete` if none does. `ValueSurvey` decides
-/// the state, and views and reports put it into words. The *holders* are the nodes with the value.
+/// the state, and views and reports put it into words.
 ///
 /// Four properties group the states, and they overlap:
 ///
@@ -70,7 +70,6 @@ package enum ValueState: Hashable, Sendable {
     /// Returns the words that follow the subject in a sentence about `count` values in this state.
     /// In "3 values wait for a batch", they are "wait for a batch".
     package func verbPhrase(count: Int = 1) -> String {
-        // Each verb agrees with `count`.
         let are = count == 1 ? "is" : "are"
         let were = count == 1 ? "was" : "were"
         let wait = count == 1 ? "waits" : "wait"

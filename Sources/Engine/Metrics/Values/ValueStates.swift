@@ -2,11 +2,10 @@ import Text
 
 /// The states of all accepted values at one instant, as `ValueSurvey` has decided them.
 ///
-/// Only *incomplete* values, which some live node lacks, have an entry. It gives the value's state
-/// in the whole cluster. The state at one node can differ, because faults can divide the cluster
-/// into `isolatedParts`: a value may be in flight in one part, and blocked for another.
+/// Only incomplete values have an entry. It gives the value's state in the whole cluster. The state
+/// at one node can differ, because faults can divide the cluster into `isolatedParts`: a value may
+/// be in flight in one part, and blocked for another.
 package struct ValueStates: Hashable, Sendable {
-    /// A value that some live node lacks.
     package struct Entry: Hashable, Sendable {
         package let value: ValueID
         package let holders: NodeSet
@@ -17,7 +16,6 @@ package struct ValueStates: Hashable, Sendable {
         /// longer spreads by itself. Only a snapshot sets them.
         package internal(set) var missingNodes = NodeSet()
 
-        /// The nodes that hold the value, or to which a message is bringing it.
         fileprivate var reachedNodes: NodeSet { holders.union(receiversOfMessagesInFlight) }
 
         package init(_ value: ValueID, holders: NodeSet, state: ValueState = .unknown) {
@@ -27,7 +25,6 @@ package struct ValueStates: Hashable, Sendable {
         }
     }
 
-    /// The values that have one state.
     package struct StateCount: Hashable, Sendable {
         package let state: ValueState
         package var count: Int
@@ -40,7 +37,6 @@ package struct ValueStates: Hashable, Sendable {
 
     /// The values that some live node lacks, ascending.
     package internal(set) var incomplete: [Entry]
-    /// The number of accepted values.
     package let acceptedCount: Int
     /// The disjoint sets of live nodes that no message can enter from outside, such as the sides of
     /// a partition, or a paused node. Empty while no fault is active.

@@ -1,5 +1,4 @@
-/// One of the broadcast challenges 3a to 3e of Gossip Glomers, which simulated and real nodes can
-/// both take.
+/// One of the broadcast challenges 3a to 3e, which simulated and real nodes can both take.
 ///
 /// It describes the required run: its size, load and faults, and any limits on messages and
 /// latency. `result(of:)` judges runs against it, by `ChallengeRules`.
@@ -52,7 +51,6 @@ package struct BroadcastChallenge: Hashable, Sendable {
         scenario.nemesis.families = hasPartitions ? [.partition] : []
     }
 
-    /// Judges each of `runs`, and returns the verdicts.
     package func result(of runs: [ChallengeEvidence]) -> ChallengeResult {
         ChallengeResult(name: name, limits: limits, verdicts: runs.map(rules.verdict))
     }

@@ -3,7 +3,6 @@
 /// judges them alike.
 package struct ChallengeEvidence {
     let scenario: Scenario
-    /// The changes and faults that have occurred.
     let disturbances: Disturbances
     /// Returns the value of a metric; nil if it was not measured.
     let metricValue: (Metric) -> Double?

@@ -1,4 +1,4 @@
-/// The limits of one of the two efficiency challenges, 3d and 3e, of Gossip Glomers.
+/// The limits of one of the two efficiency challenges, 3d and 3e.
 ///
 /// They are for 25 nodes, links of 100 ms and 100 operations per second. The latencies are stable
 /// latencies.

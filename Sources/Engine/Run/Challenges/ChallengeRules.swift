@@ -112,7 +112,6 @@ package struct ChallengeRules: Sendable {
         hasLimits ? value == required : value >= required
     }
 
-    /// Returns the differences in the cluster's size, the clients and the links.
     func gapsInClusterAndLoad(of scenario: Scenario) -> [Gap] {
         var gaps: [Gap] = []
         let workload = scenario.workload
@@ -147,7 +146,6 @@ package struct ChallengeRules: Sendable {
         return gaps
     }
 
-    /// Returns the differences in the clients' working time, and in the recovery period.
     private func gapsInTime(of scenario: Scenario) -> [Gap] {
         var gaps: [Gap] = []
         let duration = scenario.workload.timeLimit.map { $0 - scenario.workload.warmUp }
@@ -188,7 +186,6 @@ package struct ChallengeRules: Sendable {
 extension ChallengeEvidence {
     fileprivate var isUnfinished: Bool { gaps.contains(.unfinished) }
 
-    /// True if a command-line option, such as the latency, differs from the challenge's.
     fileprivate var hasOtherOptions: Bool {
         gaps.contains { if case .option = $0 { true } else { false } }
     }

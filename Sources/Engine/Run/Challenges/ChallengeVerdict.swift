@@ -1,7 +1,4 @@
 /// The result of a run in a challenge, as `ChallengeRules` decides it.
-///
-/// Real nodes, unlike simulated ones, are measured on a machine that may be busy with other work.
-/// `MachineLateness` is the time that they lost that way, which can leave a limit undecided.
 package enum ChallengeVerdict: Hashable, Sendable {
     /// Every condition was checked, and met.
     case passed
@@ -64,7 +61,6 @@ package enum ChallengeVerdict: Hashable, Sendable {
     /// The reasons for `notJudged`; empty for any other verdict.
     package var gaps: [Gap] { if case .notJudged(let all) = self { all } else { [] } }
 
-    /// The limits that the run has missed.
     package var excesses: [ChallengeLimits.Excess] {
         failures.compactMap { if case .excess(let excess) = $0 { excess } else { nil } }
     }

@@ -1,9 +1,7 @@
 extension Disturbances {
     /// Finds out which changes and faults occurred in a stored run whose file does not record them,
-    /// by simulating its scenario again with idle nodes. `ChallengeEvidence` needs them for the
-    /// verdict.
+    /// by simulating its scenario again with idle nodes.
     package init(reconstructing scenario: Scenario) {
-        // Without faults or a script of commands, nothing can have disturbed the run.
         self.init()
         guard scenario.hasFaults || scenario.script != nil else { return }
 

@@ -1,6 +1,5 @@
 /// The messages per operation that a well-tuned design needs for a given latency, on the cluster of
-/// challenges 3d and 3e: 25 nodes, 100 ms apart, and 100 operations per second. Charts draw this
-/// curve beside the measured runs.
+/// challenges 3d and 3e: 25 nodes, 100 ms apart, and 100 operations per second.
 ///
 /// It models two designs, and is not a lower bound. Either each node sends its clients' values
 /// directly to all others, or all values go through a hub. In both, a sender works in *cycles*: it
@@ -63,7 +62,6 @@ public enum ReferenceCurve {
         return costToHub + costFromHub
     }
 
-    /// Returns the messages per operation if `messageCount` messages are sent every `seconds`.
     private static func cost(ofMessages messageCount: Double, perCycleOf seconds: Double) -> Double
     {
         messageCount / operationsPerSecond / seconds

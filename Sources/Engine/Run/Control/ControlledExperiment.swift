@@ -34,11 +34,9 @@ package struct ControlledExperiment: Sendable {
         var lastDelivery = Instant.zero
     }
 
-    /// The largest cluster for an experiment.
     private static let maxNodeCount = 20_000
 
     private(set) var runs: PairedRun
-    /// Earlier states of `runs`.
     private var checkpoints = ExperimentCheckpoints()
     /// The user's commands up to the moment shown, which `runs` replays.
     private var commands: [RunHistory.Entry]

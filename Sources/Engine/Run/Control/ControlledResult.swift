@@ -1,11 +1,9 @@
-/// The latencies and costs of the same values with and without a change of settings, which the
-/// dashboard draws as a comparison.
+/// The latencies and costs of the same values with and without a change of settings.
 ///
 /// A `ControlledExperiment` simulates ahead of the live run, so it already has the final
 /// `ValueRecord` of each value that is added here. A result shows those records as of one moment of
 /// the live run.
 package struct ControlledResult: Hashable, Sendable {
-    /// The figures of one side.
     package struct SideResult: Hashable, Sendable {
         /// The settings and the latencies.
         package fileprivate(set) var period: RunPeriod
@@ -20,9 +18,8 @@ package struct ControlledResult: Hashable, Sendable {
     }
 
     @Indirect package private(set) var sides: Pair<SideResult>
-    /// The values that are compared.
     package private(set) var values = ValueSet()
-    /// The nodes at which they began.
+    /// The nodes at which the compared values began.
     package private(set) var origins = NodeSet()
     /// True if a node was already down when some compared value began, on both sides alike.
     package private(set) var hasDownNodes = false

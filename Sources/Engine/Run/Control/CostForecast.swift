@@ -1,5 +1,4 @@
-/// The choice of the values over which a `ControlledExperiment` counts messages, when it compares
-/// the costs of two settings.
+/// The choice of the values over which a `ControlledExperiment` counts messages.
 ///
 /// The *forecast* is the first `groupCount` groups of the `PairedRun`. It grows until it has enough
 /// values, or until it has used up its allowance of *work*, the events and messages that were

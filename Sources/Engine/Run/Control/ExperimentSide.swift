@@ -155,7 +155,6 @@ struct ExperimentSide: Sendable {
         return stallTime + batchWait + latency
     }
 
-    /// The longest time for which a node keeps a value for its next batch.
     private var batchWait: TimeSpan {
         mutating get {
             cluster.simulation.currentScenario.broadcastProtocol.batching.interval ?? .zero

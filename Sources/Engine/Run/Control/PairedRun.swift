@@ -49,12 +49,10 @@ struct PairedRun: Sendable {
     @Indirect private(set) var changed: ExperimentSide
     /// The number of the history's commands that have been applied.
     private(set) var appliedCommandCount: Int
-    /// The end of the present slice. Nothing later has been simulated.
     private(set) var horizon: Instant
 
     /// The finished values that have met no fault, oldest first.
     private(set) var valueGroups: [ValueGroup] = []
-    /// The number of values in `valueGroups`.
     private var valueCount = 0
     /// The start of the first value that was omitted from `valueGroups`; nil if none was.
     private(set) var firstOmissionTime: Instant?
@@ -268,7 +266,6 @@ struct PairedRun: Sendable {
 
     /// Takes all groups that have finished by `now`, the end of a slice of simulated time.
     private mutating func collectFinishedGroups(at now: Instant) {
-        // A value may never reach all nodes. Make its record final once it has stopped or stalled.
         changed.giveUpIdleValues(at: now)
         baseline.giveUpIdleValues(at: now)
         while !isHalted, takeOldestGroup(at: now) {}
@@ -293,8 +290,6 @@ struct PairedRun: Sendable {
         let hasLaterValue = count < changed.recorder.records.count
         let hasWholeCost = hasLaterValue || !expectsRequests || now > start + Self.longestGap
 
-        // Values have *settled* once they have stopped spreading, and their last nodes have had the
-        // time to send their own batches.
         guard hasWholeCost, changed.haveOldestValuesSettled(count, at: now),
             baseline.haveOldestValuesSettled(count, at: now)
         else { return false }
@@ -312,7 +307,6 @@ struct PairedRun: Sendable {
         return true
     }
 
-    /// Appends a group, and counts it towards the costs, the forecast and the limit of values.
     private mutating func addGroup(of records: Pair<[ValueRecord]>, beginningAt start: Instant) {
         let isWarmUp = isInWarmUp(start)
         extendForecastToNextGroup(isWarmUp: isWarmUp)
@@ -334,9 +328,8 @@ struct PairedRun: Sendable {
         isHalted = valueCount >= Self.limit.valueCount
     }
 
-    /// Returns true if a group that begins at `start` belongs to the warm-up. Only a *stream* has
-    /// one, a load whose values follow each other at a short fixed interval. It lasts until the
-    /// first group has made its last delivery on both sides.
+    /// Returns true if a group that begins at `start` belongs to the warm-up. Only a stream has
+    /// one. It lasts until the first group has made its last delivery on both sides.
     private mutating func isInWarmUp(_ start: Instant) -> Bool {
         guard changed.recorder.conditions.isStream else { return false }
         guard let first = valueGroups.first else { return true }

@@ -31,7 +31,6 @@ package struct SettingTrial: Sendable {
     private static let slice = TimeSpan.milliseconds(100)
 
     package var scenario: Scenario { side.cluster.simulation.initialScenario }
-    /// True once `result` is final.
     package private(set) var isFinished = false
 
     @Indirect private var side: ExperimentSide
@@ -51,7 +50,6 @@ package struct SettingTrial: Sendable {
     /// The figures; nil until the trial is finished, and if it has counted no value.
     package var result: Result? { isFinished && sum.cost.valueCount > 0 ? sum : nil }
 
-    /// Simulates in small steps, until the trial is finished or `shouldContinue` returns false.
     package mutating func run(while shouldContinue: () -> Bool) {
         while !isFinished, shouldContinue() {
             guard side.run(until: horizon) else { continue }

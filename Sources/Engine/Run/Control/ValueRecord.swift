@@ -69,7 +69,6 @@ package struct SpreadingCost: Hashable, Sendable {
 
     package var messagesPerValue: Double { Double(messageCount) / Double(max(1, valueCount)) }
 
-    /// Maelstrom's msgs/op.
     package var messagesPerOperation: Double {
         Double(messageCount) / Double(max(1, operationCount))
     }

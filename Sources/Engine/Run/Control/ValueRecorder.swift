@@ -39,7 +39,6 @@ struct ValueRecorder: Sendable {
         haveClientsStopped = phase != .operating
     }
 
-    /// Updates the records with the next event of the trace.
     mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .sent(let message): charge(message.content)
@@ -93,7 +92,6 @@ struct ValueRecorder: Sendable {
         if !records.isEmpty { records[records.count - 1].cost.operationCount += 1 }
     }
 
-    /// Records that `node` has learned `value`, which may complete the value's record.
     private mutating func recordLearning(
         _ value: ValueID, at node: NodeID, from source: NodeID?, instant: Instant
     ) {

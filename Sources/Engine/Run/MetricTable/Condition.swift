@@ -1,7 +1,7 @@
 /// A comparison of a quantity with a number or with another quantity: `diameter <= 4`.
 ///
-/// Lessons check conditions against the `Readings` of a run. Sweeps and `advise` judge them over
-/// many runs, and call them a `Goal`.
+/// Lessons check conditions against the `Readings` of a run. Judged over many runs, a condition is
+/// called a `Goal`.
 package struct Condition: Hashable, Sendable {
     /// The comparison, with the symbol that the user writes as its raw value.
     package enum Relation: String, Sendable {

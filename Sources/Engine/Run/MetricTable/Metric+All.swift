@@ -22,7 +22,7 @@ extension Metric {
             puzzleMoveMetrics,
         ].flatMap { (metrics: [Metric]) in metrics }
 
-    /// The metrics that a `RunOutcome`, the summary of a run, keeps: those of the JSON report.
+    /// The metrics that a `RunOutcome` keeps: those of the JSON report.
     static let storedInOutcomes: [Metric] = all.filter { !$0.jsonPath.isEmpty }
 
     /// The metrics that are columns in every file of results: of a series of runs, of a race, or
@@ -37,7 +37,6 @@ extension Metric {
 
     // MARK: Times
 
-    /// The quantiles that have rows, without the minimum.
     static let quantilesAboveMinimum = Array(Quantiles<Int>.shares.dropFirst())
 
     static let maxLatency = latency(1)
@@ -80,7 +79,6 @@ extension Metric {
             .statistics { $0.latency(at: share) })
     }
 
-    /// Returns the quantile `share` of Maelstrom's stable latencies.
     package static func stableLatency(_ share: Double) -> Metric {
         Metric(
             "stable-\(share.quantileName)", .milliseconds, "stable \(share.quantileName)",

@@ -5,7 +5,6 @@ extension Metric {
     /// their order is part of that format.
     package static let allCoverageMetrics: [Metric] = Coverage.Level.allCases.flatMap(coverage)
 
-    /// Returns the time, the rounds and the messages until `level`.
     package static func coverage(_ level: Coverage.Level) -> [Metric] {
         [time(to: level), rounds(to: level), messages(to: level)]
     }

@@ -1,6 +1,5 @@
 /// The metrics of deliveries, of redundant copies, and of each kind of message.
 extension Metric {
-    /// The mean latency per delivery, and its quantiles from the minimum to the maximum.
     static let deliveryMetrics: [Metric] =
         [meanDeliveryLatency] + Quantiles<Int>.shares.map(deliveryLatency)
 
@@ -13,7 +12,6 @@ extension Metric {
         path: ["propagation", "delivery-latencies", "mean"], deliveryDefinition,
         .statistics { $0.deliveryLatencies.meanMilliseconds })
 
-    /// Returns the quantile `share` of the latencies per delivery.
     package static func deliveryLatency(_ share: Double) -> Metric {
         Metric(
             "delivery-\(share.quantileName)", .milliseconds,
@@ -52,14 +50,11 @@ extension Metric {
     /// The keys in the JSON report under which each kind of message has its counts.
     package static let kindsPath = ["net", "servers", "by-kind"]
 
-    /// The kinds of messages that have rows: push, anti-entropy, and the *verbs*, which are the
-    /// types of messages that the protocols declare.
     private static let kinds = [KindCounts.push, KindCounts.antiEntropy] + verbs
 
     private static let verbs: [String] =
         DisseminationRule.all.flatMap(\.traits.messages.verbs).map { $0.name.lowercased() }
 
-    /// The number of messages of each kind, followed by the bytes of each kind.
     static let messageKindMetrics: [Metric] =
         kinds.map { kind in
             Metric(

@@ -1,4 +1,4 @@
-/// A number that describes a run, such as `max` or `diameter`: a row of the table `Metric.all`.
+/// A row of the table `Metric.all`, such as `max` or `diameter`.
 ///
 /// Screens, reports, sweeps, goals and lessons all take a metric's name, unit and value from here.
 /// The value can be read from a `RunReport`, the dashboard's `RunFigures`, a stored `RunOutcome` or
@@ -22,7 +22,6 @@ package struct Metric: Hashable, Sendable {
         case derived([Quantity], @Sendable (Readings) -> Double?)
     }
 
-    /// The thing that is measured.
     package enum Subject: Sendable {
         /// The values and messages of a run.
         case run
@@ -90,7 +89,6 @@ package struct Metric: Hashable, Sendable {
     // Each of the next four methods reads the metric from one source. It returns nil if there was
     // nothing to measure, or if that source lacks the data for the metric's `Formula`.
 
-    /// Returns the value in `report`.
     package func value(in report: RunReport) -> Double? {
         switch formula {
         case .statistics(let value): value(report)

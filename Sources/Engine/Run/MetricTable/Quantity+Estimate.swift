@@ -19,8 +19,6 @@ extension Quantity {
     }
 
     private func valueForGoal(in run: RunOutcome) -> Double? {
-        // A run whose values miss some nodes must not look fast. So in a failed run,
-        // `quantityForGoal` replaces most latencies with ones that count a miss as infinitely late.
         self.value(from: { operand in run.value(of: run.quantityForGoal(operand)) })
     }
 }

@@ -2,8 +2,8 @@
 /// goals need it for metrics that no report has, such as `reached` or `diameter`.
 ///
 /// The sample computes the report, the holders and the like on first use. That takes time, which
-/// its copy of the `MeteredRun` adds to its `work`, the estimated cost of the run. A caller that
-/// limits this cost must therefore continue with `sample.run`, and not with its own copy.
+/// its copy of the `MeteredRun` adds to its `work`. A caller that limits this cost must therefore
+/// continue with `sample.run`, and not with its own copy.
 package final class RunSample {
     package private(set) var run: MeteredRun
     /// The player's moves if the run is an attempt at a puzzle, for metrics such as `added-links`.
@@ -38,7 +38,6 @@ package final class RunSample {
     }
 }
 
-/// The numbers of moves of each kind in an attempt at a puzzle.
 package struct MoveCounts: Hashable, Sendable {
     let addedLinks: Int
     let removedLinks: Int

@@ -48,7 +48,6 @@ package struct LiveSimulation: Sendable {
     /// The present time, to which `advance` has moved the clock.
     package var now: Instant { simulation.now }
 
-    /// The current phase of the run.
     package var phase: RunPhase { simulation.phase }
 
     /// The active faults, in the order in which they began.
@@ -178,7 +177,6 @@ package struct LiveSimulation: Sendable {
 
     // MARK: Clients and the end of the run
 
-    /// Times out `operation`: its client stops waiting for a reply.
     package mutating func timeOut(_ operation: ClientOperation) { simulation.timeOut(operation) }
 
     /// Returns the number of the client that has this operation open; nil if there is none, and for

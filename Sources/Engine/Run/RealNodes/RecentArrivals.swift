@@ -4,13 +4,11 @@
 struct RecentArrivals: Sendable {
     /// The age after which a message is forgotten, once another message arrives.
     private static let maxAge = TimeSpan.milliseconds(250)
-    /// The number of messages kept at most, however young they are.
     private static let maxCount = 2_000
 
     /// The messages, oldest first. It is a slice, so that removing the first takes constant time.
     private(set) var messages: ArraySlice<InFlightMessage> = []
 
-    /// Adds a message that arrives `now`, and forgets the messages that are too old or too many.
     mutating func add(_ message: Message, at now: Instant) {
         while let first = messages.first,
             first.arrivesAt + Self.maxAge < now || messages.count >= Self.maxCount

@@ -7,7 +7,6 @@
 ///
 /// The topology that real nodes are given is only a *suggestion*: they may send over any link.
 struct RecordedCluster: WatchedCluster {
-    /// A message in flight between nodes, and the number of its copies.
     private struct MessageCopies {
         let message: Message
         var copyCount = 1
@@ -15,9 +14,7 @@ struct RecordedCluster: WatchedCluster {
 
     /// The events to replay. The owner replaces it as the real nodes produce more events.
     var recording: Recording
-    /// The scenario at the start of the recording.
     var scenario: Scenario { recording.scenario }
-    /// The scenario with the changes of settings that have been replayed.
     private(set) var current: Scenario
 
     private(set) var now = Instant.zero
@@ -35,7 +32,6 @@ struct RecordedCluster: WatchedCluster {
     private var arrivals = RecentArrivals()
     /// The topology that the nodes were given, and the links that they have used.
     private var usedLinks: UsedLinks
-    /// True until the topology is changed for the first time.
     private var isOnFirstTopology = true
     /// True if the first topology has been replaced, and the nodes had used links outside it.
     private var hasIgnoredFirstTopology = false
@@ -137,7 +133,6 @@ struct RecordedCluster: WatchedCluster {
         updateVisibleState(with: next)
     }
 
-    /// Follows the messages in flight, the replies to clients, the faults and the phase.
     private mutating func updateVisibleState(with next: RecordedEvent) {
         switch next.event {
         case .sent(let message):

@@ -4,7 +4,7 @@
 /// owner of the simulation to pass on. The nodes' values are known only from their messages and
 /// replies.
 struct RemoteNodes: ClusterNodes {
-    /// The number of nodes. Services have the numbers from `count` on.
+    /// Services have the numbers from `count` on.
     let count: Int
     /// The inputs that have become due, in order. `LiveSimulation.advance` takes them.
     var dueInputs: [LiveSimulation.DueInput] = []

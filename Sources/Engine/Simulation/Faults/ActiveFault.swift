@@ -1,7 +1,6 @@
 /// A fault that is in force, with its random choices resolved: "kill one random node" has become
 /// "kill n3".
 struct ActiveFault: Sendable {
-    /// The origin of a fault.
     enum Cause: Hashable, Sendable {
         /// The scenario's fault with this number.
         case schedule(Int)
@@ -13,7 +12,6 @@ struct ActiveFault: Sendable {
 
     /// The origin of the fault, by which the simulation finds it again to end it.
     let cause: Cause
-    /// The fault, with the nodes that were drawn for it.
     private(set) var fault: Fault
     /// The links that the fault blocks; nil unless it is a cut or a partition.
     let blockedLinks: BlockedLinks?
@@ -64,12 +62,12 @@ struct ActiveFault: Sendable {
         }
     }
 
-    /// The nodes that the fault keeps down; nil unless it is a kill.
+    /// Nil unless the fault is a kill.
     var killedGroup: NodeGroup? {
         if case .kill(.nodes(let nodes)) = fault { nodes } else { nil }
     }
 
-    /// The nodes that the fault keeps paused; nil unless it is a pause.
+    /// Nil unless the fault is a pause.
     var pausedGroup: NodeGroup? {
         if case .pause(.nodes(let nodes)) = fault { nodes } else { nil }
     }

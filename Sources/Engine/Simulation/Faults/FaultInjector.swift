@@ -16,7 +16,6 @@ struct FaultInjector: Sendable {
     /// The number of `timelines`, from the first on, that belong to an earlier nemesis.
     private var retiredTimelineCount = 0
 
-    /// Creates an injector without faults, whose nemesis has yet to be started.
     init(nodeCount: Int, seed: UInt64) {
         self.nodeCount = nodeCount
         random = RandomStream(seed: seed, purpose: .faults)
@@ -30,7 +29,6 @@ struct FaultInjector: Sendable {
         return begun
     }
 
-    /// Ends the faults for which `isOver` returns true, and returns them.
     @discardableResult
     mutating func end(where isOver: (ActiveFault) -> Bool) -> [ActiveFault] {
         let over = active.filter(isOver)

@@ -7,7 +7,6 @@ struct Outages: Sendable {
         let arrivedAt: Instant
     }
 
-    /// Entry i is the state of node i.
     private(set) var states: [NodeState]
     /// The number of `states` other than `running`.
     private var stoppedCount = 0
@@ -26,16 +25,13 @@ struct Outages: Sendable {
         states = Array(repeating: .running, count: nodeCount)
     }
 
-    /// True if any node is paused or down.
     var areAnyPausedOrDown: Bool { stoppedCount > 0 }
 
-    /// True if `node` is paused or down.
     @inline(__always)
     func isPausedOrDown(_ node: NodeID) -> Bool {
         stoppedCount > 0 && states[node.index] != .running
     }
 
-    /// The nodes that changed from one state to another.
     struct Changes {
         var killed = NodeSet()
         var restarted = NodeSet()
@@ -87,7 +83,6 @@ struct Outages: Sendable {
         return true
     }
 
-    /// Notes that `node`, which is paused, misses a change of settings.
     mutating func deferSettings(of node: NodeID) { nodesAwaitingSettings.insert(node) }
 
     /// Returns true, once, if `node` has missed a change of settings.
@@ -97,7 +92,6 @@ struct Outages: Sendable {
         return true
     }
 
-    /// Keeps `item`, which reaches a paused node at `now`.
     mutating func keep(_ item: TransitItem, at now: Instant) {
         heldForPausedNodes.append(Delivery(item: item, arrivedAt: now))
     }

@@ -15,7 +15,6 @@
 ///
 /// The numbers below are tuned for speed, and do not change the result of a run.
 struct ClusterLookahead: Sendable {
-    /// The most calls that one prefetch looks for.
     private static let maxWantedCallCount = 4_096
 
     /// The `eventCount` at which the next prefetch is due.

@@ -5,7 +5,6 @@
 ///   one round trip. It is preferred, but needs steady conditions, such as a constant latency.
 /// - A `NodeLookahead` fills the gaps. It *announces* the next event of each node.
 struct CombinedLookahead: Sendable {
-    /// The caller's next move after `update`.
     enum Advice {
         case prefetchNow
         case keepStepping
@@ -42,7 +41,6 @@ struct CombinedLookahead: Sendable {
         return .keepStepping
     }
 
-    /// Has `runner` compute the coming events of the whole cluster, up to `limit`.
     mutating func prefetch(
         for cluster: SimulatedCluster, by runner: any ProtocolRunner, until limit: Instant
     ) {

@@ -9,7 +9,6 @@
 ///
 /// The methods take the simulation as `inout` only to avoid copying it.
 struct NodeLookahead: Sendable {
-    /// The predicted next event of a node.
     fileprivate struct Prediction {
         enum Kind {
             /// The protocol's timer fires.

@@ -42,7 +42,6 @@ struct DeliveryThreads: Sendable {
         .request(slot: requests.insert(operation), to: operation.node, at: now)
     }
 
-    /// Removes and returns the request for which `placeholder` stands.
     mutating func removeRequest(_ placeholder: QueuedMessage) -> ClientOperation {
         requests.remove(placeholder.content.slot)
     }

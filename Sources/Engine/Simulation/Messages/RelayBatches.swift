@@ -1,14 +1,13 @@
 /// A new value that a node forwards to its neighbours in a flood. It stands for several messages
 /// that differ only in their numbers and receivers.
 struct Relay: Hashable, Sendable {
-    /// The node that forwards the value.
     let sender: NodeID
     /// The node from which `sender` got the value, and which therefore gets no message. It need not
     /// be a neighbour.
     let excludedNode: NodeID
     let value: ValueID
 
-    /// Creates the relay of `value` by `sender`, to all neighbours if `source` is nil.
+    /// The relay goes to all neighbours if `source` is nil.
     init(_ value: ValueID, by sender: NodeID, excluding source: NodeID?) {
         self.value = value
         self.sender = sender
@@ -105,8 +104,8 @@ struct RelayBatch: Sequence, IteratorProtocol, Sendable {
     }
 }
 
-/// The relay batches in flight, and the batch that arrives now. They are the storage behind the
-/// fast path of flooding, which is in `Simulation+Relays.swift`.
+/// The relay batches in flight, and the batch that arrives now: the storage behind
+/// `Simulation+Relays.swift`.
 ///
 /// A batch passes through three places:
 ///
@@ -126,7 +125,6 @@ struct RelayBatches: Sendable {
     /// The event queue's `insertionCount` just after the event of the newest batch was queued.
     private var insertionCountAtBegin = 0
 
-    /// The approximate size in memory.
     var estimatedBytes: Int {
         (slots + [arrivingBatch, newest]).reduce(slots.bufferBytes) { $0 + $1.relays.bufferBytes }
     }
@@ -167,7 +165,6 @@ struct RelayBatches: Sendable {
         insertionCountAtBegin = queue.insertionCount
     }
 
-    /// Returns a slot that no batch in flight uses, adding one if necessary.
     @inline(__always)
     private mutating func reserveSlot() -> Int {
         if let slot = freeSlots.popLast() { return slot }

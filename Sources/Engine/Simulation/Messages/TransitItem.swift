@@ -4,7 +4,6 @@ enum TransitItem: Hashable, Sendable {
     case message(QueuedMessage)
     case request(ClientOperation)
 
-    /// The node that receives the item.
     var receiver: NodeID {
         switch self {
         case .message(let message): message.destination

@@ -7,12 +7,10 @@
 protocol ClusterNodes: Sendable {
     mutating func start(_ node: NodeID, at now: Instant, on host: inout some NodeHost)
 
-    /// Gives the message with this number to `node`.
     mutating func receive(
         _ content: Message.Content, number: Int, from source: NodeID, by node: NodeID,
         on host: inout some NodeHost)
 
-    /// Gives the request of a client to its node.
     mutating func serve(_ operation: ClientOperation, on host: inout some NodeHost)
 
     /// Tells `node` that the timer with this number has reached its deadline.

@@ -4,7 +4,6 @@
 struct SimulatedNodes: ClusterNodes {
     private let seed: UInt64
     private(set) var all: [HostedNode]
-    /// The number of times that each node has restarted after a crash.
     private var restartCounts: [Int32]
     /// The verb of the control messages that only name the values that their sender holds, such as
     /// GossipSub's IHAVE; nil if the protocol has no such messages.
@@ -92,7 +91,6 @@ struct SimulatedNodes: ClusterNodes {
         all[node.index].change(to: newProtocol, on: &host)
     }
 
-    /// Gives a node the random numbers and the batch timing of `twin`, its copy in another run.
     mutating func synchronize(with twin: HostedNode, on host: inout some NodeHost) {
         all[twin.id.index].synchronize(with: twin, on: &host)
     }

@@ -10,7 +10,6 @@ struct SplitBrain {
         case never
     }
 
-    /// The groups of nodes that have declared each other dead.
     let sides: [NodeSet]
     let reunion: Reunion
 

@@ -19,7 +19,7 @@ final class ValueEvidence {
     private let simulation: Simulation
     private let nodes: [HostedNode]
     private let protocolInUse: BroadcastProtocol
-    /// True if the protocol is a protocol file, whose reactions cannot be foreseen.
+    /// The reactions of a protocol file cannot be foreseen.
     private let runsProtocolFile: Bool
 
     /// Begins without any evidence on the `incomplete` values, which must be in ascending order.
@@ -58,7 +58,6 @@ final class ValueEvidence {
 
     // MARK: Messages
 
-    /// Adds the evidence of a message that has been sent and not yet delivered.
     func addMessage(_ transfer: Transfer) {
         let message = transfer.message
         let receiver = message.destination
@@ -166,8 +165,8 @@ final class ValueEvidence {
 
     /// Adds the evidence of the plans of all nodes that are not down.
     func addPlans() {
-        // Plans come from a protocol's own node code (its strategy), or from batching. Without
-        // either, a node sends each value at once, and has nothing left for a timer.
+        // Plans come from a protocol's strategy, or from batching. Without either, a node sends
+        // each value at once, and has nothing left for a timer.
         let hasStrategy = protocolInUse.strategyType != nil
         guard hasStrategy || protocolInUse.batching != .eager else { return }
 

@@ -1,6 +1,6 @@
 /// Decides whether the holders of a value can pass it to any other node while the faults stay as
-/// they are. A `ValueSurvey` creates it for one moment of a run. It caches its costly answers,
-/// since many values have the same holders.
+/// they are. It holds for one moment of a run, and caches its costly answers, since many values
+/// have the same holders.
 ///
 /// There are two tests:
 ///
@@ -23,7 +23,6 @@ final class ValueReachability {
     private let cluster: SimulatedCluster
     private let protocolInUse: BroadcastProtocol
     private let nodeCount: Int
-    /// True if a cut blocks links in one direction only.
     private let hasOneWayCut: Bool
 
     // The cached answers of `canPush`, `canRepair` and `isEnclosedByTopology`, by the holders.
@@ -125,7 +124,6 @@ final class ValueReachability {
         return answerOfPairs == .unknown ? .yes : answerOfPairs
     }
 
-    /// Answers `canRepair` by the test of pairs.
     private func canAnyPairRepair(from holders: NodeSet, by repair: RepairKind) -> Answer {
         guard let antiEntropy = protocolInUse.antiEntropy else {
             // The protocol push-sum repairs by pushing again in each round.

@@ -1,12 +1,11 @@
-/// Decides why each incomplete value has not reached all nodes: it is in flight, waits for a timer,
-/// is blocked by a fault, has died out, and so on (`ValueState`). Snapshots and reports of
-/// simulated runs get their states from here. It uses no time-outs.
+/// Decides why each incomplete value has not reached all nodes: its `ValueState`. It uses no
+/// time-outs.
 ///
-/// A survey looks at one moment of a run. It first collects evidence from the messages in flight
-/// and from the nodes' *plans*, the values that they will send on a timer. It then weighs that
-/// evidence against the faults and the protocol's *repair*, its way to recover missed values.
+/// A survey looks at one moment of a run. It first collects `ValueEvidence` from the messages in
+/// flight and from the nodes' plans. It then weighs that evidence against the faults and the
+/// protocol's repair.
 ///
-/// The *others* are the nodes that lack a value. A value is *incomplete* while one of them is live.
+/// The *others* are the nodes that lack a value.
 ///
 /// It is a class so that the compiler does not copy it, with its simulation, for each call.
 final class ValueSurvey {
@@ -132,7 +131,6 @@ final class ValueSurvey {
         return reach.isEnclosedByTopology(spread.holders) ? .unreachable : lostOrDiedOut
     }
 
-    /// True if the nodes run a protocol file, and the clients are still sending.
     private var mayFileSendWithLaterValues: Bool {
         let runsProtocolFile = protocolInUse.traits.file != nil
         return runsProtocolFile && simulation.phase == .operating
