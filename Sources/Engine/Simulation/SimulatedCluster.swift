@@ -82,6 +82,36 @@ struct SimulatedCluster: Sendable {
 
     mutating func apply(_ command: LiveCommand) { simulation.apply(command, &nodes) }
 
+    /// Returns the states of all values, as a `ValueSurvey` finds them.
+    ///
+    /// `inFlight` lists the messages in flight, or a sample of them; nil to collect them here.
+    /// If the run hands its trace to a consumer, and does not measure it, the caller must pass the
+    /// `measurements` that it has made from that trace.
+    func valueStates(
+        inFlight: (messages: [Transfer], omittedCount: Int)? = nil,
+        from measurements: Measurements? = nil
+    ) -> ValueStates {
+        let measurements = measurements ?? simulation.trace.measurements
+        let ledger = measurements.ledger
+
+        // Unless the dashboard observes the run, the ledger may only count the holders of a value.
+        // The simulation's `holdings` then tell which nodes they are.
+        let holdings = simulation.trace.isObserved ? nil : simulation.holdings
+        var incomplete = ledger.incompleteSpreads(holdings)
+
+        // A dormant node that has stored values on disk counts as their holder already, which may
+        // make those values complete.
+        if simulation.outages.hasDormantNodes {
+            incomplete = incomplete.map(simulation.includingStoredCopy)
+                .filter { $0.holderCount < ledger.liveCount }
+        }
+
+        return ValueSurvey.states(
+            of: incomplete, acceptedCount: ledger.acceptedCount, in: self,
+            faults: measurements.faults,
+            inFlight: inFlight)
+    }
+
     // MARK: The buffered trace
 
     mutating func takeTrace() -> [TimedEvent] { simulation.trace.take() }
@@ -198,7 +228,59 @@ struct SimulatedCluster: Sendable {
         }
     }
 
-    mutating func beginDryRun() { simulation.beginDryRun() }
+    // MARK: The search for certain calls, for a `ClusterLookahead`
+
+    // The search is a *dry run*: a copy of the cluster steps ahead, but only lists the calls of the
+    // file's handlers instead of making them. It thus omits the messages that they would send.
+    // A message takes at least `lookaheadSpan` to arrive. The calls within that time are therefore
+    // *certain*: the omitted messages cannot change them.
+
+    /// The coming calls of the file's handlers, in order.
+    struct CertainCalls {
+        var calls: [ExpectedEvent] = []
+        /// Entry i is the simulation's `eventCount` after `calls[i]`. The numbers need not be
+        /// consecutive, because a step of the simulation may call no handler, or several.
+        var eventCountAfter: [Int] = []
+    }
+
+    /// Returns the certain calls up to `limit`. The search stops once it has found `count`.
+    ///
+    /// On Maelstrom's network, the caller must have checked that every node's `Inbox` is busy. A
+    /// message to an idle inbox takes a number from a random stream that all inboxes share, so
+    /// omitting that message would change the later deliveries.
+    func certainCalls(atMost count: Int, until limit: Instant) -> CertainCalls {
+        var certain = CertainCalls()
+        guard let span = simulation.lookaheadSpan, let start = nextInstant else { return certain }
+
+        let end = min(limit, start + span)
+        let phaseAtStart = simulation.phase
+        let countsAtStart = simulation.workCounts
+
+        var dryRun = self
+        dryRun.simulation.beginDryRun()
+
+        while certain.calls.count < count, dryRun.step(until: end) {
+            // A new phase, a fault or the end of a round may change any node, so stop there.
+            let counts = dryRun.simulation.workCounts
+            if dryRun.simulation.phase != phaseAtStart { break }
+            if counts.faultChangeCount != countsAtStart.faultChangeCount { break }
+            if counts.roundCount != countsAtStart.roundCount { break }
+
+            let listedCalls = dryRun.simulation.expectedEvents ?? []
+            for call in listedCalls.dropFirst(certain.calls.count) {
+                certain.calls.append(call)
+                certain.eventCountAfter.append(dryRun.simulation.eventCount)
+            }
+
+            // All inboxes must stay busy, but the step may have emptied that of the node that
+            // acted.
+            let node = dryRun.simulation.actingNode
+            if !simulation.isNetworkIdeal, !dryRun.simulation.threads.inboxes[node.index].isBusy {
+                break
+            }
+        }
+        return certain
+    }
 
     // MARK: The script
 
