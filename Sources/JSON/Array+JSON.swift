@@ -48,7 +48,6 @@ extension Array where Element == UInt8 {
         self += rest
     }
 
-    /// Returns true for a control character, a quotation mark or a backslash.
     private static func needsEscape(_ byte: UInt8) -> Bool {
         byte < 0x20 || byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\")
     }
@@ -63,7 +62,6 @@ extension Array where Element == UInt8 {
         case 0x0C: append(UInt8(ascii: "f"))
         case 0x0D: append(UInt8(ascii: "r"))
         case ..<0x20:
-            // Any other control character is `\u` and four hexadecimal digits.
             self += (byte < 0x10 ? "u000" : "u00").utf8
             self += String(byte, radix: 16).utf8
         default: append(byte)

@@ -15,7 +15,6 @@ package struct JSONOutline: Sendable {
     /// The outline so far.
     package private(set) var text: [UInt8] = []
 
-    /// The number of nesting levels that are kept.
     private let keptLevels: Int
     /// The current nesting level: the number of arrays and objects that have not been closed yet.
     private var level = 0
@@ -25,9 +24,7 @@ package struct JSONOutline: Sendable {
     private var isInString = false
     /// The number of bytes left in the current escape sequence.
     private var escapeBytesLeft = 0
-    /// The number of bytes of the string so far.
     private var stringLength = 0
-    /// True if the rest of the string is left out.
     private var isTruncated = false
 
     /// Creates an empty outline, which will keep the outermost `depth` levels of nesting.

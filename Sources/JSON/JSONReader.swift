@@ -7,7 +7,6 @@
 /// throw.
 struct JSONReader {
     private let bytes: ArraySlice<UInt8>
-    /// The index in `bytes` of the next byte to read.
     private(set) var position: Int
 
     // The rules for strings that `JSONValue.first(in:)` turns on.
@@ -138,7 +137,6 @@ struct JSONReader {
         }
     }
 
-    /// Reads the letters of `name`, which is `true`, `false` or `null`, and returns `value`.
     private mutating func readLiteral(
         _ name: StaticString, as value: JSONValue
     ) throws(JSONSyntaxError) -> JSONValue {
@@ -167,7 +165,6 @@ struct JSONReader {
         return JSONNumber(validated: String(decoding: bytes[start..<position], as: UTF8.self))
     }
 
-    /// Skips one or more digits.
     private mutating func skipDigits() throws(JSONSyntaxError) {
         let start = position
         while let byte = nextByte, (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte) {
@@ -178,7 +175,6 @@ struct JSONReader {
 
     // MARK: Bytes
 
-    /// The byte at `position`; nil at the end.
     private var nextByte: UInt8? { position < bytes.endIndex ? bytes[position] : nil }
 
     /// Skips `character` if it comes next. Returns true if it did.
@@ -188,7 +184,6 @@ struct JSONReader {
         return true
     }
 
-    /// Skips spaces, line feeds, carriage returns and tabs.
     private mutating func skipWhitespace() {
         while let byte = nextByte, byte == 0x20 || byte == 0x0A || byte == 0x0D || byte == 0x09 {
             position += 1
@@ -219,7 +214,6 @@ struct JSONReader {
 /// A `\u` escape is a UTF-16 code unit. A character above U+FFFF takes two such escapes, a high and
 /// a low surrogate, as in the last example. A surrogate without its partner is called lone.
 extension JSONReader {
-    /// Reads the string that starts with the quotation mark at `position`.
     private mutating func readString() throws(JSONSyntaxError) -> String {
         let start = position
         let text = try readQuotedText()

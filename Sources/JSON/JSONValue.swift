@@ -30,7 +30,6 @@ public enum JSONValue: Sendable {
     /// Creates a number; null if the argument is nil or not finite.
     package init(_ double: Double?) { self = double.map { JSONValue($0) } ?? .null }
 
-    /// Creates an object with `members` in their order.
     package init(members: some Sequence<(String, JSONValue)>) {
         self = .object(JSONObject(members))
     }
@@ -83,8 +82,6 @@ extension JSONValue: Hashable {
         }
     }
 
-    /// Compares two arrays element by element.
-    ///
     /// Calling `==` on nested arrays would recurse, which could overflow a small stack. So a pair
     /// of nested arrays is put in `pending`, and compared in a later turn of the loop.
     private static func areEqual(_ left: [JSONValue], _ right: [JSONValue]) -> Bool {

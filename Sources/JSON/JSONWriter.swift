@@ -64,7 +64,6 @@ private struct JSONWriter {
     var bytes: [UInt8]
     /// The number of nesting levels whose items get a line each.
     var indentedLevels = 0
-    /// True if the members of objects are sorted by key.
     var sortsMembers = false
 
     /// Writes a whole value. While a nested container is written, the containers around it wait in
@@ -132,7 +131,6 @@ private struct JSONWriter {
         return nil
     }
 
-    /// Writes the comma and the line break that precede the item at `index`, where it needs them.
     private mutating func writeSeparator(beforeItem index: Int, depth: Int) {
         if index > 0 { append(",") }
         if isIndented(depth) { breakLine(indentation: depth) }
@@ -147,7 +145,6 @@ private struct JSONWriter {
 
     private func isIndented(_ depth: Int) -> Bool { depth <= indentedLevels }
 
-    /// Begins a new line, with two spaces for each level of `indentation`.
     private mutating func breakLine(indentation: Int) {
         append("\n")
         bytes.append(contentsOf: repeatElement(UInt8(ascii: " "), count: 2 * indentation))

@@ -28,7 +28,6 @@ extension String {
 }
 
 extension String {
-    /// Returns true if more than `limit` combining marks follow each other.
     func hasCombiningMarksInRow(above limit: Int) -> Bool {
         var marksInRow = 0
         for scalar in unicodeScalars {

@@ -4,13 +4,12 @@ import Files
 import Formats
 import Maelstrom
 
-/// Runs the program `maelstrom-broadcast`.
 package func runMaelstromBroadcast() { MaelstromBroadcast.main() }
 
 /// The command that serves Maelstrom's broadcast workload on stdin and stdout.
 ///
-/// This type parses the arguments; its help is in `MaelstromBroadcast+Help.swift`. `NodeOptions`
-/// decides which protocol they select, and `NodeProcess` runs the node.
+/// This type parses the arguments. `NodeOptions` decides which protocol they select, and
+/// `NodeProcess` runs the node.
 ///
 /// A challenge, such as `3c`, is chosen on Maelstrom's command line and not on the node's, so
 /// `maelstrom-broadcast 3c` is refused as a mistake. The explicit option `--challenge 3c`, which
@@ -35,7 +34,6 @@ struct MaelstromBroadcast: DocumentedCommand {
 
     // MARK: Parsing
 
-    /// Parses the arguments, runs the command, and exits.
     static func main() {
         let hasOnlyProgramName = CommandLine.arguments.count == 1
         guard hasOnlyProgramName else { runAndExit() }
@@ -60,7 +58,6 @@ struct MaelstromBroadcast: DocumentedCommand {
         if let name = challenges.first { throw nodeOptions.error(forChallenge: name) }
     }
 
-    /// Adds the option that a bare word stands for.
     private mutating func addOption(for word: String) throws {
         let isHarnessCommand = word == "test" && BareWord.option(for: word) == nil
         if isHarnessCommand { throw ValidationError("'\(word)' \(Self.harnessAdvice)") }
@@ -102,7 +99,6 @@ struct MaelstromBroadcast: DocumentedCommand {
         try Self.serve(scenario, with: nodeOptions)
     }
 
-    /// Runs the node until its input ends.
     private static func serve(_ scenario: Scenario, with nodeOptions: NodeOptions) throws {
         let settings = nodeOptions.settings(in: scenario)
         var process = NodeProcess(
@@ -116,7 +112,6 @@ struct MaelstromBroadcast: DocumentedCommand {
         }
     }
 
-    /// Opens the folder of `--data-dir`, and creates it if necessary.
     private static func folder(at path: String) throws -> DataFolder {
         do {
             return try DataFolder(path: path)

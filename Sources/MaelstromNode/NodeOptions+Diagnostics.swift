@@ -14,7 +14,6 @@ import Maelstrom
 extension NodeOptions {
     // MARK: Errors
 
-    /// Throws a `ValidationError` if the node cannot run with these options.
     func validate() throws {
         if given.text(of: "durable") == "on" {
             throw ValidationError(
@@ -167,7 +166,6 @@ extension NodeOptions {
 // MARK: Ignored options
 
 extension NodeOptions {
-    /// An option without effect, and the reason to give in the warning.
     struct IgnoredOption {
         /// The option with its dashes, such as `--latency`.
         let option: String

@@ -12,7 +12,6 @@ import Formats
 ///   with 5 and 25 nodes, these pushes alone reach every node in time. So they can usually be added
 ///   to the user's *design*, which is the preset, protocol or topology that the user has named.
 extension NodeOptions {
-    /// The names of the settings of anti-entropy.
     static let repairSettings = Setting.all.filter { $0.group == .repair }.map(\.name)
 
     /// The options that select the tested push. Four peers are the most that the simulator accepts
@@ -56,7 +55,6 @@ extension NodeOptions {
         return secondChoice.hasTestedRepair ? secondChoice : nil
     }
 
-    /// Returns these options with the tested push in place of their own anti-entropy.
     private func sameProtocolWithTestedPush() throws -> NodeOptions {
         // An unnamed default node would turn into a flood with `--gossip-mode push`, so name it.
         let sameProtocol = withDefaultPresetIfImplied

@@ -77,12 +77,10 @@ struct NodeOptions {
 
     var namesPresetProtocolOrTopology: Bool { namesPreset || namesProtocol || namesTopology }
 
-    /// True if an option is about how values spread, or how losses are repaired.
     var hasSpreadingOrRepairOption: Bool {
         Self.spreadingAndRepairSettings.contains(where: given.contains)
     }
 
-    /// The names of the settings for spreading and repair, and of the alias `--fanout`.
     private static let spreadingAndRepairSettings: [String] = (Setting.all + [.fanout])
         .filter { [.spreading, .repair].contains($0.group) }.map(\.name)
 
@@ -130,7 +128,6 @@ struct NodeOptions {
 
     func removing(_ names: [String]) -> NodeOptions { with(given.removing(names)) }
 
-    /// These options with the preset `default-node`.
     var withDefaultPreset: NodeOptions {
         with(given.adding(GivenSettings([GivenSetting(preset: .defaultNode)])))
     }

@@ -23,7 +23,6 @@ struct NodeProcess {
     }
 
     private var service: BroadcastService
-    /// The first lines of the log on stderr.
     private let introduction: [String]
     private var splitter = LineSplitter(limit: Packet.lineLimit)
     /// The end of the backoff: a pause after timers have fired, during which the node only serves
@@ -69,7 +68,6 @@ struct NodeProcess {
         }
     }
 
-    /// Reads the bytes that are available on stdin into `buffer`.
     private func read(into buffer: inout [UInt8]) throws(SystemFailure) -> Input {
         do {
             let count = try FileDescriptor.standardInput.read(into: &buffer)
@@ -80,7 +78,6 @@ struct NodeProcess {
         }
     }
 
-    /// Serves a last line that has no line break, stops the node, and writes the remaining output.
     private mutating func finish() throws {
         if let line = splitter.takeUnterminatedLine() { serve(line) }
         service.stop(at: now)
@@ -131,7 +128,6 @@ struct NodeProcess {
     }
 }
 
-/// The process's standard streams, as the output of a service.
 private struct StandardStreams: ServiceOutput {
     /// Writes all of `lines`, and waits for the other end as long as necessary.
     func write(_ lines: [UInt8]) throws {

@@ -15,7 +15,6 @@ struct Frame {
         case load, batch, fields, echo, restore, `repeat`, release
     }
 
-    /// The number of bytes that give the size of a frame.
     static let headerSize = 4
 
     private(set) var bytes: [UInt8] = []
@@ -34,7 +33,6 @@ struct Frame {
         frame.append(kind.rawValue)
         arguments(&frame)
 
-        // Fill in the header, now that the size is known.
         let size = frame.bytes.count - headerSize
         for place in 0..<headerSize {
             frame.bytes[place] = UInt8(truncatingIfNeeded: size >> (8 * place))

@@ -46,7 +46,6 @@ struct LiveNodes {
         let result: EventResult
     }
 
-    /// An event of a batch.
     private struct SlotEvent {
         let slot: Int
         let transition: Transition

@@ -46,8 +46,6 @@ extension NodeContext {
     /// Returns an event, encoded for a request or for the node's history.
     ///
     ///     (kind, microseconds, seed, known_value_count, changed_words, connections, details)
-    ///
-    /// The last three parts are described at the methods that append them.
     func frame(of event: NodeEvent) -> Frame {
         // The seed of this event's random numbers. All its 64 bits would overflow an `Int`.
         let upperBitsOfSeed = Int(seed >> 4)

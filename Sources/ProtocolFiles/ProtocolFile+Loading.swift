@@ -18,8 +18,6 @@ import Text
 extension ProtocolFile {
     private struct LoadedFile {
         let file: ProtocolFile
-        /// The versions of the sources when they were loaded. `file.sourceVersions` has the present
-        /// ones.
         let versionsAtLoading: [FileVersion?]
 
         var isUpToDate: Bool { versionsAtLoading == file.sourceVersions }

@@ -56,7 +56,6 @@ struct PythonProcess: Sendable {
         return candidates + ["python3", "python"]
     }
 
-    /// Starts the first of `candidates` that can be started, and returns it with its process.
     private static func startFirst(of candidates: [String]) throws(InputFailure)
         -> (process: kit_process, python: String)
     {

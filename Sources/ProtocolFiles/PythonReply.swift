@@ -13,7 +13,6 @@ struct PythonReply {
     /// reply has only the effects of events.
     private(set) var json: JSONValue?
     private let bytes: [UInt8]
-    /// The number of bytes that have been read.
     private(set) var position = 0
 
     /// Creates the reply in `bytes`, ready to read its list of effects; nil if `bytes` do not yet

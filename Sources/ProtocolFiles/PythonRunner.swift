@@ -56,8 +56,7 @@ final class PythonRunner: ProtocolRunner {
         return result.effects
     }
 
-    /// Returns the result of an event from `recentResults`, as after a rewind on the dashboard; nil
-    /// if it is not there.
+    /// Returns the result of an event from `recentResults`; nil if it is not there.
     private func recall(_ transition: Transition, at node: inout NodeContext) -> EventResult? {
         let mayBeRewound = node.isObserved
         guard mayBeRewound else { return nil }
@@ -79,7 +78,6 @@ final class PythonRunner: ProtocolRunner {
         return result
     }
 
-    /// Gets the result of an event from Python, and keeps it if the run may be rewound.
     private func compute(_ transition: Transition, at node: inout NodeContext)
         throws(ProtocolFailure) -> EventResult
     {
@@ -138,7 +136,6 @@ final class PythonRunner: ProtocolRunner {
         }
     }
 
-    /// Sends `count` empty requests, and waits for each reply. A benchmark times these round trips.
     func echo(count: Int) throws(ProtocolFailure) {
         let worker = try newSlot(seed: Scenario().seed).worker
         let request = Frame.request(.echo, argumentCount: 0) { _ in }
@@ -162,7 +159,6 @@ final class PythonRunner: ProtocolRunner {
         WorkerPool.Key(runnerID: id, seed: dependsOnSeed ? seed : 0)
     }
 
-    /// Returns a slot in a process of the pool, or else in a new process.
     private func newSlot(seed: UInt64) throws(ProtocolFailure) -> Worker.Slot {
         let key = poolKey(for: seed)
         if let slot = WorkerPool.allocateSlot(key) { return slot }

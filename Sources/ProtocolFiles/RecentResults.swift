@@ -12,7 +12,6 @@ struct RecentResults {
     private var older: [UInt64: EventResult] = [:]
     private var newerBytes = 0
 
-    /// The result that has led to `version`; nil if it is not kept.
     subscript(version: UInt64) -> EventResult? { newer[version] ?? older[version] }
 
     mutating func insert(_ result: EventResult, leadingTo version: UInt64) {

@@ -30,9 +30,7 @@ final class Worker: Sendable {
         private(set) var usedCount = 0
         /// The lowest number that no slot has had yet.
         private var nextNew = 0
-        /// The slots whose nodes the process may forget, but has not been told about.
         private var released: [Int] = []
-        /// The slots that the process has been told to forget, whose numbers can be used again.
         private var free: [Int] = []
 
         mutating func allocate() -> Int {
@@ -48,7 +46,6 @@ final class Worker: Sendable {
             released.append(number)
         }
 
-        /// Makes the released numbers available again, and returns them.
         mutating func freeReleased() -> [Int] {
             defer { released = [] }
             free += released
@@ -62,7 +59,6 @@ final class Worker: Sendable {
     private let hasReleasedSlots = Atomic(false)
     private let hasEnded = Atomic(false)
 
-    /// Starts a process for the file at `path`.
     init(path: String) throws(ProtocolFailure) {
         let process: PythonProcess
         do {

@@ -19,7 +19,6 @@ import Synchronization
 package struct RunPool: Sendable {
     /// The state of the runs at some moment.
     package struct Progress: Sendable {
-        /// The number of finished runs.
         package var finishedCount = 0
         /// The progress of each active run, 0...1, by the index of its scenario.
         package var shares: [Int: Double] = [:]
@@ -29,7 +28,6 @@ package struct RunPool: Sendable {
 
     package typealias Results = (report: RunReport, outcome: RunOutcome)
 
-    /// The state that the threads share.
     private struct SharedState<Failure: Error> {
         var nextToStart = 0
         var nextToDeliver = 0
@@ -39,7 +37,6 @@ package struct RunPool: Sendable {
         /// The error that `onResults` has thrown, which stops the pool.
         var failure: Failure?
 
-        /// Returns the index of the next run; nil if all have started.
         mutating func takeNext(of count: Int) -> Int? {
             guard nextToStart < count else { return nil }
             defer { nextToStart += 1 }

@@ -23,15 +23,12 @@ struct AdjacencyList: Sendable {
         var linkDigitCount: Int32
     }
 
-    /// Element i is the entry of node i.
     private var entries: [Entry] = []
-    /// The neighbours of all nodes. The entry of a node says which part is its own.
     private var targets: [NodeID] = []
 
     /// Creates a list without nodes, for use where no links are needed or known yet.
     init() {}
 
-    /// Creates the links of `overlay` between `nodeCount` nodes.
     init(_ overlay: Overlay, nodeCount: Int) {
         if overlay.isImplicitCompleteGraph(nodeCount: nodeCount) {
             // A complete graph that is too large to store link by link.

@@ -13,7 +13,6 @@ struct BitSet: Hashable, Sendable {
     /// never zero, so that equal sets have equal arrays.
     private var high: [UInt64] = []
 
-    /// The bytes that the set takes on the heap.
     var bufferBytes: Int { high.bufferBytes }
 
     init() {}
@@ -25,7 +24,6 @@ struct BitSet: Hashable, Sendable {
         trim()
     }
 
-    /// Creates the set of all numbers below `limit`.
     init(below limit: Int) {
         let fullWordCount = Self.wordIndex(of: limit)
         let lastWord = Self.bits(below: limit)
@@ -97,7 +95,6 @@ struct BitSet: Hashable, Sendable {
         return result
     }
 
-    /// Removes the zero words at the end of `high`.
     private mutating func trim() { while high.last == 0 { high.removeLast() } }
 
     /// The word with this index; 0 if the index is negative, or beyond the last word.
@@ -106,7 +103,6 @@ struct BitSet: Hashable, Sendable {
         return index > 0 && index <= high.count ? high[index - 1] : 0
     }
 
-    /// Returns the index of the word that has the bit of `number`: `number` / 64.
     @inline(__always)
     private static func wordIndex(of number: Int) -> Int { number >> 6 }
 
@@ -116,10 +112,8 @@ struct BitSet: Hashable, Sendable {
     /// Returns the mask of the numbers that are lower than `number`, and in the same word.
     private static func bits(below number: Int) -> UInt64 { bit(number) - 1 }
 
-    /// An iterator over the numbers in ascending order.
     struct Iterator {
         private let set: BitSet
-        /// The index of the current word.
         private var wordIndex = 0
         /// The bits of the current word that are still to come.
         private var rest: UInt64

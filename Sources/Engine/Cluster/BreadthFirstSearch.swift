@@ -99,7 +99,6 @@ package struct BreadthFirstSearch {
         return level.upperBound..<tail
     }
 
-    /// Returns true if the latest search reached `node`.
     package func hasReached(_ node: NodeID) -> Bool { parents[node.index] != Self.noNode }
 
     /// The lowest node that the latest search did not reach; nil if it reached all. O(n).

@@ -39,10 +39,8 @@ struct CompactGraph {
         }
     }
 
-    /// Returns the indices in `targets` of the neighbours of `node`.
     func indices(of node: Int) -> Range<Int> { starts[node]..<starts[node + 1] }
 
-    /// The graph with every link turned around.
     var reversed: CompactGraph {
         // The copy has arrays of the right sizes. Both are overwritten below.
         var result = self
@@ -74,7 +72,6 @@ struct CompactGraph {
         merging(reversed).targets.count != targets.count
     }
 
-    /// Returns the graph with the links of both graphs.
     func merging(_ other: CompactGraph) -> CompactGraph {
         CompactGraph(nodeCount: nodeCount) { node, add in
             for index in indices(of: node) { add(targets[index]) }

@@ -35,7 +35,6 @@ struct GivenGraph: Hashable, Sendable {
         return String(stem.isEmpty ? file : stem).withoutControlCharacters
     }
 
-    /// Returns true if each node sends to exactly the nodes from which it receives.
     private static func isSymmetric(_ neighbors: [[NodeID]]) -> Bool {
         // Entry i lists the nodes that send to node i.
         var sources = [[NodeID]](repeating: [], count: neighbors.count)
@@ -51,8 +50,6 @@ struct GivenGraph: Hashable, Sendable {
 }
 
 extension TopologyGraph {
-    /// Empties `names` if they are all the default names (`n0`, `n1` …), and `labels` and
-    /// `positions` if they are all nil.
     mutating func removeDefaults() {
         if names.indices.allSatisfy({ names[$0] == "n\($0)" }) { names = [] }
         if labels.allSatisfy({ $0 == nil }) { labels = [] }

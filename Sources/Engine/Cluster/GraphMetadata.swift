@@ -39,7 +39,6 @@ package struct GraphMetadata: Sendable {
     package var format: String?
     /// True if the user named the format; false if it was detected.
     package var isFormatGiven = false
-    /// The warnings for the user that came up while the file was read.
     package var warnings: [String] = []
     package var linkAttributes: [LinkAttribute] = []
     /// True if semicolons separate the cells of the file's table. This suggests that its numbers

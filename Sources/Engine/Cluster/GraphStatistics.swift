@@ -38,7 +38,7 @@ package struct GraphStatistics: Hashable, Sendable {
     /// undirected graph without self-loops, that takes 2 × links - (nodes - 1) messages.
     package private(set) var floodMessageCount: Int?
 
-    /// True if every node can reach every other: strongly connected, if the graph is directed.
+    /// For a directed graph, this means strongly connected.
     package var isConnected: Bool { missingPath == nil }
 
     /// Computes the statistics in O(n + links), without recursion.
@@ -100,7 +100,6 @@ extension TopologyGraph {
         return graph.linkCount(isDirected: graph.isDirected(reversed: graph.reversed))
     }
 
-    /// The number of nodes that have a link to themselves.
     package var selfLoopCount: Int {
         neighbors.indices.count { neighbors[$0].contains(NodeID($0)) }
     }

@@ -13,7 +13,6 @@
 /// (the remainder) is its bit.
 struct Holdings: Hashable, Sendable {
     private let nodeCount: Int
-    /// Node i holds value `64 * block + bit` if that bit of `words[block * nodeCount + i]` is set.
     private var words: [UInt64] = []
 
     init(nodeCount: Int) {
@@ -31,7 +30,6 @@ struct Holdings: Hashable, Sendable {
     struct Row {
         /// The index in `words` at which the value's block starts.
         fileprivate let start: Int
-        /// The mask of the value in each word of the block.
         fileprivate let bit: UInt64
 
         /// A placeholder, for a variable that has no row yet.

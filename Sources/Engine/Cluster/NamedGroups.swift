@@ -9,7 +9,6 @@ package struct NamedGroups: Hashable, Sendable {
     /// `groupOfNode[i]` is the index in `names` of node i's group.
     private let groupOfNode: [UInt16]
 
-    /// Creates the groups. Node i belongs to `names[groupOfNode[i]]`.
     init(_ names: [String], groupOfNode: [Int]) {
         precondition(
             groupOfNode.allSatisfy(names.indices.contains),
@@ -32,7 +31,6 @@ package struct NamedGroups: Hashable, Sendable {
         groupOfNode.map(Int.init) == Self.evenSplit(names.count, among: nodeCount)
     }
 
-    /// Returns the index in `names` of the group of `node`.
     @inline(__always)
     func group(of node: NodeID) -> Int { Int(groupOfNode[node.index]) }
 
@@ -116,7 +114,6 @@ extension NamedGroups {
         return isWholeGroup ? group : nil
     }
 
-    /// Returns true if `list` has exactly the nodes that are not in `group`.
     private func isRest(_ list: Substring, without group: Int) -> Bool {
         guard let nodes = nodeNumbers(in: list) else { return false }
         return nodes.count == nodeCount - sizes[group]

@@ -36,7 +36,6 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
         case free
     }
 
-    /// The origin of the links before any edit.
     enum Source: Hashable, Sendable {
         case builtIn(BuiltInTopology)
         case generator(GraphGenerator, arguments: [Double])
@@ -54,7 +53,6 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     package let baseNodeCount: Int?
     /// The seed of a random generator. A scenario sets it to its own seed.
     let seed: UInt64
-    /// The possible sizes of a cluster.
     package let nodeCounts: ClosedRange<Int>
     /// Entry i is the unique name that identifies node i; empty if the nodes are called `n0`,
     /// `n1` ….
@@ -119,7 +117,6 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     /// Facts about the graph's file, such as its format; empty without a file.
     package var metadata: GraphMetadata { source.given?.metadata ?? GraphMetadata() }
 
-    /// True if the topology dictates the size of the cluster.
     var hasFixedSize: Bool { baseNodeCount != nil }
 
     /// The size of the cluster, after the edits, if the topology `hasFixedSize`; otherwise nil.
@@ -130,20 +127,17 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
         if case .generator(let generator, _) = source { generator.isRandom } else { false }
     }
 
-    /// Returns the topology whose random links are drawn with `seed`.
     package func seeded(_ seed: UInt64) -> Overlay {
         guard isRandom, seed != self.seed else { return self }
         return Overlay(source: source, edits: edits, baseNodeCount: baseNodeCount, seed: seed)
     }
 
-    /// The topology with `defaultSeed` in place of the seed of a scenario.
     package var withDefaultSeed: Overlay { seeded(Self.defaultSeed) }
 }
 
 // MARK: Source
 
 extension Overlay.Source {
-    /// The given graph; nil for a built-in or generated topology.
     var given: GivenGraph? { if case .graph(let given) = self { given } else { nil } }
 
     var nodeCounts: ClosedRange<Int> {
@@ -200,7 +194,6 @@ extension Overlay {
         return neighbors(nodeCount: nodeCount)[index]
     }
 
-    /// The built-in topology; nil if there are edits, or if the source is of another kind.
     var uneditedBuiltIn: BuiltInTopology? {
         if case .builtIn(let topology) = source, edits.isEmpty { topology } else { nil }
     }

@@ -40,10 +40,8 @@ package enum TopologyEdit: Hashable, Sendable, CustomStringConvertible {
         return highest + 1
     }
 
-    /// Returns true if a graph of `nodeCount` nodes has all nodes that the edit names.
     func namesOnlyNodes(below nodeCount: Int) -> Bool { editNumbers.allSatisfy { $0 < nodeCount } }
 
-    /// True if the edit changes the size of the cluster.
     package var changesNodes: Bool {
         switch self {
         case .link, .unlink: false

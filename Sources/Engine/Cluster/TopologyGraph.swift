@@ -1,7 +1,4 @@
 /// A topology as data: adjacency lists, and optionally names, labels and positions.
-///
-/// The readers of graph files and the generators produce one. `Overlay.graph(nodeCount:)` returns
-/// one for any topology.
 package struct TopologyGraph: Hashable, Sendable {
     /// A position in any unit, with y growing upwards, as in Graphviz and on a map.
     package struct Position: Hashable, Sendable {

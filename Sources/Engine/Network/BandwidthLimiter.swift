@@ -66,7 +66,6 @@ struct BandwidthLimiter: Sendable {
         return Transmission(queue: .microseconds(total - upload), upload: .microseconds(upload))
     }
 
-    /// Returns true if the node or the link has not sent all its messages.
     func isBusy(from source: NodeID, to destination: NodeID, at now: Instant) -> Bool {
         let nodeEnd = source.index < nodeEnds.count ? nodeEnds[source.index] : 0
         let linkEnd = linkEnds[Link(source: source, destination: destination)] ?? 0

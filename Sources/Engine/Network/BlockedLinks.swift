@@ -37,7 +37,6 @@ public struct BlockedLinks: Hashable, Sendable {
         return hasBlockedSources && sourceSets[Int(index)].contains(source) && source != destination
     }
 
-    /// Returns true if all links of `other` are blocked here too.
     func includes(_ other: BlockedLinks) -> Bool {
         other.sourceSetIndex.indices.allSatisfy { index in
             let destination = NodeID(index)
@@ -188,7 +187,6 @@ extension BlockedLinks {
         return merged
     }
 
-    /// Computes `sideOfNode` from the source sets.
     private mutating func findSides() {
         let sides = PartitionSideSearch(sourceSets: sourceSets, sourceSetIndex: sourceSetIndex)
             .sides

@@ -5,7 +5,6 @@
 public struct LatencyMap: Hashable, Sendable {
     /// The name of the map, taken from its file.
     public let name: String
-    /// The names of the groups, and the group of each node.
     package let namedGroups: NamedGroups
     /// The matrix as the file gives it, row by row, in whole milliseconds. The time from group a to
     /// group b is at index `a * groups.count + b`. It is a round-trip time if `isRoundTrip`.
@@ -73,7 +72,6 @@ public struct LatencyMap: Hashable, Sendable {
         givenTimes[row * namedGroups.names.count + column]
     }
 
-    /// Returns the one-way latency for one of the `givenTimes`.
     private func oneWay(_ givenTime: Int) -> Int { isRoundTrip ? (givenTime + 1) / 2 : givenTime }
 
     /// The range of the means as text, such as `1 to 160`.

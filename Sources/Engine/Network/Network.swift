@@ -44,7 +44,6 @@ struct Network: Sendable {
 
     // MARK: Values cached from the model and the faults
 
-    /// True if any link is blocked or impaired, or a message command is pending.
     private(set) var hasFaults = false
     /// The latency that the model gives every message; nil if it is random or differs from link to
     /// link.
@@ -62,7 +61,7 @@ struct Network: Sendable {
         updateCachedValues()
     }
 
-    /// Recomputes the values that are cached because every message reads them.
+    /// Every message reads these values.
     private mutating func updateCachedValues() {
         constantLatency = model.constantLatency
         loss = Probability(model.loss)
@@ -165,7 +164,6 @@ extension Network {
 
 /// An impairment of some links, in addition to the loss and latency of the network model.
 struct LinkImpairment: Hashable, Sendable {
-    /// The effect on the messages over the links.
     enum Kind: Hashable, Sendable {
         /// Each message is lost with this probability.
         case loss(Probability)

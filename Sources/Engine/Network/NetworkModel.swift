@@ -55,7 +55,6 @@ public struct NetworkModel: Hashable, Sendable {
     /// The bits per second from one node to another; nil for no limit.
     package var linkBandwidth: Int?
 
-    /// True if nodes or links have a bandwidth limit.
     package var hasBandwidthLimit: Bool { nodeBandwidth != nil || linkBandwidth != nil }
 
     /// True if each message has a TCP connection of its own (`--tcp`), as in the gossip of
@@ -91,7 +90,6 @@ public struct NetworkModel: Hashable, Sendable {
         return ofLink
     }
 
-    /// True if no link has a mean latency of its own, so that all use the mean in `latency`.
     package var hasSingleMeanLatency: Bool { latencyMap == nil && linkLatencies == nil }
 
     /// The range of the links' mean latencies for one trip, without a TCP handshake.

@@ -25,7 +25,6 @@ public enum PartitionKind: String, CaseIterable, Hashable, Sendable {
         allCases.filter { nodeCount <= $0.largestNodeCount }
     }
 
-    /// Returns the links that a partition of this kind blocks in a cluster of `nodeCount` nodes.
     func blockedLinks(nodeCount: Int, random: inout RandomStream) -> BlockedLinks {
         var nodes = (0..<nodeCount).map(NodeID.init)
         random.shuffle(&nodes)
@@ -100,7 +99,6 @@ private struct ConnectionCounts {
     private var counts: [Int]
     /// Entry i is the index of node i within its bucket.
     private var positions: [Int]
-    /// The lowest number of connections of any node.
     private(set) var lowest = 1
 
     init(nodeCount: Int) {
@@ -114,7 +112,6 @@ private struct ConnectionCounts {
         positions = Array(0..<nodeCount)
     }
 
-    /// Returns a random node among those with the fewest connections.
     func randomLowest(using random: inout RandomStream) -> NodeID {
         buckets[lowest][random.integer(below: buckets[lowest].count)]
     }

@@ -22,7 +22,6 @@ struct PartitionSideSearch {
     private var classOfNode: [Int]
     private var classCount: Int
 
-    /// The placeholder for a class or a side that has no number yet.
     private static let unnumbered = -1
 
     /// Creates a search with one node per entry of `sourceSetIndex`. The links from
@@ -112,13 +111,10 @@ struct PartitionSideSearch {
         return representatives
     }
 
-    /// Returns true if the nodes in the class of `node` can send directly to each other.
     private func areLinksOpen(withinClassOf node: Int) -> Bool {
         areLinksOpen(fromClassOf: node, toClassOf: node)
     }
 
-    /// Returns true if the nodes in the class of `source` can send directly to those in the class
-    /// of `destination`.
     private func areLinksOpen(fromClassOf source: Int, toClassOf destination: Int) -> Bool {
         let index = setIndexOfReceiver[destination]
         let hearsAll = index < 0

@@ -53,14 +53,12 @@ package struct RouteCache: Sendable {
         search = RouteSearch(arcs)
     }
 
-    /// Returns the time that a single search finds, and adds its cost to the source's count.
     private mutating func singleSearch(from source: NodeID, to destination: NodeID) -> TimeSpan? {
         guard let result = search?.time(from: source, to: destination) else { return nil }
         reachedCounts[source.index] += result.reachedCount
         return result.time
     }
 
-    /// Computes the row of `source` with a full search.
     private mutating func addRow(of source: NodeID, _ arcs: [[LinkLatencies.Arc]]) {
         rows[source.index] = Self.times(from: source, nodeCount: arcs.count) { node, followArc in
             for arc in arcs[node.index] { followArc(arc.target, arc.latency.microseconds) }

@@ -24,7 +24,6 @@ struct RouteSearch: Sendable {
             times = Array(repeating: .max, count: arcs.count)
         }
 
-        /// Forgets the previous search, and starts at `node`.
         mutating func start(at node: NodeID) {
             for old in reached { times[old.index] = .max }
             reached.removeAll(keepingCapacity: true)

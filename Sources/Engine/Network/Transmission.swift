@@ -14,6 +14,5 @@ package struct Transmission: Hashable, Sendable {
         self.upload = upload
     }
 
-    /// The time until the message's last byte has left.
     package var total: TimeSpan { queue + upload }
 }

@@ -1,5 +1,4 @@
-/// The settings of anti-entropy: periodic exchanges with random peers. They repair what is lost in
-/// dissemination, the forwarding of each new value.
+/// The settings of anti-entropy: periodic exchanges with random peers, which repair losses.
 ///
 /// Demers et al., "Epidemic algorithms for replicated database maintenance", 1987.
 public struct AntiEntropy: Hashable, Sendable {
@@ -74,10 +73,8 @@ public struct AntiEntropy: Hashable, Sendable {
 /// version vectors.
 package struct AntiEntropyMode: Hashable, Sendable {
     fileprivate let mode: AntiEntropy.Mode
-    /// True if nodes compare version vectors.
     package let usesVectors: Bool
 
-    /// All modes. Version vectors go with `pushPullDigest`.
     package static let all =
         AntiEntropy.Mode.allCases.map { AntiEntropyMode(mode: $0, usesVectors: false) }
         + [AntiEntropyMode(mode: .pushPullDigest, usesVectors: true)]

@@ -113,8 +113,7 @@ extension BroadcastProtocol {
 
     // MARK: Switching rules
 
-    /// Switches to another dissemination rule. Applies the rule's defaults, and removes the
-    /// settings that it does not use.
+    /// Applies the new rule's defaults, and removes the settings that it does not use.
     ///
     /// If `new` is the built-in rule that is already in use, the rule keeps its present settings.
     package mutating func switchRule(_ new: DisseminationRule) {
@@ -139,7 +138,7 @@ extension BroadcastProtocol {
         return replacesRounds || repairsLossesItself
     }
 
-    /// Turns off the settings that `new` cannot use. Call this after the switch to it.
+    /// Call this after the switch to `new`.
     private mutating func resetSettings(unsupportedBy new: DisseminationRule) {
         let ignoresBatching =
             new.sendsNothing || new.roundInterval != nil || traits.sending.decidesWhenToSend

@@ -4,7 +4,6 @@
 /// All protocols, including protocol files, put their messages into these few fields. So the code
 /// that encodes, traces and measures messages needs no change for a new protocol.
 package struct ControlMessage: Hashable, Sendable {
-    /// The verb, such as `graft`, which says what kind of message this is.
     package let verb: String
     /// Values that the message names without carrying them.
     package let namedValues: [ValueID]
@@ -65,7 +64,6 @@ package struct ControlMessage: Hashable, Sendable {
 }
 
 extension Message.Content {
-    /// Creates the content of a message that carries `values` and a control message.
     package init(_ kind: Message.Kind, carrying values: [ValueID], _ controlMessage: ControlMessage)
     {
         // The payload is a batch even for one value. The simulator stores a dissemination with the
@@ -73,7 +71,6 @@ extension Message.Content {
         self.init(kind: kind, payload: .batch(values), controlMessages: [controlMessage])
     }
 
-    /// The protocol-specific part; nil if the message has none.
     package var controlMessage: ControlMessage? { controlMessages.first }
 
     /// The JSON members that follow the list of values when the message is sent as a line of JSON,
@@ -110,7 +107,6 @@ extension Message.Content {
 }
 
 extension NodeHost {
-    /// Sends a control message, with the values that it carries.
     mutating func send(
         _ controlMessage: ControlMessage, _ kind: Message.Kind, carrying values: [ValueID] = [],
         to destination: NodeID
@@ -121,7 +117,6 @@ extension NodeHost {
 
 /// A JSON member of a message on the wire, other than its values.
 package enum MessageMember: Hashable, Sendable {
-    /// The member is `true`.
     case flag
     case text(String)
     /// A set of values, written as a list.

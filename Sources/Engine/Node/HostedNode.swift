@@ -3,9 +3,8 @@
 /// Its host supplies requests, messages and the time, stores its values, and performs its effects.
 /// The same initial state and the same calls have the same effects on any host.
 ///
-/// The node only routes those inputs to three mechanisms, each a type in the folder `Article`:
-/// flooding, batching and random gossip. They come from the article that this project implements,
-/// "Efficient Gossip in Distributed Systems".
+/// The node only routes those inputs to the article's three mechanisms, each a type in the folder
+/// `Article`: flooding, batching and random gossip.
 ///
 ///     broadcast, receive -> learn -> forward -> Flood, or Batcher
 ///     batch timer        -> Batcher
@@ -15,7 +14,6 @@
 /// place of the first two, and may have its own exchange in the third. To follow the article, skip
 /// every line with `strategy`.
 package struct HostedNode: Sendable {
-    /// The protocol by which the node spreads values.
     package private(set) var protocolInUse: BroadcastProtocol
 
     private var sampler: PeerSampler
@@ -23,7 +21,6 @@ package struct HostedNode: Sendable {
     private var gossip = RandomGossip()
     var strategy: StrategyBox?
 
-    /// The node's index in the cluster.
     package var id: NodeID { sampler.id }
     /// The number of nodes in the cluster, including this one.
     package var nodeCount: Int { sampler.nodeCount }

@@ -1,10 +1,5 @@
-/// The settings of the SWIM failure detector. The defaults are those of HashiCorp's library
+/// The settings of the failure detector, which `SWIMNode` describes. The defaults are those of
 /// memberlist for a LAN, and the names in brackets are that library's.
-///
-/// A node probes one peer at a time with a ping. Without an answer, it asks other nodes to ping the
-/// peer (indirect probes). If those fail too, the peer is suspect, and is declared dead unless it
-/// refutes the suspicion within the suspicion time-out. Lifeguard is a set of extensions to SWIM
-/// that reduce false alarms.
 ///
 /// The gossip settings (batch interval, fan-out, retransmit multiplier and push/pull) belong to
 /// `BroadcastProtocol`.

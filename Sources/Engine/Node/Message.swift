@@ -80,7 +80,6 @@ extension Message {
             self.controlMessages = controlMessages
         }
 
-        /// Returns the content that carries a single new value.
         @inline(__always)
         static func disseminating(_ value: ValueID) -> Content {
             Content(kind: .dissemination, payload: .one(value))

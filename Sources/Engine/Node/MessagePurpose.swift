@@ -19,7 +19,6 @@ package enum MessagePurpose: Hashable, Sendable {
     var kind: Message.Kind { self == .dissemination ? .dissemination : .repair }
 }
 
-/// A verb of a protocol's control messages, with their purpose.
 package struct MessageVerb: Hashable, Sendable {
     package let name: String
     package let purpose: MessagePurpose
@@ -39,7 +38,6 @@ package struct MessageWords: Hashable, Sendable {
 }
 
 extension Message.Content {
-    /// Creates a message with a declared verb.
     init(
         _ verb: MessageVerb, payload: Message.Payload = .batch([]), naming named: [ValueID] = [],
         numbers: [Int] = []
@@ -57,7 +55,6 @@ extension Message.Content {
     package func purpose(under rule: DisseminationRule? = nil) -> MessagePurpose {
         guard kind != .dissemination else { return .dissemination }
 
-        // Any other message is a repair, unless its verb says otherwise.
         guard let name = controlMessage?.verb else { return .repair }
 
         // The verbs of a protocol file are unrelated to the built-in verbs, even if they have the

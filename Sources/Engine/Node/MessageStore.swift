@@ -14,8 +14,6 @@ struct MessageStore: Sendable {
     /// The approximate size in memory. O(messages).
     var estimatedBytes: Int { contents.bytes(addingForEach: \.estimatedBytes) }
 
-    /// Returns the compact form of `content` for a `QueuedMessage`: either its single new value, or
-    /// the slot in which it is now stored.
     @inline(__always)
     mutating func insert(_ content: Message.Content) -> QueuedMessage.Content {
         if content.kind == .dissemination, case .one(let value) = content.payload {
@@ -24,8 +22,6 @@ struct MessageStore: Sendable {
         return .stored(slot: store(content))
     }
 
-    /// Stores `content`, and returns its slot. Content with a control message shares `latestSlot`
-    /// if it equals the content there.
     private mutating func store(_ content: Message.Content) -> Int {
         if let latest = latestSlot, content.hasControlMessage, contents[latest] == content {
             referenceCounts[latest] += 1
@@ -43,13 +39,12 @@ struct MessageStore: Sendable {
         return slot
     }
 
-    /// Returns the full content of a message, which stays in the store.
     func content(_ compact: QueuedMessage.Content) -> Message.Content {
         if let value = compact.value { return .disseminating(value) }
         return contents[compact.slot]
     }
 
-    /// Returns the full content of a message, and frees its slot if no other message uses it.
+    /// Frees the slot if no other message uses it.
     mutating func remove(_ compact: QueuedMessage.Content) -> Message.Content {
         if let value = compact.value { return .disseminating(value) }
 
@@ -77,7 +72,6 @@ extension Message.Content {
         }
     }
 
-    /// The size of the array that stores the control message, plus the lists that it points to.
     private var controlMessageBytes: Int {
         let arrayBytes = controlMessages.bufferBytes
         guard let control = controlMessage else { return arrayBytes }

@@ -8,7 +8,6 @@ extension NodeHost {
 
     package var storedValues: [ValueID] { mutating get { [] } }
 
-    /// Writes nothing, and reports success.
     package mutating func store(_ value: ValueID, _ request: RequestID) -> Bool { true }
 
     package mutating func sequenceNumber(ofStored value: ValueID) -> Int? { nil }
@@ -31,7 +30,7 @@ extension NodeHost {
 
     package mutating func hasLostConnection(to node: NodeID, since version: Int) -> Bool { false }
 
-    /// Sends an ordinary message, because a simple host has no separate reliable streams.
+    /// A simple host has no separate reliable streams.
     package mutating func stream(_ content: Message.Content, to destination: NodeID) {
         send(content, to: destination)
     }

@@ -79,7 +79,6 @@ struct OriginLog: Sendable {
         return true
     }
 
-    /// Returns the index of the last segment of `origin` that starts at or before `number`.
     private func segmentIndex(for number: Int, of origin: NodeID) -> Int? {
         segments[origin.index].lastIndex { $0.start <= number }
     }

@@ -1,6 +1,5 @@
 /// Peer sampling: a node's choice of the nodes that it sends to.
 struct PeerSampler: Sendable {
-    /// The node that chooses.
     let id: NodeID
     let nodeCount: Int
     /// The node's random stream. Its timers and its strategy draw from it too.

@@ -16,7 +16,7 @@ package struct AwaitedEvent: Hashable, Sendable {
 
 /// Values that a node will send, offer or request on a timer, without any further message.
 ///
-/// `ValueSurvey` reads these plans to tell a value that is waiting from a value that has stopped.
+/// These plans tell a value that is waiting from a value that has stopped; see `ValueSurvey`.
 struct PlannedSend: Sendable {
     let values: [ValueID]
     /// The only node that will get the values; nil if there may be several.

@@ -1,5 +1,5 @@
-/// A switch of a running node from one protocol to another. `HostedNode.change` asks it which parts
-/// of the node must be updated: the waiting batch, the `DisseminationStrategy` and the two timers.
+/// A switch of a running node from one protocol to another, and the parts of the node that it
+/// affects.
 struct ProtocolChange {
     let old: BroadcastProtocol
     let new: BroadcastProtocol
@@ -21,7 +21,6 @@ struct ProtocolChange {
         return isNewRule || (dependsOnTiming && isNewTiming)
     }
 
-    /// True if the batch timer has a new interval or a new pattern of ticks.
     var affectsBatchTimer: Bool {
         old.batchTimerInterval != new.batchTimerInterval || old.batchClock != new.batchClock
     }
@@ -31,7 +30,6 @@ struct ProtocolChange {
             || old.antiEntropy?.clock != new.antiEntropy?.clock
     }
 
-    /// True if the dissemination rule or one of its settings has changed.
     private var isNewRule: Bool {
         // For a rule with rounds, the choice between neighbours and all nodes counts as a setting.
         let hasRounds = new.rule.roundInterval != nil

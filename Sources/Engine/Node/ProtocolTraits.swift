@@ -93,7 +93,6 @@ extension ProtocolTraits {
         var exchangeIntervalFactor: (@Sendable (_ nodeCount: Int) -> Int)?
     }
 
-    /// The rule's own messages.
     package struct Messages: Sendable {
         /// The verbs for which the rule declares a purpose.
         package var verbs: [MessageVerb] = []
@@ -130,13 +129,11 @@ extension ProtocolTraits {
     /// A setting that the search for a protocol's best settings may vary.
     package struct TunableSetting: Sendable {
         package let name: String
-        /// The values to try.
         package let values: [Int]
         /// The values to try when messages can be lost; nil to use `values`.
         package var valuesUnderFaults: [Int]?
     }
 
-    /// The rule's own measurements.
     package struct Reporting: Sendable {
         /// The metrics that only this rule has. Its `monitor` gives their values.
         package var metrics: [ProtocolMetric] = []

@@ -1,4 +1,3 @@
-/// Random peers among all nodes of the cluster.
 extension RandomStream {
     /// Returns `count` different nodes other than `node`, drawn uniformly, or all of them if there
     /// are fewer.

@@ -1,5 +1,4 @@
-/// The way in which nodes recover values that they have missed: its name for reports, and the kinds
-/// of loss that it covers.
+/// The way in which nodes recover values that they have missed.
 package struct Repair: Hashable, Sendable {
     /// The missed values that a repair recovers.
     package enum Scope: Hashable, Sendable {
@@ -35,7 +34,6 @@ extension BroadcastProtocol {
         return hasTwoRepairs ? Repair(name: "repair", scope: .allValues) : .antiEntropy
     }
 
-    /// True if the protocol has anti-entropy, or its rule declares that it needs none.
     package var hasFullLossRepair: Bool {
         antiEntropy != nil || traits.recovery.hasBuiltInFullRepair
     }

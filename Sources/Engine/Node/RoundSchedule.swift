@@ -5,7 +5,6 @@ struct RoundSchedule: Sendable {
     private let id: NodeID
     private let nodeCount: Int
     private var interval = DisseminationRule.standardRoundInterval
-    /// True if peers are drawn from the node's neighbours, and not from all nodes.
     private var choosesNeighbors = false
     /// The schedule's own stream, seeded with one draw from the node's stream.
     private var random: RandomStream
@@ -20,7 +19,7 @@ struct RoundSchedule: Sendable {
         change(to: broadcastProtocol)
     }
 
-    /// Adopts the settings of `broadcastProtocol`. The interval stays if its rule has no rounds.
+    /// The interval stays if the new rule has no rounds.
     mutating func change(to broadcastProtocol: BroadcastProtocol) {
         interval = broadcastProtocol.rule.roundInterval ?? interval
         choosesNeighbors = broadcastProtocol.gossipsWithNeighbors

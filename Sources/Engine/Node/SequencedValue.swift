@@ -4,7 +4,6 @@ struct SequencedValue: Hashable, Sendable {
     let number: Int
     let value: ValueID
 
-    /// Returns true if this is the broadcast that comes right after `other` at the same origin.
     fileprivate func follows(_ other: SequencedValue) -> Bool {
         origin == other.origin && number == other.number + 1
     }
@@ -18,7 +17,6 @@ struct SequencedValue: Hashable, Sendable {
 ///
 /// For example, the broadcasts 5, 6 and 7 of n0 and 9 of n2 become `[2, 0, 5, 3, 2, 9, 1]`.
 extension [SequencedValue] {
-    /// The encoded origins and sequence numbers.
     var numbers: [Int] {
         var runCount = 0
         var encodedRuns: [Int] = []

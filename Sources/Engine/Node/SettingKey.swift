@@ -1,7 +1,5 @@
-/// A setting that only one dissemination rule has, with its type and its default.
-///
-/// A rule stores each such setting as a name and an integer. The key converts between that integer
-/// and the setting's type, such as the `TimeSpan` of Plumtree's `--graft-after`.
+/// A setting that only one dissemination rule has, with its type and its default. It converts
+/// between that type and the integer that the rule stores.
 package struct SettingKey<Value: RuleValue>: Sendable {
     package let name: String
     let defaultValue: Value
@@ -11,8 +9,7 @@ package struct SettingKey<Value: RuleValue>: Sendable {
         self.defaultValue = defaultValue
     }
 
-    /// Returns the stored form of the setting, for a rule's `settings`. It holds `value` or, if
-    /// that is nil, the default.
+    /// Returns the stored form of `value` or, if that is nil, of the default.
     func setting(_ value: Value? = nil) -> DisseminationRule.RuleSpecificSetting {
         DisseminationRule.RuleSpecificSetting(
             name: name, value: (value ?? defaultValue).storedValue)

@@ -4,7 +4,6 @@ struct Slots<Element: Sendable>: Sendable {
     private var elements: [Element?] = []
     private var freeSlots: [Int] = []
 
-    /// Stores an element, and returns its slot.
     mutating func insert(_ element: Element) -> Int {
         if let slot = freeSlots.popLast() {
             elements[slot] = element
@@ -30,7 +29,6 @@ struct Slots<Element: Sendable>: Sendable {
         }
     }
 
-    /// Removes and returns the element in `slot`.
     mutating func remove(_ slot: Int) -> Element {
         guard let element = elements[slot].take() else {
             preconditionFailure("there is nothing in slot \(slot)")

@@ -11,7 +11,6 @@ struct StrategyBox: Sendable {
 
     init(_ strategy: any DisseminationStrategy) { storage = [strategy] }
 
-    /// The strategy, for queries.
     var base: any DisseminationStrategy { storage[0] }
 
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {

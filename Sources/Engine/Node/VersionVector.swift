@@ -56,7 +56,7 @@ struct VersionVector: Hashable, Sendable {
         return true
     }
 
-    /// Returns true if the broadcast of `entry` is known. O(log runs).
+    /// O(log runs).
     func contains(_ entry: SequencedValue) -> Bool {
         let index = index(of: entry.number, of: entry.origin)
         return range(at: index, of: entry.origin)?.contains(entry.number) ?? false
@@ -182,7 +182,6 @@ extension VersionVector {
             return product ^ (product >> 29)
         }
 
-        // Keep the highest 31 bits.
         return Int(mixed >> 33)
     }
 }
@@ -195,7 +194,6 @@ extension VersionVector {
         static var present: Int { 1 }
     }
 
-    /// Encodes the request with this vector or, for nil, the absence of a request.
     static func numbers(ofRequest vector: VersionVector?) -> [Int] {
         guard let vector else { return [RequestFlag.absent] }
         return [RequestFlag.present] + vector.numbers

@@ -69,7 +69,6 @@ struct DirectNode: DisseminationStrategy {
         pending = []
     }
 
-    /// Starts a comparison with each of `peers`.
     mutating func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool {
         for peer in peers { host.send(repair: .compare(vectorAtLastExchange), to: peer) }
         vectorTwoExchangesAgo = vectorAtLastExchange
@@ -108,7 +107,6 @@ struct DirectNode: DisseminationStrategy {
         }
     }
 
-    /// Sends `entries` and the request for missing values, unless both are empty.
     private func answer(
         _ entries: [SequencedValue], request: VersionVector?, to source: NodeID,
         on host: inout some NodeHost

@@ -1,7 +1,6 @@
 /// Simple rules, under which a node at most passes new values on. They have no messages or state of
 /// their own, and so need no `DisseminationStrategy`.
 extension DisseminationRule {
-    /// Flooding: a node sends a new value to its neighbours, as `Flood` describes.
     package static let flood = DisseminationRule(
         receivers: .neighbors,
         traits: ProtocolTraits(

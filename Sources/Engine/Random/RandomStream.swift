@@ -36,7 +36,6 @@ public struct RandomStream: RandomNumberGenerator, Hashable, Sendable {
         state = Self.mix(mixed &+ UInt64(truncatingIfNeeded: index) &* Self.indexMultiplier)
     }
 
-    /// Creates a stream that continues from `state`.
     init(state: UInt64) {
         self.state = state
     }

@@ -1,5 +1,4 @@
-/// One of the two sides of a comparison. The dashboard shows the effect of a change, such as a new
-/// topology, by comparing the cluster without the change and with it.
+/// One of the two sides of a comparison.
 package enum ComparisonSide: CaseIterable, Sendable {
     /// Without the change. It is drawn in grey, above the other side.
     case baseline
@@ -19,7 +18,6 @@ package struct Pair<Value> {
         self.changed = changed
     }
 
-    /// Creates the pair of what `value` returns for each side.
     package init(_ value: (ComparisonSide) -> Value) {
         self.init(baseline: value(.baseline), changed: value(.changed))
     }
@@ -32,7 +30,6 @@ package struct Pair<Value> {
     /// Both values, the baseline first.
     package var both: [Value] { [baseline, changed] }
 
-    /// Returns the results of `transform` for both sides.
     package func map<Other>(_ transform: (Value) -> Other) -> Pair<Other> {
         Pair<Other>(baseline: transform(baseline), changed: transform(changed))
     }
@@ -50,7 +47,6 @@ package struct Pair<Value> {
         ComparisonSide.allCases.filter { isMatch(self[$0]) }
     }
 
-    /// Returns true if the two sides have different values of `part`.
     package func differs(in part: (Value) -> some Equatable) -> Bool {
         part(baseline) != part(changed)
     }

@@ -15,7 +15,7 @@ public import Engine
 /// 3. It runs: it serves requests and fires timers.
 public struct BroadcastService: Sendable {
     private let settings: NodeSettings
-    /// The protocol's node; nil before `init`.
+    /// Nil before `init`.
     private var node: HostedNode?
     private var hasStarted = false
     /// The time at which a node that has found stored values starts without a request; nil for
@@ -122,7 +122,7 @@ public struct BroadcastService: Sendable {
 
     // In these methods, `client` is nil if no reply is due, as for a request without a `msg_id`.
 
-    /// Gives the node a value from `client`. The node sends the reply.
+    /// The node sends the reply.
     private mutating func broadcast(_ value: ValueID, for client: Packet.Sender?, at now: Instant) {
         advanceAndStartIfNeeded(to: now)
         node?.broadcast(value, host.register(client), on: &host)
@@ -148,7 +148,6 @@ extension BroadcastService {
     /// stored values, and announces its restart. Simulated nodes wait just as long.
     private static let dormancy = TimeSpan.seconds(2)
 
-    /// Creates the protocol's node, as the node called `name` in the cluster of `names`.
     private mutating func initialize(
         _ name: String, among names: [String], at now: Instant
     ) throws(RequestError) {
@@ -183,8 +182,7 @@ extension BroadcastService {
         }
     }
 
-    /// Opens the `ValueStore` of the node called `name`, and reads the values that it stored before
-    /// a restart. Does nothing if the node has no store.
+    /// Reads the values that the node stored before a restart, if it has a `ValueStore`.
     private mutating func loadStoredValues(of name: String) throws(RequestError) {
         do throws(ValueStore.Failure) {
             if let warning = try host.valueStore?.open(for: name, &host.interner) {
@@ -248,7 +246,6 @@ extension BroadcastService {
 
     // MARK: The general path
 
-    /// The general, slower path of `receive(_:at:)`, which handles any line.
     mutating func receiveOnGeneralPath(_ line: ArraySlice<UInt8>, at now: Instant) {
         let packet: Packet
         do throws(PacketError) {
@@ -275,7 +272,6 @@ extension BroadcastService {
         }
     }
 
-    /// Sends `error` to the sender of `packet`, or logs it if the sender expects no reply.
     private mutating func refuse(_ packet: Packet, with error: RequestError) {
         if packet.messageID == nil {
             let source = JSONValue.string(packet.source).summary
@@ -345,7 +341,6 @@ extension BroadcastService {
 
     // MARK: Messages from other nodes
 
-    /// Keeps a fragment, and serves its line if that is now complete.
     private mutating func reassemble(
         _ fragment: Fragment, from source: NodeID, at now: Instant
     ) throws(RequestError) {
@@ -363,8 +358,6 @@ extension BroadcastService {
         _ = try serve(packet, lineLength: line.count, at: now)
     }
 
-    /// Passes gossip on to the node.
-    ///
     /// If the sender is not a node of the cluster, its values are treated as a client's broadcasts.
     /// Such a sender gets no values in return, even if it asks for them.
     private mutating func deliverGossip(_ gossip: Gossip, from source: String, at now: Instant) {

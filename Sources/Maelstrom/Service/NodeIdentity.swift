@@ -59,7 +59,6 @@ final class NodeIdentity: Sendable {
         return own
     }
 
-    /// Returns the numbers of the nodes in `list`, in the order of their first occurrence.
     private func distinctNumbers(of list: [String]) throws(RequestError) -> [NodeID] {
         var nodes: [NodeID] = []
         var seen = NodeSet()

@@ -14,7 +14,7 @@ struct ServiceHost: Sendable {
 
     // MARK: The node's state
 
-    /// The node's name and cluster; nil before `init`.
+    /// Nil before `init`.
     var identity: NodeIdentity?
     var interner = MessageInterner()
     /// The current time, which the service sets before it calls the node.
@@ -27,7 +27,6 @@ struct ServiceHost: Sendable {
     /// `deadlines[i]` is the time at which timer i fires; nil if it is not set.
     var deadlines: [Instant?] = []
 
-    /// The file that keeps the clients' values through a crash; nil if the node has none.
     var valueStore: ValueStore?
 
     // MARK: The current request
@@ -64,14 +63,12 @@ struct ServiceHost: Sendable {
         return RequestID(requestCount)
     }
 
-    /// Replies to `packet` if it asks for a reply.
     mutating func reply(_ reply: Reply, to packet: Packet) {
         // Before `init`, the node has no name, and uses the name to which the packet was sent.
         let lineStart = identity?.lineStart ?? Packet.lineStart(from: packet.destination)
         self.reply(reply, to: packet.sender, after: lineStart)
     }
 
-    /// Replies to the client of `request`, which must be the latest registered request.
     private mutating func replyToClient(of request: RequestID, with reply: Reply) {
         precondition(request.rawValue == requestCount, "a reply to an earlier request")
         if let identity { self.reply(reply, to: client, after: identity.lineStart) }
@@ -148,7 +145,7 @@ struct ServiceHost: Sendable {
         if lines.count > Self.bufferLimit { writeLines() }
     }
 
-    /// Writes the waiting lines to `output`. An error is kept in `failure`.
+    /// An error is kept in `failure`.
     mutating func writeLines() {
         guard failure == nil, !lines.isEmpty else { return }
         do {

@@ -15,7 +15,6 @@
 enum ValueFileFormat {
     static let header = "values of maelstrom-broadcast, format 1"
     static let lineBreak = UInt8(ascii: "\n")
-    /// The number of hexadecimal digits of a checksum.
     private static let checksumLength = 8
     /// The offset of the JSON text in a line: after the checksum and the space.
     private static let textOffset = checksumLength + 1
@@ -56,7 +55,6 @@ enum ValueFileFormat {
             Contents(validLength: 0, missingBytes: Array("\(header)\n".utf8))
         }
 
-        /// Adds a value to the last segment, or begins a new segment at a separator.
         fileprivate mutating func add(_ line: Line) {
             switch line {
             case .value(let value): segments[segments.count - 1].append(value)

@@ -32,11 +32,9 @@ struct ValueStore: Sendable {
     private var sequenceNumbers: [Int] = []
     /// The path of the file, for error messages; empty before `open`.
     private var path = ""
-    /// The values that are in the file.
     private(set) var values = ValueSet()
     /// The bytes that the file needs before the next value: its first line, or line breaks.
     private var missingBytes: [UInt8] = []
-    /// True if a value has not been synced to disk yet.
     private var needsSync = false
 
     /// An error whose description names the file.
@@ -104,7 +102,6 @@ struct ValueStore: Sendable {
         return tornWrite.isEmpty ? nil : warning(on: tornWrite)
     }
 
-    /// Adds the values of a segment, and gives them sequence numbers if those are needed.
     private mutating func load(_ segment: [JSONValue], _ interner: inout MessageInterner) {
         // A value that is in the file twice counts only the first time.
         var added: [ValueID] = []
@@ -153,7 +150,6 @@ struct ValueStore: Sendable {
         needsSync = true
     }
 
-    /// Syncs the values to disk, so that they survive a power failure.
     mutating func synchronize() throws(Failure) {
         guard needsSync else { return }
         do {

@@ -108,10 +108,8 @@ struct FastPathReader {
         return isNegative ? -number : number
     }
 
-    /// The byte at `position`; nil at the end.
     private var next: UInt8? { position < end ? bytes[position] : nil }
 
-    /// Skips spaces, line feeds, carriage returns and tabs.
     private mutating func skipWhitespace() {
         while let byte = next, byte == 0x20 || byte == 0x0A || byte == 0x0D || byte == 0x09 {
             position += 1

@@ -18,7 +18,6 @@ struct FastPathRequest {
     }
 
     let source: String
-    /// The `msg_id`; nil if there is none.
     let messageID: Int?
     let content: Content
 
@@ -38,7 +37,6 @@ struct FastPathRequest {
     var sender: Packet.Sender? { messageID.map { Packet.Sender(name: source, messageID: $0) } }
 }
 
-/// The keys and the request types that the fast path knows, packed for quick comparison.
 extension PackedName {
     fileprivate static let id = PackedName("id")
     fileprivate static let source = PackedName("src")
@@ -66,7 +64,6 @@ private struct PacketParser {
     private var type: PackedName?
     private var message: Int?
     private var messages: [Int]?
-    /// True once `"repair":true` has been read.
     private var isRepair = false
 
     init(_ line: ArraySlice<UInt8>) {

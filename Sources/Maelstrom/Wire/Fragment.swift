@@ -9,7 +9,6 @@
 /// The receiver joins the texts in a `ReassemblyBuffer`. As in IP, the loss of one fragment is the
 /// loss of the whole message.
 struct Fragment: Hashable, Sendable {
-    /// The `type` in the body of a fragment's packet.
     static let type: JSONValue = "fragment"
 
     /// The number that the sender has given the line. All fragments of the line share it, and the
@@ -42,7 +41,6 @@ struct Fragment: Hashable, Sendable {
         }
     }
 
-    /// The body of the packet that carries the fragment.
     var body: JSONValue {
         [
             "type": Self.type, "line": JSONValue(lineNumber), "index": JSONValue(index),

@@ -116,7 +116,6 @@ extension Gossip {
     /// The part of a line between the name of its receiver and the first value.
     static let bodyStart = #","body":{"type":"gossip","messages":["#
 
-    /// Returns the whole line of a message between two nodes.
     static func line(
         _ message: Message.Content, from source: String, to destination: String,
         _ interner: MessageInterner
@@ -163,7 +162,6 @@ extension Gossip {
 }
 
 extension MessageInterner {
-    /// Appends values as a JSON array.
     fileprivate func writeList(_ values: some Sequence<ValueID>, into line: inout [UInt8]) {
         line.append(UInt8(ascii: "["))
         write(values, into: &line)

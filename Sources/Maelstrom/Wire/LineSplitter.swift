@@ -22,9 +22,7 @@ package struct LineSplitter: Sendable {
     /// The maximum length of a line in bytes.
     package let limit: Int
     private var bytes: [UInt8] = []
-    /// The index in `bytes` at which the current line starts.
     private var lineStart = 0
-    /// The index in `bytes` at which the search for the current line's line break continues.
     private var searchStart = 0
     /// The number of bytes of the current line that were dropped because it is too long.
     private var droppedCount = 0
@@ -45,7 +43,7 @@ package struct LineSplitter: Sendable {
         bytes.append(contentsOf: piece)
     }
 
-    /// Returns the next complete line; nil if more of the stream is needed.
+    /// Returns nil if more of the stream is needed.
     package mutating func next() -> Line? {
         guard let end = bytes.firstIndex(of: UInt8(ascii: "\n"), from: searchStart) else {
             searchStart = bytes.count
@@ -82,7 +80,6 @@ package struct LineSplitter: Sendable {
         return length > limit ? .tooLong(byteCount: length) : .whole(bytes[start..<end])
     }
 
-    /// Drops the bytes of the unfinished line if it is over the limit, and only counts them.
     private mutating func dropLineIfTooLong() {
         guard unfinishedLength > limit else { return }
 

@@ -79,7 +79,6 @@ public struct MessageInterner: Sendable {
         return ValueID(Int(smallIntegers[integer]))
     }
 
-    /// Stores the text of a new integer, and returns its number.
     private mutating func add(_ integer: Int) -> ValueID {
         texts.append(decimal: integer)
         return finishText()
@@ -112,7 +111,6 @@ public struct MessageInterner: Sendable {
     /// Returns the length of a value's JSON text with a comma.
     func size(of number: ValueID) -> Int { bounds[number.index + 1] - bounds[number.index] }
 
-    /// Appends the JSON text of a value.
     func write(_ number: ValueID, into line: inout [UInt8]) { line += text(number) }
 
     /// Appends the JSON texts of values with commas between them: `70,"a",[1]`.

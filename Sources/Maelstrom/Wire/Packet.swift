@@ -78,7 +78,6 @@ public struct Packet: Hashable, Sendable {
         return inReplyTo != .null
     }
 
-    /// The sender of a request, and the `msg_id` that the reply must refer to.
     struct Sender: Sendable {
         let name: String
         let messageID: Int

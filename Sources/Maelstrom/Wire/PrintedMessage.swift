@@ -1,5 +1,4 @@
-/// A message that a node printed, read as Maelstrom reads it. The tester reads the output of the
-/// nodes with it.
+/// A message that a node printed, read as Maelstrom reads it.
 ///
 ///     {"src":"n0","dest":"c1","body":{"type":"broadcast_ok","in_reply_to":1}}
 ///
@@ -8,7 +7,6 @@
 package struct PrintedMessage: Sendable {
     /// The address of the sender, as the node gave it.
     package let source: String
-    /// The address of the receiver.
     package let destination: String
     /// The content of the message; empty if the line has `"body":null`.
     package let body: JSONObject
@@ -44,7 +42,6 @@ package struct PrintedMessage: Sendable {
         hasTrailingText = !rest.isEmpty
     }
 
-    /// Returns the first JSON value of the line, and the text after it.
     private static func firstValue(
         in line: ArraySlice<UInt8>
     ) throws(PrintedLineError) -> (value: JSONValue, rest: ArraySlice<UInt8>) {
@@ -74,7 +71,6 @@ package struct PrintedMessage: Sendable {
         }
     }
 
-    /// Returns the name of the sender or the receiver, which is the string at `key`.
     private static func address(
         _ key: String, in envelope: JSONObject
     ) throws(PrintedLineError) -> String {
@@ -105,7 +101,6 @@ package struct PrintedMessage: Sendable {
     }
 }
 
-/// The reason why a line is not a message.
 package enum PrintedLineError: Error, Hashable, Sendable {
     case blank
     case notJSON(JSONSyntaxError)

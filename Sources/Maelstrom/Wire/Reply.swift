@@ -11,7 +11,6 @@ enum Reply {
     case initializeOK
     case topologyOK
     case broadcastOK
-    /// All values that the node holds.
     case readOK(messages: ValueSet)
     /// The reply to gossip that has a `msg_id` other than 0. Such gossip comes from other programs,
     /// because our own nodes send gossip without a `msg_id`.

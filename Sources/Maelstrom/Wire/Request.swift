@@ -27,7 +27,6 @@ public enum Request: Hashable, Sendable {
         case read
         case gossip
 
-        /// Creates a kind from the `type` of a request; nil if it is unknown.
         init?(_ type: JSONValue) {
             guard case .string(let name) = type,
                 let kind = Self.allCases.first(where: { name.equalsASCII($0.rawValue) })
@@ -119,7 +118,6 @@ public struct RequestError: Error, Hashable, Sendable {
     /// A message that says what is wrong and what is expected.
     public let text: String
 
-    /// Returns the error that a key of a request is missing or has a wrong value.
     static func malformed(_ text: String) -> RequestError {
         RequestError(code: .malformedRequest, text: text)
     }

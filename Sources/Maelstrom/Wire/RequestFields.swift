@@ -8,7 +8,6 @@
 struct RequestFields {
     let body: JSONObject
 
-    /// The kind of request that the key `type` names.
     var kind: Request.Kind {
         get throws(RequestError) {
             let type: JSONValue = body["type"] ?? .null
@@ -162,15 +161,13 @@ struct RequestFields {
 
     // MARK: Errors
 
-    /// Returns the error that `key` has the value `found` (nil if the key is missing) instead of
-    /// what was `expected`.
+    /// `found` is nil if the key is missing.
     private func wrongValue(
         at key: String, expected: String, found: JSONValue?
     ) -> RequestError {
         wrongValue(at: key, expected: expected, foundText: found?.summary)
     }
 
-    /// Returns the same error, given a description of the value in place of the value itself.
     private func wrongValue(at key: String, expected: String, foundText: String?) -> RequestError {
         let request = (try? kind)?.rawValue ?? "request"
         guard let foundText else {

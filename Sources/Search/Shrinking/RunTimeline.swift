@@ -15,9 +15,7 @@ import Formats
 /// `TimelineNarrator` words each `Step` as a *line*, a `TimelineEntry`. This type merges similar
 /// lines, and abridges the result.
 package struct RunTimeline: Sendable {
-    /// An event of the run.
     package struct Step: Sendable {
-        /// The `event` with its time, `instant`.
         package let entry: TimedEvent
         /// The message of the client or the node; nil in simulated runs, and for most events.
         let body: Body?

@@ -34,7 +34,6 @@ package struct TimelineEntry: Hashable, Sendable {
         self.phrase = phrase
     }
 
-    /// The words without the time.
     package var text: String {
         let repetitions = count > 1 ? ", \(count) times" : ""
         return phrase + suffix + repetitions

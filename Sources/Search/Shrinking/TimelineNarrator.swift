@@ -28,11 +28,9 @@ struct TimelineNarrator: Sendable {
     private var dropReasons: [Int: DropReason] = [:]
     /// The replies between nodes, by the message number of the request.
     private var replies: [Int: RunTimeline.Body] = [:]
-    /// The numbers of the messages that are replies.
     private var replyNumbers: Set<Int> = []
     /// The outcomes of clients' requests, such as `ok`, by the numbers of their operations.
     private var outcomes: [Int: String] = [:]
-    /// The numbers of the operations that succeeded.
     private var successfulOperations: Set<Int> = []
 
     init(

@@ -10,16 +10,15 @@ package struct Advice: Sendable {
     /// The index in `trials` of the recommended trial: the cheapest that meets all goals, unless
     /// `keepsCurrent` is true. It is nil if no trial meets them.
     package let bestIndex: Int?
-    /// The trial of the *current settings*, which the user had before the search; nil if they are
-    /// inconsistent, and so cannot be run.
+    /// The trial of the settings that the user had before the search; nil if they are inconsistent,
+    /// and so cannot be run.
     package internal(set) var baseline: Trial?
     /// True if the answer is the current settings, even if others are cheaper.
     package var keepsCurrent = false
-    /// The number of runs that were made.
     package let runCount: Int
     /// Other settings that meet the goals, with their costs, roughly the cheapest first.
     package var alternatives: [(settings: [SearchSpace.SettingChoice], cost: Double)] = []
 
-    /// The recommended trial; nil if no trial meets all goals.
+    /// Nil if no trial meets all goals.
     package var bestTrial: Trial? { bestIndex.map { trials[$0] } }
 }

@@ -22,12 +22,10 @@ struct PeriodSearch {
     ///
     /// All indices refer to the values of `SearchSpace.period`.
     struct Candidate {
-        /// The values of the other settings.
         let others: [SearchSpace.SettingChoice]
 
         /// The longest period that met the goals; -1 if there is none yet.
         fileprivate(set) var goodIndex = -1
-        /// The cost at `goodIndex`.
         fileprivate(set) var goodCost = Double.infinity
 
         /// The shortest period that is known to miss the goals; initially past the end.
@@ -63,7 +61,6 @@ struct PeriodSearch {
     /// True if the step size doubles after each miss.
     private let maySkipPeriods: Bool
 
-    /// Creates a candidate for each combination of the values of `space.others`.
     init(in space: SearchSpace, maySkipPeriods: Bool) {
         let choicesPerSetting = space.others.map { setting in
             setting.values.map(setting.withValue)

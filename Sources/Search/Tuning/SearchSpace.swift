@@ -8,7 +8,6 @@ package import Engine
 ///     period   batch-interval   10ms, 12ms, 15ms, …, 60s
 ///     others   topology         grid, line, total, …
 package struct SearchSpace: Hashable, Sendable {
-    /// A setting with its values.
     package struct Axis: Hashable, Sendable {
         package let name: String
         package let values: [String]
@@ -22,7 +21,6 @@ package struct SearchSpace: Hashable, Sendable {
             self.init(name: name, values: numbers.map(String.init))
         }
 
-        /// Returns the setting with the value `text`.
         package func withValue(_ text: String) -> SettingChoice {
             SettingChoice(name: name, text: text)
         }
@@ -36,7 +34,6 @@ package struct SearchSpace: Hashable, Sendable {
 
     /// The interval between a node's messages, ascending. A longer interval is slower and cheaper.
     package private(set) var period: Axis
-    /// The axes other than `period`.
     package private(set) var others: [Axis]
     /// The names of the settings for which a higher value can make the goals harder to meet, for
     /// example when bandwidth is scarce. For the others, the search assumes that it never does.
@@ -87,7 +84,6 @@ package struct SearchSpace: Hashable, Sendable {
             }
     }
 
-    /// Returns the period at `periodIndex`, followed by `others`.
     func settings(periodIndex: Int, others: [SettingChoice]) -> [SettingChoice] {
         [period.withValue(period.values[periodIndex])] + others
     }
@@ -115,7 +111,6 @@ package struct SearchSpace: Hashable, Sendable {
 
     // MARK: Names of settings
 
-    /// Returns true if a search may change the setting called `name` in `scenario`.
     package static func isSearchable(
         _ name: String, for scenario: Scenario, isAboutFailureDetection: Bool = false
     ) -> Bool {
@@ -162,8 +157,6 @@ package struct SearchSpace: Hashable, Sendable {
         return Axis(name: name, values: periodValues)
     }
 
-    /// Returns the axes for the protocol's own settings, then those for the topology and the
-    /// anti-entropy interval if the protocol relies on them.
     private static func otherAxes(for scenario: Scenario, hasFaults: Bool) -> [Axis] {
         let broadcastProtocol = scenario.broadcastProtocol
         let traits = broadcastProtocol.traits
@@ -188,7 +181,6 @@ package struct SearchSpace: Hashable, Sendable {
         return axes
     }
 
-    /// Returns the names of the settings with which sending more can make values spread worse.
     private static func nonMonotonicNames(
         among axes: [Axis], forDisseminationIn scenario: Scenario
     ) -> Set<String> {

@@ -21,7 +21,6 @@ package import Engine
 package struct SettingSearch: Sendable {
     /// A choice of settings that met the goals in the first phase.
     private struct Finalist {
-        /// The values of the settings other than the period.
         let others: [SearchSpace.SettingChoice]
         /// The index of the period among the values of `space.period`.
         var periodIndex: Int
@@ -55,15 +54,12 @@ package struct SettingSearch: Sendable {
     /// The smallest ratio of two costs that counts as a difference.
     private static let significantCostRatio = 1.05
 
-    /// The goals, all to be met under each condition.
     package var goals: [Goal] { runner.goals }
     /// The metric to minimize.
     package var cost: Quantity { runner.cost }
     /// The number of seeds for a trial in full.
     package var seedCount: Int { runner.seedCount }
 
-    /// Creates a search.
-    ///
     /// `scenarios` returns a scenario with the given settings for each condition; nil if the
     /// settings are inconsistent. If `isBrief` is true, the answer shows only the next shorter
     /// period beside the best period.
@@ -152,7 +148,6 @@ package struct SettingSearch: Sendable {
             alternatives: runnersUp.map { (settings: settings(of: $0), cost: $0.cost) })
     }
 
-    /// Runs the first phase. Returns a candidate for each choice of the other settings.
     private func searchPeriods(with cache: RunCache) throws -> [PeriodSearch.Candidate] {
         // In failure detection, a long period notices crashes late, and a short period declares
         // live nodes dead. Perhaps only one period does neither, so none may be skipped.
@@ -264,7 +259,6 @@ package struct SettingSearch: Sendable {
 
     private var currentPeriod: SearchSpace.SettingChoice { current[0] }
 
-    /// The current settings other than the period.
     private var currentOthers: ArraySlice<SearchSpace.SettingChoice> { current.dropFirst() }
 
     /// Returns the size of the change from the current settings, not counting the period. It breaks

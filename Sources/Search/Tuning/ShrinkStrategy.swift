@@ -94,7 +94,6 @@ extension Scenario {
 
     // MARK: Faults
 
-    /// Returns versions that keep only a part of the faults.
     fileprivate func versionsWithFewerFaults(timeLimit: TimeSpan) -> [Scenario] {
         let families = nemesis.families
 

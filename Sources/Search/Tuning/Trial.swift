@@ -35,7 +35,6 @@ package struct Trial: Sendable {
         highestLimitRatio(of: goals, under: runs.indices, isOptimistic: true)
     }
 
-    /// True if all goals are met under each condition.
     package var meetsGoals: Bool { worstRatioToGoalLimit <= 1 }
 
     /// True if the goals are missed, but the limits are within the confidence intervals.
@@ -124,8 +123,7 @@ package struct Trial: Sendable {
         let reports = runs[condition].compactMap(\.membershipReport)
         switch quantity.metric {
         case .falseDeaths:
-            // A false positive is a live node that was declared dead. A node counts once per run,
-            // however often that happened.
+            // A node counts once per run, however often it was falsely declared dead.
             let nodeCounts = reports.map { report in Set(report.falsePositives.map(\.node)).count }
             return MeanEstimate(of: nodeCounts.map(Double.init))
         case .detectionTime:
@@ -165,7 +163,6 @@ package struct Trial: Sendable {
     }
 }
 
-/// A finished run.
 package enum TrialRun: Sendable {
     case dissemination(RunOutcome)
     /// A run that measured only failure detection.

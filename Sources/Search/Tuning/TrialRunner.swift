@@ -21,7 +21,6 @@ struct TrialRunner: Sendable {
     let seedCount: Int
     /// True if the goals are about failure detection. The runs then have no clients.
     let isAboutFailureDetection: Bool
-    /// Returns the scenario under each condition; nil if the settings are inconsistent.
     private let scenarios: @Sendable ([SearchSpace.SettingChoice]) -> [Scenario]?
 
     /// The number of seeds that suffices for settings far from the limits.
@@ -96,8 +95,6 @@ struct TrialRunner: Sendable {
         return nil
     }
 
-    /// Returns true if `count` seeds are below their limit, and twice as many runs of `conditions`
-    /// stay within `maxWork`.
     private func mayDouble(_ count: Int, for conditions: [Scenario]) -> Bool {
         guard count < Self.maxSeedFactor * seedCount else { return false }
 
@@ -177,7 +174,6 @@ struct TrialRunner: Sendable {
         return given.flatMap { $0.hasFaults ? [$0.withoutFaults, $0] : [$0] }
     }
 
-    /// Returns the number of runs under `condition` in a trial with `seedCount` seeds.
     private func runCount(of condition: Scenario, seedCount: Int) -> Int {
         // For failure detection, a run with a single crash tests one node. A condition's own faults
         // test many nodes in each run, so fewer runs suffice.

@@ -30,10 +30,8 @@ package struct AtomicFile: ~Copyable {
     /// The final path, without symbolic links.
     private let path: String
     private let replaceableKinds: [FileKind]
-    /// The files that the caller has written, which may be replaced whatever their kind.
     private let ownFiles: Set<FileVersion>
     private var partFile: LockedFile
-    /// True if the `.part` file must be deleted on deinitialization.
     private var deletesPartFile = true
     /// The error of the first write that has failed. With `?`, it would have a default value, and
     /// Swift 6.2 would crash on the throwing initializer.

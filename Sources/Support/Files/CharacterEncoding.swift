@@ -3,7 +3,6 @@ package enum CharacterEncoding {
     /// The environment variables that name the locale. The first that is set and not empty decides.
     private static let localeVariables = ["LC_ALL", "LC_CTYPE", "LANG"]
 
-    /// True if the locale says that the terminal uses UTF-8.
     package static var isUTF8: Bool { isUTF8(in: Environment.value) }
 
     /// Returns true if the environment asks for UTF-8, as with `LANG=de_DE.UTF-8` or

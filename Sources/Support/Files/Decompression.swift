@@ -14,7 +14,7 @@ struct Decompression: ~Copyable, Sendable {
 
     /// The read end of the pipe to which the process writes.
     private let output: FileDescriptor
-    /// The process; nil once it has ended.
+    /// Nil once the process has ended.
     private var process: pid_t?
 
     /// Returns the program for a file that begins with `start`, by its magic number; nil if the
@@ -79,7 +79,6 @@ struct Decompression: ~Copyable, Sendable {
 
     // MARK: Processes
 
-    /// Starts `program` on `file`. Returns its output, and the process.
     private static func start(
         _ program: String, on file: FileDescriptor
     ) throws -> (output: FileDescriptor, process: pid_t) {

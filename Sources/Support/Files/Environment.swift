@@ -1,6 +1,5 @@
 import Platform
 
-/// The environment variables of this process.
 package enum Environment {
     /// The value of a variable; nil if it is not set, or empty.
     package static func value(of name: String) -> String? {

@@ -21,7 +21,6 @@ extension FileDescriptor {
         unsafe systemWrite(descriptor, bytes + range.lowerBound, range.count)
     }
 
-    /// Returns the `count` that a system call returned, or throws `errno` if it is negative.
     private static func checked(_ count: Int) throws(Errno) -> Int {
         guard count >= 0 else { throw Errno(rawValue: errno) }
         return count

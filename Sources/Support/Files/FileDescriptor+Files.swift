@@ -2,7 +2,6 @@ import SystemPackage
 
 /// Opening files and reading them block by block, with errors as `SystemFailure`s.
 extension FileDescriptor {
-    /// The maximum number of bytes that `readBlock` returns.
     private static var blockSize: Int { 64 << 10 }
 
     /// Opens a file like `FileDescriptor.open`. Child processes do not inherit the descriptor, and

@@ -29,7 +29,7 @@ package enum FileIdentity: Hashable, Sendable {
     /// Returns `path` without symbolic links, `.` and `..`; only its folder must exist.
     package static func resolved(_ path: String) -> String { resolved(path, linkCount: 0) }
 
-    /// Resolves `path`, to which `linkCount` dangling links have led.
+    /// `linkCount` is the number of dangling links that have led to `path`.
     private static func resolved(_ path: String, linkCount: Int) -> String {
         if let existingPath = realPath(path) { return existingPath }
 

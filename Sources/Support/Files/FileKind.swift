@@ -75,7 +75,6 @@ package struct FileKind: Sendable {
         return matchesText(String(decoding: bytes, as: UTF8.self))
     }
 
-    /// Appends blocks of `file` until there are `length` bytes, the file ends, or a read fails.
     private static func fill(
         _ bytes: inout [UInt8], toAtLeast length: Int, from file: FileDescriptor
     ) {

@@ -7,7 +7,6 @@ import SystemPackage
 package struct LineReader: ~Copyable, Sendable {
     /// A line, or a part of a very long line.
     package struct Line: Hashable, Sendable {
-        /// The reason why a line ends.
         package enum End: Hashable, Sendable {
             case lineBreak
             /// The file ends without a line break.
@@ -33,7 +32,6 @@ package struct LineReader: ~Copyable, Sendable {
             return Array(bytes[...lastNonzero])
         }
 
-        /// True if there are only spaces and tabs.
         var isBlank: Bool {
             bytes.allSatisfy { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }
         }

@@ -7,7 +7,6 @@ import SystemPackage
 /// still notice each other: before each `append`, a writer checks that the file's length has not
 /// changed since its own last write.
 package struct LockedFile: ~Copyable, Sendable {
-    /// The path with which the file was opened.
     let path: String
     let descriptor: FileDescriptor
     /// The length of the file in bytes after this value's last change.
@@ -77,7 +76,6 @@ package struct LockedFile: ~Copyable, Sendable {
         }
     }
 
-    /// True if `path` still leads to the file.
     var isStillAtPath: Bool {
         (try? descriptor.stat().identity) == FileIdentity(path: path)
     }
@@ -100,7 +98,6 @@ package struct LockedFile: ~Copyable, Sendable {
         }
     }
 
-    /// Returns the bytes that have not been read yet.
     package func readRest() throws(SystemFailure) -> [UInt8] {
         var bytes: [UInt8] = []
         while true {
@@ -123,7 +120,6 @@ package struct LockedFile: ~Copyable, Sendable {
         length += Int64(bytes.count)
     }
 
-    /// Removes everything after the first `length` bytes.
     package mutating func truncate(to length: Int64) throws(SystemFailure) {
         try SystemFailure.wrappingErrors { [descriptor] in try descriptor.resize(to: length) }
         self.length = length

@@ -11,7 +11,6 @@ package enum ProcessorTime {
     #endif
 
     package static var ofProcess: Duration { read(processClock) }
-    /// The time of the calling thread.
     package static var ofThread: Duration { read(threadClock) }
 
     private static func read(_ clock: clockid_t) -> Duration {

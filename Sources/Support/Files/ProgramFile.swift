@@ -12,7 +12,6 @@ package enum ProgramFile: Hashable, Sendable {
     case directory
     case notExecutable
 
-    /// Inspects the file at `path`.
     package init(path: String) {
         guard let status = Stat(path: path) else {
             self = .missing

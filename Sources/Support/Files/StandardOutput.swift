@@ -23,7 +23,6 @@ package enum StandardOutput {
         try write(Array("\(line)\n".utf8))
     }
 
-    /// Writes all of `bytes`.
     package static func write(_ bytes: [UInt8]) throws(InputFailure) {
         do {
             try FileDescriptor.standardOutput.writeAll(bytes)

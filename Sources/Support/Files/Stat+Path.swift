@@ -8,7 +8,6 @@ extension Stat {
         self = status
     }
 
-    /// Throws unless the file is a regular file.
     func checkIsRegular() throws(SystemFailure) {
         if type == .directory { throw SystemFailure("it is a directory: give the name of a file") }
         if type != .regular { throw SystemFailure("it is not a regular file") }

@@ -8,7 +8,6 @@ package struct StatusLine: Sendable {
     private static var updateInterval: Duration { .milliseconds(200) }
 
     private let isVisible: Bool
-    /// The earliest time at which `show` writes.
     private var nextUpdate = ContinuousClock.now + StatusLine.initialDelay
     /// The width of the text on the screen, which the next text must cover.
     private var shownWidth = 0
@@ -30,7 +29,6 @@ package struct StatusLine: Sendable {
         shownWidth = text.displayWidth
     }
 
-    /// Removes the line from the screen.
     package mutating func clear() {
         guard shownWidth > 0 else { return }
         // Two more columns, for the `^C` that the terminal may have shown.

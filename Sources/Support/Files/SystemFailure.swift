@@ -48,6 +48,5 @@ package struct SystemFailure: Error, CustomStringConvertible {
         }
     }
 
-    /// The failure of the latest system call.
     static var fromErrno: SystemFailure { SystemFailure(Errno(rawValue: errno)) }
 }

@@ -29,7 +29,7 @@ struct UTF8Transcoder: ~Copyable {
     /// True if a file that begins with zeros counts as UTF-8, and is not refused. After a crash of
     /// the machine, the blocks that it had not written may be read as zeros.
     var allowsZeros = false
-    /// The encoding; nil until the start of the text has been read.
+    /// Nil until the start of the text has been read.
     private var encoding: Encoding?
     /// The bytes that were read but not yet returned. Between calls of `next`, they are the start
     /// of a character whose end is in the next block.

@@ -2,12 +2,10 @@
 ///
 /// Widths are in columns of the terminal (`displayWidth`), not in characters: `東京` takes four.
 extension String {
-    /// Returns the text, padded at its end with `character` to at least `width`.
     package func padded(to width: Int, with character: Character = " ") -> String {
         self + String(repeating: character, count: max(0, width - displayWidth))
     }
 
-    /// Returns the text, padded at its start with spaces to at least `width`.
     package func rightAligned(to width: Int) -> String {
         String(repeating: " ", count: max(0, width - displayWidth)) + self
     }
@@ -52,7 +50,6 @@ extension String {
     /// The text as the start of a sentence.
     package var withCapitalInitial: String { prefix(1).uppercased() + dropFirst() }
 
-    /// The text without spaces at its end.
     package var trimmingTrailingBlanks: String {
         guard let lastNonblank = lastIndex(where: { $0 != " " }) else { return "" }
         return String(self[...lastNonblank])

@@ -36,7 +36,6 @@ extension String {
         return (String(unicodeScalars[..<nameStart]), String(unicodeScalars[nameStart...]))
     }
 
-    /// True if the path begins with a slash.
     package var isAbsolutePath: Bool { utf8.first == UInt8(ascii: "/") }
 }
 

@@ -1,4 +1,3 @@
-/// Looking up a name however the user spelled it.
 extension StringProtocol {
     /// The name in lower case, and without hyphens, underscores and spaces between its parts, so
     /// that `3Dtorus` and `3d-torus` compare equal.

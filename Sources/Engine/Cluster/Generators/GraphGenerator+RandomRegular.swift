@@ -28,7 +28,6 @@ extension GraphGenerator {
                 })
         })
 
-    /// The number of random links that `addLinkBySwitching` tries before it gives up.
     private static let maxSwitchAttemptCount = 200
 
     /// Returns a random graph in which node i has `degrees[i]` links, trying until it finds one.

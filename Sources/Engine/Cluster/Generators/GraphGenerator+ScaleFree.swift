@@ -20,7 +20,6 @@ extension GraphGenerator {
 
             for node in 0..<nodeCount {
                 if node <= linksPerNode {
-                    // There are at most `linksPerNode` earlier nodes, so link to all of them.
                     for earlier in 0..<node { builder.linkIfPossible(node, earlier) }
                 } else {
                     // A node that is drawn twice adds no link, so another is drawn.

@@ -26,7 +26,6 @@ extension GraphGenerator {
                 }
             }
 
-            // If every node is linked to all others, no link can move.
             let isComplete = nodeCount <= degree + 1
             if isComplete { return builder.graph }
 

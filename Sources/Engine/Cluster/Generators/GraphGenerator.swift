@@ -95,12 +95,10 @@ package struct GraphGenerator: Hashable, Sendable {
         ([name] + parameters.map { $0.name.uppercased() }).joined(separator: ":")
     }
 
-    /// Returns the name with these arguments, such as `small-world:4:0.1`.
     func name(with arguments: [Double]) -> String {
         ([name] + arguments.map(text(of:))).joined(separator: ":")
     }
 
-    /// Returns the topology with these arguments, and the defaults for the other parameters.
     func overlay(_ given: [Double] = []) -> Overlay {
         for (parameter, value) in zip(parameters, given) {
             precondition(

@@ -1,6 +1,4 @@
 /// An undirected graph under construction, without self-loops and parallel links.
-///
-/// A `GraphGenerator` adds its links to one of these, and then returns `graph`.
 struct UndirectedGraph {
     private(set) var neighbors: [[NodeID]]
 

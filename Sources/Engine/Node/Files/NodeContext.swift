@@ -1,10 +1,9 @@
-/// Everything that a node of a protocol file can know during one event. The engine passes it to the
-/// `ProtocolRunner`.
+/// Everything that a node of a protocol file can know during one event.
 package struct NodeContext: Sendable {
     package let id: NodeID
     package let nodeCount: Int
     package let settings: [ProtocolFile.Setting]
-    /// True if the file runs as in version 0.8.0; see `ProtocolFile.hasLegacyCopying`.
+    /// See `ProtocolFile.hasLegacyCopying`.
     package var hasLegacyCopying = false
     /// True if the run keeps detailed logs. Such a run may be rewound on the dashboard, so the
     /// runner keeps recent results.

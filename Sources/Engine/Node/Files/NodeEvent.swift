@@ -1,5 +1,4 @@
-/// An event at a node of a protocol file. A `ProtocolRunner` passes it to a handler, and returns
-/// the `NodeEffects`.
+/// An event at a node of a protocol file.
 ///
 /// The `new` values are those that the node did not hold before the event. The `NodeContext` of the
 /// event already lists them as held.
@@ -10,7 +9,6 @@ package enum NodeEvent: Hashable, Sendable {
     case values(new: [ValueID], source: NodeID?)
     /// A message with a handler. `values` are all the values that it carries.
     case message(ControlMessage, values: [ValueID], new: [ValueID], source: NodeID)
-    /// The end of the run.
     case stop
 }
 

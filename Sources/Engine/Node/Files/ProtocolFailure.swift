@@ -20,7 +20,7 @@ package struct ProtocolFailure: Error, Hashable, Sendable {
     package var fields: [ProtocolField] = []
     /// The lines that the handler printed before the mistake.
     package var printed: [String] = []
-    /// The node, the time and the event of the mistake; nil if the file could not even be loaded.
+    /// Nil if the file could not even be loaded.
     package internal(set) var occasion: Occasion?
 
     /// Appends a hint to `problem` that the topology has changed during the run. The file may have

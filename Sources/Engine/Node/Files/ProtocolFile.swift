@@ -1,6 +1,6 @@
 import Text
 
-/// A protocol that a user has written in a Python file, with its settings.
+/// A protocol file, with its settings.
 ///
 /// The engine keeps the state of each node as a `StoredNode`, and a `ProtocolRunner` computes the
 /// next state. A copy of a run therefore includes the Python nodes, and the run can be rewound or
@@ -40,7 +40,6 @@ package struct ProtocolFile: Hashable, Sendable {
         package var repairVerbs: [String] = []
         /// False if starting a node would do nothing.
         package var needsStartEvent = true
-        /// True if the nodes have a handler for the end of the run.
         package var handlesStopEvent = false
         /// False if the nodes ignore the values of clients.
         package var spreadsValues = true
@@ -75,7 +74,6 @@ package struct ProtocolFile: Hashable, Sendable {
     /// The facts about the code; nil if the code was not loaded, because a stored run only names
     /// the file.
     package let declarations: Declarations?
-    /// The interpreter that runs the file's handlers.
     package var runner: any ProtocolRunner
     /// The settings that the user has given, in the order of the file.
     package var settings: [Setting] = []
@@ -93,7 +91,6 @@ package struct ProtocolFile: Hashable, Sendable {
     /// - A handler that gives another result when it is run again gets a warning, not an error.
     package var hasLegacyCopying = false
 
-    /// Creates a file without given settings. The argument `hash` becomes its `codeHash`.
     package init(
         path: String, hash: String, declarations: Declarations?, runner: any ProtocolRunner
     ) {

@@ -6,7 +6,6 @@ extension HostedNode {
     /// `batcher` are not included.
     var unsent: [ValueID] { strategy?.base.unsent ?? [] }
 
-    /// The number of values that wait for the next batch.
     var queuedCount: Int { strategy?.base.queuedCount ?? batcher.pending.count }
 
     /// The values that the node's timers will send, offer or request, apart from anti-entropy.
@@ -21,7 +20,6 @@ extension HostedNode {
     /// when it announces values that the node has already forwarded.
     var maySendLater: Bool { strategy?.base.maySendLater ?? false }
 
-    /// See `InspectionCapability.backlog`.
     var backlog: Int { strategy?.base.backlog ?? batcher.pending.count }
 
     /// The approximate size of the node's protocol state in bytes.

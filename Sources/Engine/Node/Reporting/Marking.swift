@@ -1,6 +1,5 @@
 /// The appearance of a node on the map.
 package struct NodeMark: Hashable, Sendable {
-    /// The range of `shade`.
     package static let shades = -4...4
 
     /// The character that stands beside the node's name.
@@ -23,7 +22,6 @@ package struct NodeMark: Hashable, Sendable {
 ///
 /// Nodes are grouped by mark, so that a marking takes a few bits per node.
 package struct Marking: Hashable, Sendable {
-    /// The nodes that have the same mark.
     package struct Group: Hashable, Sendable {
         package let mark: NodeMark
         package var nodes = NodeSet()
@@ -46,11 +44,10 @@ package struct Marking: Hashable, Sendable {
             case warning
         }
 
-        /// Versions of the sentence, the longest first. The first that fits is shown.
+        /// The wordings of the sentence.
         package let versions: [String]
         package var tone = Tone.neutral
 
-        /// The caption for a cluster in which every node is down.
         static let noNode = Caption(versions: ["no node is running"], tone: .warning)
     }
 

@@ -5,11 +5,8 @@
 struct MonitoredCluster {
     /// The times from a node's crash or pause until other nodes noticed it.
     struct Detection {
-        /// The name of the node that failed.
         let name: String
-        /// The time until the first node suspected it.
         let timeToFirstSuspicion: TimeSpan
-        /// The time until the last node declared it dead.
         let timeUntilAllDeclaredDead: TimeSpan
     }
 
@@ -42,7 +39,6 @@ struct MonitoredCluster {
     let hasValues: Bool
     /// The number of messages in flight, from the run's measurements; 0 if it takes none.
     let inFlightCount: Int
-    /// True if the run has a `--time-limit`.
     let hasTimeLimit: Bool
     /// The nodes that were still down when a run without a recovery period came to its final reads.
     /// They may have restarted since, but only so that clients can read their values.
@@ -75,7 +71,7 @@ struct MonitoredCluster {
 
     // MARK: Queries
 
-    /// The number of live nodes. O(nodes).
+    /// O(nodes).
     var liveCount: Int { nodeStates.count { $0 != .down } }
 
     /// The word for a node in results: `live node` if any node is down. O(nodes).
@@ -92,7 +88,7 @@ struct MonitoredCluster {
         return Array(spreadsSinceSettingsChange.lazy.filter(isFinished).prefix(count))
     }
 
-    /// Returns the nodes that are not down and run a strategy of this type. O(nodes).
+    /// O(nodes).
     func liveNodes<Strategy: DisseminationStrategy>(
         running type: Strategy.Type
     ) -> some Sequence<(id: NodeID, strategy: Strategy)> {

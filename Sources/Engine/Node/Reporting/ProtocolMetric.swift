@@ -28,7 +28,6 @@ extension ProtocolMetric {
         }
     }
 
-    /// Returns the metric that counts the nodes with a mark, such as `mark.L`.
     static func nodes(marked symbol: Unicode.Scalar) -> ProtocolMetric {
         ProtocolMetric(markPrefix + String(symbol), .real, "The live nodes with a mark.")
     }

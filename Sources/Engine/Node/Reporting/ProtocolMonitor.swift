@@ -54,7 +54,6 @@ extension ProtocolMonitor {
     func metricSamples(of cluster: MonitoredCluster) -> [MetricSample] { [] }
 }
 
-/// The metrics of a protocol at one time.
 struct MetricSample {
     let instant: Instant
     let metrics: ProtocolMetricValues

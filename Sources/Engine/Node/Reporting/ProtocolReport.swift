@@ -1,6 +1,5 @@
 /// A protocol's own part of the report on a run.
 package struct ProtocolReport: Hashable, Sendable {
-    /// The progress of a protocol towards its `ProtocolGoal`.
     package struct Progress: Hashable, Sendable {
         package let goal: ProtocolGoal
         /// True if the goal is met now. Otherwise the report calls the run invalid.

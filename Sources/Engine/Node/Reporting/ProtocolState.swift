@@ -15,8 +15,8 @@ package struct ProtocolState: Hashable, Sendable {
         package var notes: [String]
         /// The value that the result is about; nil if it is about the cluster.
         package var value: ValueID?
-        /// The result as the map's caption, for screens without room for large digits: versions of
-        /// one sentence, the longest first. Empty to keep the usual caption.
+        /// The wordings of the result as the map's caption, for screens without room for large
+        /// digits. Empty to keep the usual caption.
         package var captions: [String] = []
 
         package init(
@@ -63,7 +63,6 @@ package struct ProtocolState: Hashable, Sendable {
 
 /// The course of a quantity over time.
 package struct ProtocolChart: Hashable, Sendable {
-    /// The quantity at one instant.
     package struct Sample: Hashable, Sendable {
         package let instant: Instant
         /// The lowest and the highest value, between which a bar is drawn; nil if there is none.
@@ -84,7 +83,6 @@ package struct ProtocolChart: Hashable, Sendable {
         package var shade = 0
     }
 
-    /// The vertical axis.
     package enum Axis: Hashable, Sendable {
         /// Numbers on a linear axis that covers the samples.
         case linear

@@ -24,7 +24,6 @@ struct AckedFloodNode: DisseminationStrategy {
     private var batching: Batching
     /// An outbox for each node that has ever been a neighbour.
     private var outboxes: [Outbox] = []
-    /// The index of each peer's outbox in `outboxes`.
     private var outboxIndices: [NodeID: Int] = [:]
     /// True if `take` has been called since the node last sent from its outboxes.
     private var hasNewValues = false
@@ -48,7 +47,6 @@ struct AckedFloodNode: DisseminationStrategy {
         hasNewValues = true
     }
 
-    /// Returns the index of the outbox of `peer`, which is created if necessary.
     private mutating func outboxIndex(of peer: NodeID) -> Int {
         if let index = outboxIndices[peer] { return index }
         outboxIndices[peer] = outboxes.count

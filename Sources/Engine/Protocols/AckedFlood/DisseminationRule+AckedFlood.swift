@@ -2,7 +2,6 @@ extension DisseminationRule {
     /// The time after which an unacknowledged value is sent again.
     package static let retryInterval = SettingKey("retry-interval", default: TimeSpan.seconds(1))
 
-    /// The rule of `AckedFloodNode`: a flood that sends each value again until it is acknowledged.
     package static let ackedFlood = DisseminationRule(
         settings: [retryInterval.setting()],
         traits: ProtocolTraits(

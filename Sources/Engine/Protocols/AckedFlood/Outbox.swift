@@ -26,13 +26,11 @@ struct Outbox: Sendable {
         return fixedBytes + bytesPerQueuedValue * queue.capacity + acknowledged.bufferBytes
     }
 
-    /// Removes and returns the values that were never sent, so that the caller can send them.
     mutating func takeNeverSent() -> [ValueID] {
         defer { neverSent = [] }
         return neverSent
     }
 
-    /// Records that `values` are sent now, and await an acknowledgement.
     mutating func recordSending(of values: [ValueID], at now: Instant) {
         for value in values {
             queue.append((value, now))
@@ -60,7 +58,6 @@ struct Outbox: Sendable {
         return values
     }
 
-    /// Removes acknowledged values from the front, so that the first value is unacknowledged.
     private mutating func dropAcknowledged() {
         while let first = queue.first, acknowledged.contains(first.value) { queue.removeFirst() }
     }

@@ -1,5 +1,5 @@
 extension DisseminationRule {
-    /// Creates the rule that `file` defines. A switch to this rule turns anti-entropy off.
+    /// A switch to this rule turns anti-entropy off.
     package init(_ file: ProtocolFile) {
         // By convention, a setting called `validation` is the time in seconds for which a node
         // checks a value before forwarding it. The cap keeps the microseconds within an `Int64`.
@@ -7,7 +7,6 @@ extension DisseminationRule {
         let validationSeconds = min(max(0, file.numericSetting("validation") ?? 0), maxSeconds)
         let validationTime = TimeSpan.microseconds(Int64((validationSeconds * 1e6).rounded()))
 
-        // A file can declare that some of its messages repair losses.
         let repairVerbs = file.declarations?.repairVerbs ?? []
         let repair = repairVerbs.isEmpty ? nil : Repair(name: "requests", scope: .recentValues)
 

@@ -75,7 +75,7 @@ struct FileMonitor: ProtocolMonitor {
 }
 
 extension NodeCensus {
-    /// The nodes per mark: `L at 1 node, f at 24 nodes`.
+    /// For example, `L at 1 node, f at 24 nodes`.
     fileprivate var marksText: String {
         marks.map { "\($0.symbol) at \($0.count.groupedWithNoun("node"))" }.joined(separator: ", ")
     }
@@ -92,7 +92,6 @@ extension FileMonitor {
             ? stateWithValues(of: cluster, census) : stateWithoutValues(of: cluster, census)
     }
 
-    /// Returns the marks, the links and a chart of the first recorded number.
     private func stateWithValues(of cluster: MonitoredCluster, _ census: NodeCensus)
         -> ProtocolState
     {
@@ -157,8 +156,6 @@ extension FileMonitor {
 
 // MARK: The map
 
-/// The map can *feature* one of the recorded numbers, and then shows each node's number below
-/// the node's name.
 extension FileMonitor {
     /// The live nodes' part of the map.
     private struct NodeMap {
@@ -204,7 +201,7 @@ extension FileMonitor {
         return NodeMap(marking: marking, links: links)
     }
 
-    /// Returns the marks in `history` and `census`, in the order in which they first appear there.
+    /// Returns the marks in the order in which they first appeared.
     private func marksSeenSoFar(including census: NodeCensus) -> [Unicode.Scalar] {
         var seen: [Unicode.Scalar] = []
         for markCount in (history + [census]).flatMap(\.marks) {
@@ -232,7 +229,6 @@ extension FileMonitor {
         let low = ranges.reduce(featured.range.lowerBound) { min($0, $1.lowerBound) }
         let high = ranges.reduce(featured.range.upperBound) { max($0, $1.upperBound) }
 
-        // There is one group of nodes for each step of the scale.
         marking.groups = Marking.scaleGroups
         for (index, number) in marking.numbers.enumerated() {
             guard let number else { continue }
@@ -253,7 +249,6 @@ extension FileMonitor {
 
 /// Each chart has a bar for each census in `history`, and notes about the present census.
 extension FileMonitor {
-    /// The maximum number of recorded numbers that get a chart of their mean and range.
     private static let maxRangeCharts = 3
     /// The share of the peak variance at which its chart has a reference line.
     private static let varianceReferenceShare = 0.001
@@ -281,7 +276,6 @@ extension FileMonitor {
         return charts
     }
 
-    /// Returns a chart of the mean and the range of a recorded number over time.
     private func rangeChart(of summary: NodeCensus.Summary, in census: NodeCensus) -> ProtocolChart
     {
         // The file may record the number in `on_stop`.
@@ -353,7 +347,6 @@ extension FileMonitor {
             notes: [.init(label: "\(code) fills this chart")])
     }
 
-    /// Returns a chart's sample for each census of the history: a bar that covers `range`.
     private func bars(_ range: (NodeCensus) -> ClosedRange<Double>?) -> [ProtocolChart.Sample] {
         history.map { ProtocolChart.Sample(instant: $0.instant, range: range($0)) }
     }

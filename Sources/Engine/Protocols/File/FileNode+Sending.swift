@@ -1,6 +1,4 @@
-/// The sending of the messages that a handler has asked for.
 extension FileNode {
-    /// Sends the messages with which the handler has responded to `event`.
     @inline(__always)
     func send(
         _ sends: [NodeEffects.Send], of event: NodeEvent, on host: inout some NodeHost
@@ -37,7 +35,6 @@ extension FileNode {
         return sends.lazy.map { $0.destination }.elementsEqual(floodReceivers)
     }
 
-    /// Returns true if the file gives `verb` a meaning: a handler, reliable delivery, or repair.
     private func isDeclared(_ verb: String) -> Bool {
         hasHandler(verb) || declarations.reliableVerbs.contains(verb)
             || declarations.repairVerbs.contains(verb)

@@ -13,11 +13,10 @@ import Text
 /// beyond the `RunawayLimits`, stop the host.
 ///
 /// Round trips to Python are slow, so the simulation predicts events in two ways: see
-/// `listAsExpected` and `expect`. `FileNode+Sending` turns a handler's sends into messages.
+/// `listAsExpected` and `expect`.
 struct FileNode: DisseminationStrategy {
     private let path: String
     private let runner: any ProtocolRunner
-    /// The file's handlers, and the properties of its verbs.
     let declarations: ProtocolFile.Declarations
     /// Everything that the runner gets with an event. Its `state` is what the previous event left.
     private var context: NodeContext
@@ -91,7 +90,6 @@ struct FileNode: DisseminationStrategy {
         return NodeReport(fields: fields, links: links)
     }
 
-    /// Replaces the Python text of the field `links` with a list of nodes.
     private static func showAsNodes(_ links: [NodeID], in fields: inout [ProtocolField]) {
         guard let place = fields.firstIndex(where: { $0.name == "links" }),
             case .text(let pythonText) = fields[place].value
@@ -164,14 +162,13 @@ struct FileNode: DisseminationStrategy {
         declarations.handlers.contains(verb)
     }
 
-    /// Sets the host's timer to the earliest pending timer, or cancels it if there is none.
     private func setHostTimer(on host: inout some NodeHost) {
         host.set(firstStrategyTimer, at: timers.min.map { Instant(microseconds: $0.time) })
     }
 
     // MARK: Running a handler
 
-    /// Has the runner handle `event`, and performs the effects. A failure stops the host.
+    /// A failure stops the host.
     private mutating func handle(_ event: NodeEvent, on host: inout some NodeHost) {
         if host.hasFailed { return }
 
@@ -203,7 +200,6 @@ struct FileNode: DisseminationStrategy {
         context.state.previousHeldValueBits = context.heldValueBits
     }
 
-    /// Fills in the context for the next event.
     @inline(__always)
     private mutating func updateContext(on host: inout some NodeHost) {
         context.now = host.now
@@ -214,7 +210,6 @@ struct FileNode: DisseminationStrategy {
         if context.mayHaveChangedConnections { updateConnections(on: &host) }
     }
 
-    /// Updates the list of peers to which the node has no connection, for the handlers to read.
     /// Closing a connection causes no `NodeEvent`, so a node sees the change at its next event.
     private mutating func updateConnections(on host: inout some NodeHost) {
         connectionVersion = host.connectionVersion
@@ -256,7 +251,6 @@ struct FileNode: DisseminationStrategy {
 
     // MARK: Effects
 
-    /// Stores what a handler has changed of the node's mark, links and records.
     private mutating func storeAppearanceAndRecords(of effects: NodeEffects) {
         if let appearance = effects.appearance {
             // With other links, the next event must look for closed connections again.
@@ -273,7 +267,6 @@ struct FileNode: DisseminationStrategy {
         }
     }
 
-    /// Logs the printed lines and, unless the run is over, sends the messages and sets the timers.
     private mutating func perform(
         _ effects: NodeEffects, of event: NodeEvent, on host: inout some NodeHost
     ) {

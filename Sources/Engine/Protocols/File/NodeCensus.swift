@@ -1,8 +1,5 @@
-/// The numbers that the live nodes of a protocol file have recorded, and their marks, at one
-/// instant.
-///
-/// In Python, a node records a named number with `self.record(name, x)`, and sets its mark, a
-/// character on the map, with `self.mark`.
+/// The numbers (`self.record`) and the marks (`self.mark`) of the live nodes of a protocol file, at
+/// one instant.
 struct NodeCensus: Sendable {
     /// The statistics of one recorded number over the nodes that have it.
     struct Summary: Sendable {
@@ -70,7 +67,6 @@ struct NodeCensus: Sendable {
         }
     }
 
-    /// Adds a node's number to the summary of its name, which is inserted in order if it is new.
     private mutating func add(_ number: Double, named name: String) {
         let place = summaries.firstIndex { $0.name >= name } ?? summaries.count
         if place == summaries.count || summaries[place].name != name {
@@ -79,7 +75,6 @@ struct NodeCensus: Sendable {
         summaries[place].add(number)
     }
 
-    /// Counts a node for its mark, which is inserted in order if it is new.
     private mutating func addNode(marked symbol: Unicode.Scalar) {
         let place = marks.firstIndex { $0.symbol >= symbol } ?? marks.count
         if place == marks.count || marks[place].symbol != symbol {
@@ -91,7 +86,6 @@ struct NodeCensus: Sendable {
     /// The statistics of the number called `name`; nil if no node has it.
     subscript(name: String) -> Summary? { summaries.first { $0.name == name && $0.count > 0 } }
 
-    /// The statistics of each recorded number, and then the count of each mark.
     var metrics: ProtocolMetricValues {
         let recorded = summaries.flatMap { zip(ProtocolMetric.statistics(of: $0.name), $0.values) }
         return ProtocolMetricValues(

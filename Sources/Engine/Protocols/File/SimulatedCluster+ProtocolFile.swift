@@ -1,4 +1,3 @@
-/// The facts about a run of a protocol file that the map and the reports need.
 extension SimulatedCluster {
     /// The largest cluster in which chosen links are compared with the built-in topologies.
     private static let maxRecognizedNodes = 1_000

@@ -1,8 +1,6 @@
-/// The rule `--protocol gossipsub`: its traits, and the messages about unsuitable settings.
-///
-/// `GossipSubParameters` explains each setting.
 extension DisseminationRule {
     /// Returns the rule of `GossipSubNode`, with the defaults of go-libp2p-pubsub 0.13.
+    /// `GossipSubParameters` explains each setting.
     package static func gossipSub() -> DisseminationRule {
         let traits = ProtocolTraits(
             name: "gossipsub", routing: .scenarioTopology,
@@ -37,7 +35,6 @@ extension DisseminationRule {
             valueSizeCaveat: limitOfModel(valueSize:))
     }
 
-    /// Returns GossipSub's own repair, unless the settings turn it off.
     @Sendable private static func repairByGossip(in rule: DisseminationRule) -> Repair? {
         guard GossipSubParameters(rule).gossips else { return nil }
         return Repair(name: "IHAVE and IWANT", scope: .recentValues)

@@ -76,7 +76,6 @@ struct GossipSubNode: DisseminationStrategy {
 
     var maySendLater: Bool { !validations.isEmpty || hasGossip }
 
-    /// Returns the values that await the end of their validation, and the next heartbeat's gossip.
     func plannedSends(awaiting _: AwaitedEvent) -> [PlannedSend] {
         var gossip = PlannedSend(gossipedValues, awaiting: AwaitedEvent(noun: "the next heartbeat"))
         gossip.skippedPeers = peersSkippedByGossip
@@ -226,7 +225,6 @@ struct GossipSubNode: DisseminationStrategy {
         if timer == Self.validationTimer { forwardValidatedValues(on: &host) }
     }
 
-    /// Forwards the values whose validation has ended, and sets the timer for the next.
     private mutating func forwardValidatedValues(on host: inout some NodeHost) {
         while let next = validations.first, next.end <= host.now {
             validations.removeFirst()
@@ -241,7 +239,6 @@ struct GossipSubNode: DisseminationStrategy {
         }
     }
 
-    /// Repairs the mesh, gossips about recent values, and drops old values and refusals.
     private mutating func runHeartbeat(on host: inout some NodeHost) {
         maintainMesh(on: &host)
 
@@ -269,7 +266,6 @@ struct GossipSubNode: DisseminationStrategy {
         entries = entries.filter { stamp($0) > lastExpired }
     }
 
-    /// Adapts the mesh to changed connections, and brings its size within the bounds.
     private mutating func maintainMesh(on host: inout some NodeHost) {
         if mesh.needsConnectionUpdate(on: &host) {
             // A peer that returns to the mesh has missed the pushes while it was disconnected. The
@@ -284,7 +280,6 @@ struct GossipSubNode: DisseminationStrategy {
 
     // MARK: Gossip
 
-    /// Returns the number of peers outside the mesh that get a heartbeat's gossip.
     private func gossipPeerCount(among candidateCount: Int) -> Int {
         max(parameters.minGossipPeerCount, Int(parameters.gossipFactor * Double(candidateCount)))
     }
@@ -298,12 +293,11 @@ struct GossipSubNode: DisseminationStrategy {
         return picksNobody ? mesh.peers + mesh.connectedNonMeshNeighbors() : mesh.peers
     }
 
-    /// Returns true if an entry of the cache is recent enough to be announced.
     private func isGossiped(_ entry: (value: ValueID, heartbeat: Int)) -> Bool {
         entry.heartbeat > heartbeatCount - parameters.heartbeatsToGossip
     }
 
-    /// True if there is a value to announce. The newest entry of the cache decides that.
+    /// The newest entry of the cache decides this.
     private var hasGossip: Bool {
         guard let newest = cache.last else { return false }
         return isGossiped(newest)
@@ -311,7 +305,6 @@ struct GossipSubNode: DisseminationStrategy {
 
     private var gossipedValues: [ValueID] { cache.filter(isGossiped).map(\.value) }
 
-    /// Announces the recent values to `peers` (IHAVE).
     private func gossip(to peers: [NodeID], on host: inout some NodeHost) {
         guard !peers.isEmpty else { return }
         let values = gossipedValues

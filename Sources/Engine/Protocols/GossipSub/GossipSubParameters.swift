@@ -6,8 +6,8 @@ struct GossipSubParameters: Sendable {
     let lowDegree: Int
     /// With this many peers or more, a heartbeat removes peers down to `degree`.
     let highDegree: Int
-    /// The number of mesh peers that should be outbound: this node has opened the connection. The
-    /// user's setting is lowered to at most D/2, and to below `lowDegree` unless that is 0.
+    /// The number of mesh peers that should be outbound. The user's setting is lowered to at most
+    /// D/2, and to below `lowDegree` unless that is 0.
     let outboundDegree: Int
     /// The least number of peers that get gossip at a heartbeat.
     let minGossipPeerCount: Int
@@ -18,12 +18,9 @@ struct GossipSubParameters: Sendable {
     let heartbeatsInCache: Int
     /// The number of heartbeats at which a node gossips about a value.
     let heartbeatsToGossip: Int
-    /// The time for which a peer that was removed from the mesh may not join it again.
     let pruneBackoff: TimeSpan
-    /// The smallest value, in bytes, for which a node asks its mesh to send no further copies
-    /// (IDONTWANT); nil if it never asks.
+    /// The smallest value, in bytes, for which a node sends IDONTWANT; nil if it never does.
     let idontwantThreshold: Int?
-    /// The time for which a node checks a received value before it forwards the value.
     let validationTime: TimeSpan
     /// The budget for flood publishing, with which a node sends a client's value to neighbours
     /// outside its mesh too, as long as all copies fit into this many bytes. 0 turns that off.
@@ -59,8 +56,8 @@ struct GossipSubParameters: Sendable {
     /// True if heartbeats send IHAVE.
     var gossips: Bool { heartbeatsToGossip > 0 && (minGossipPeerCount > 0 || gossipFactor > 0) }
 
-    /// Returns true if `node` passes on only its own clients' values. Silent nodes are evenly
-    /// spaced by their numbers: with a share of 25 %, they are n3, n7, n11 and so on.
+    /// Silent nodes are evenly spaced by their numbers: with a share of 25 %, they are n3, n7, n11
+    /// and so on.
     func isSilent(_ node: NodeID) -> Bool {
         // The number of silent nodes among the first k is k × share, rounded down. A node is silent
         // if counting it raises that number. The share is in millionths, so that this is exact.

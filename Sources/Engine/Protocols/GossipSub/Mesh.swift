@@ -19,7 +19,6 @@ struct Mesh: Sendable {
     private var nextExpiry = Instant.distantFuture
     /// The host's neighbours at the latest `updateConnections`.
     private var neighbors: ArraySlice<NodeID> = []
-    /// The peers that may not be grafted until a time.
     private var backoffs: [(peer: NodeID, end: Instant)] = []
     /// The neighbours and previous mesh peers to which the node has no connection.
     private var disconnected: [NodeID] = []
@@ -56,7 +55,6 @@ struct Mesh: Sendable {
 
     // MARK: Connections
 
-    /// Returns true if connections may have opened or closed since `updateConnections`.
     func needsConnectionUpdate(on host: inout some NodeHost) -> Bool {
         connectionVersion != host.connectionVersion
     }
@@ -106,7 +104,6 @@ struct Mesh: Sendable {
         suspendedPeers.append(peer)
     }
 
-    /// Returns the neighbours, peers and suspended peers to which there is no connection.
     private func findDisconnectedNodes(on host: inout some NodeHost) -> [NodeID] {
         // A peer need not be a neighbour, because `handleGraft` also accepts other nodes.
         let known =
@@ -115,7 +112,6 @@ struct Mesh: Sendable {
         return known.filter { !host.isConnected(to: $0) }
     }
 
-    /// Removes and returns the suspended peers that are connected again.
     private mutating func takeReconnectedPeers() -> [NodeID] {
         let reconnected = suspendedPeers.filter { !disconnected.contains($0) }
         suspendedPeers.removeAll { !disconnected.contains($0) }
@@ -173,7 +169,6 @@ struct Mesh: Sendable {
         }
     }
 
-    /// Grafts up to `count` random neighbours that are connected, and not in a back-off.
     private mutating func graftRandomPeers(
         _ count: Int, outboundOnly: Bool, _ random: inout RandomStream, on host: inout some NodeHost
     ) {
@@ -189,7 +184,6 @@ struct Mesh: Sendable {
         host.stream(Message.Content(Verb.graft), to: peer)
     }
 
-    /// Removes `peer`, and tells it the back-off in milliseconds.
     private mutating func prune(
         _ peer: NodeID, for backoff: TimeSpan, on host: inout some NodeHost
     ) {

@@ -6,7 +6,6 @@
 /// keeps requesting entries that never reach it. So after 16 kB of values, the budget is
 /// *exhausted*, and the peer gets no further answer until there is evidence that it can receive.
 struct AnswerBudget: Sendable {
-    /// The bytes of values that exhaust the budget.
     private static let byteLimit = 16_000
 
     /// The bytes of the values in all answers since the budget was last renewed.
@@ -34,7 +33,7 @@ struct AnswerBudget: Sendable {
         return missing
     }
 
-    /// Restores the full budget. Call it when the peer has shown that it can receive.
+    /// Call this when the peer has shown that it can receive.
     mutating func renew() {
         spentBytes = 0
         exhaustingAnswer = nil

@@ -15,7 +15,6 @@ struct BatchGaps: Hashable, Sendable {
 
     init(mayHaveUnknownGaps: Bool = false) { self.mayHaveUnknownGaps = mayHaveUnknownGaps }
 
-    /// True if the node has missed nothing.
     var areClosed: Bool { !mayHaveUnknownGaps && missed.isEmpty }
 
     /// Records the arrival of a batch, and returns the numbers that it has skipped. A duplicate of

@@ -1,6 +1,5 @@
 /// The batches that a `HubNode` sends as the hub of one term: their numbers, receipts and times.
 struct BatchSeries: Sendable {
-    /// The number of batches sent.
     private var count = 0
     /// Nil before the first batch.
     private var latestSendTime: Instant?

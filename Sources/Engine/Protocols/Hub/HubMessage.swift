@@ -88,7 +88,6 @@ extension HubMessage {
             }
     }
 
-    /// Returns an encoded message.
     static func content(
         _ body: Body, carrying entries: [SequencedValue], under leadership: Leadership
     ) -> Message.Content {

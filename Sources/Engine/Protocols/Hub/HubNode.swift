@@ -43,7 +43,6 @@ struct HubNode: DisseminationStrategy {
 
     private let id: NodeID
     private let nodeCount: Int
-    /// All entries that the node knows.
     private(set) var log = OriginLog()
     /// The entries for the next batch or report.
     private var queuedEntries: [SequencedValue] = []
@@ -163,7 +162,6 @@ struct HubNode: DisseminationStrategy {
         if !isHub { spoke.expectHubToGet(entry, at: now) }
     }
 
-    /// Schedules the next message, unless an earlier send is already scheduled.
     private mutating func scheduleNextSend(on host: inout some NodeHost) {
         let now = host.now
         let next =
@@ -179,7 +177,6 @@ struct HubNode: DisseminationStrategy {
     /// Lets `scheduleNextSend` choose any time, even a later one than is scheduled now.
     private mutating func forgetNextSendTime() { nextSendTime = nil }
 
-    /// Sends the message that is due, and schedules the next.
     private mutating func sendBatchOrReport(on host: inout some NodeHost) {
         forgetNextSendTime()
         if isHub {
@@ -284,7 +281,7 @@ struct HubNode: DisseminationStrategy {
         }
     }
 
-    /// Handles a report, whose entries the node has already stored. Answers it if it has a request.
+    /// The node has already stored the report's entries.
     private mutating func receiveReport(
         _ report: HubMessage.Report, from source: NodeID, on host: inout some NodeHost
     ) {
@@ -336,8 +333,6 @@ struct HubNode: DisseminationStrategy {
         scheduleNextSend(on: &host)
     }
 
-    /// Sends `hello` to some of the nodes that have not replied `welcome` yet, and sets the timer
-    /// to repeat that.
     private mutating func sendRestartAnnouncements(on host: inout some NodeHost) {
         let receivers = restartAnnouncement.nextReceivers()
         for node in receivers { host.send(message(.hello), to: node) }

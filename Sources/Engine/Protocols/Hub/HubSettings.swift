@@ -1,4 +1,3 @@
-/// The settings and constants that both roles of a `HubNode` follow.
 struct HubSettings: Sendable {
     /// The time for which a hub waits for other reports after the first one. Spokes also use it as
     /// a safety margin in their timing.
@@ -6,9 +5,7 @@ struct HubSettings: Sendable {
     /// The number of queued entries that triggers an early send.
     static let earlySendEntryCount = 4_096
 
-    /// The time between two batches of the hub.
     let batchInterval: TimeSpan
-    /// True if the nodes also run a `VectorExchange`.
     let hasVectorAntiEntropy: Bool
 
     init(_ broadcastProtocol: BroadcastProtocol) {

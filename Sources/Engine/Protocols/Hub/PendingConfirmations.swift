@@ -55,18 +55,15 @@ struct PendingConfirmations: Sendable {
 
     // MARK: Recording
 
-    /// Records a new entry that the spoke has to pass on.
     mutating func expectHubToGet(_ entry: SequencedValue, at now: Instant) {
         items.append(Item(subject: .entry(entry), since: now))
     }
 
-    /// Records that the spoke has sent a report with a request for a comparison.
     mutating func recordRequest(at now: Instant) {
         let relayed = comparison?.relayed ?? VersionVector()
         comparison = OpenComparison(latestRequestTime: now, relayed: relayed)
     }
 
-    /// Watches the answer that the spoke awaits.
     mutating func expectAnswer(at now: Instant) {
         if items.contains(where: { $0.subject == .answer }) { return }
         items.append(Item(subject: .answer, since: now, isWatched: true))

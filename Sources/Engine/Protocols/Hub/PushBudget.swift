@@ -18,7 +18,6 @@ struct PushBudget: Sendable {
     /// series of that length fail by chance.
     private static let missesBeforeOversizedValue = 8
 
-    /// The number of entries at the start of `arrivals` that count as offered.
     private(set) var offeredEntryCount = 0
     /// The number of comparisons that the peer has missed in a row.
     private var missedCount = 0
@@ -28,7 +27,6 @@ struct PushBudget: Sendable {
     /// The bytes that pushes may still repeat; negative if the last value has overdrawn it.
     private var repeatCredit = 0
 
-    /// True if the peer has missed exactly one comparison since it was last heard.
     var isFirstMiss: Bool { missedCount == 1 }
 
     mutating func recordMiss() { missedCount += 1 }
@@ -85,7 +83,6 @@ struct PushBudget: Sendable {
         return repeats
     }
 
-    /// Adds the next entries that are not yet offered, and counts them as offered.
     private mutating func appendNotOffered(
         of arrivals: [SequencedValue], to entries: inout [SequencedValue],
         on host: inout some NodeHost
@@ -110,8 +107,6 @@ struct PushBudget: Sendable {
             && !mayPush(host.size(of: arrivals[offeredEntryCount].value))
     }
 
-    /// Returns true if a value of this size may be pushed now.
-    ///
     /// An oversized value cannot be split. A single lost message should not cost a megabyte, so
     /// such a value waits for a series of misses that loss alone rarely causes.
     private func mayPush(_ bytes: Int) -> Bool {

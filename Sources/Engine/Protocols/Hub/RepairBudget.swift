@@ -16,7 +16,6 @@
 /// requesting values that never reach it, and a silent peer may be dead. QUIC's anti-amplification
 /// limit follows the same reasoning.
 struct RepairBudget: Sendable {
-    /// The time that the peer has for a reply.
     var timeout = ReplyTimeout()
     private var answers = AnswerBudget()
     var pushes = PushBudget()
@@ -43,12 +42,7 @@ struct RepairBudget: Sendable {
         pushes.resetMisses()
     }
 
-    /// Returns the entries to push to a peer that has missed a comparison: some that it has not
-    /// been offered yet, and a few repeats.
-    ///
-    /// - Parameters:
-    ///   - arrivals: All of this node's entries, in the order in which it learned them.
-    ///   - rotationStart: The index in `arrivals` of the first entry that is ever repeated.
+    /// Returns the entries to push to a peer that has missed a comparison; see `PushBudget`.
     mutating func nextPush(
         of arrivals: [SequencedValue], rotationStart: Int, on host: inout some NodeHost
     ) -> [SequencedValue] {

@@ -20,7 +20,6 @@ struct ReplyTimeout: Sendable {
         case overdue
     }
 
-    /// An unbroken sequence of prompt replies.
     private struct PromptSeries {
         let firstRound: Int
         var replyCount = 0
@@ -46,12 +45,10 @@ struct ReplyTimeout: Sendable {
     /// True if the latest comparison has no reply yet, whether or not it has timed out.
     var isUnanswered: Bool { replyState != .received }
 
-    /// Records a comparison, to which the peer will reply if it can.
     mutating func expectReply(in round: Int) { replyState = .awaited(sinceRound: round) }
 
     mutating func markReplyOverdue() { replyState = .overdue }
 
-    /// Records a reply, and adapts the time-out to its delay.
     mutating func recordReply(in round: Int) {
         defer { replyState = .received }
 

@@ -3,7 +3,6 @@
 struct ReportTiming: Sendable {
     /// The guess for `roundTrip` at the start, and after a change of hub.
     private static let initialRoundTrip = TimeSpan.milliseconds(250)
-    /// The cap on a sample of the round-trip time.
     private static let maxRoundTrip = TimeSpan.seconds(2)
 
     /// The round-trip time to the hub; a guess until the hub has said how long a report waited.

@@ -25,7 +25,6 @@ struct RestartAnnouncement: Sendable {
         return receivers
     }
 
-    /// Records that `node` knows of the restart, so that it is not told again.
     mutating func acknowledge(by node: NodeID) {
         if let index = unaware.lastIndex(of: node) { unaware.remove(at: index) }
     }

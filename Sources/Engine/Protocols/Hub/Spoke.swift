@@ -14,7 +14,6 @@
 /// have stopped too, it takes over as the hub. The candidates take turns in the order of their IDs:
 /// if the hub n3 is silent, n4 takes over at once, n5 waits one turn, and n6 waits two.
 struct Spoke: Sendable {
-    /// The step that the node has to take after a time-out.
     enum NextStep {
         case wait, reportAgain, takeOver
     }
@@ -31,9 +30,7 @@ struct Spoke: Sendable {
     /// The reported entries that no batch or answer has acknowledged.
     private(set) var unacknowledged: [SequencedValue] = []
     private var gaps = BatchGaps()
-    /// The messages whose loss the time-out may overlook.
     private var confirmations = PendingConfirmations()
-    /// True if the node has asked to compare vectors, and awaits the answer.
     private var isAwaitingVectorAnswer = false
 
     /// The number of consecutive reports that timed out.
@@ -91,7 +88,6 @@ struct Spoke: Sendable {
 
     // MARK: Sending reports
 
-    /// Records a newly queued entry.
     mutating func expectHubToGet(_ entry: SequencedValue, at now: Instant) {
         confirmations.expectHubToGet(entry, at: now)
     }
@@ -119,7 +115,6 @@ struct Spoke: Sendable {
         return !leavesItToAntiEntropy
     }
 
-    /// Sends the queued entries towards the hub, and starts the time-out unless it is running.
     mutating func sendReport(
         of queue: inout [SequencedValue], log: OriginLog, on host: inout some NodeHost
     ) {
@@ -178,7 +173,6 @@ struct Spoke: Sendable {
         timing.recordReport(at: host.now)
     }
 
-    /// Puts the unacknowledged entries back at the front of the queue.
     private mutating func requeueUnacknowledged(in queue: inout [SequencedValue]) {
         queue = unacknowledged + queue
         unacknowledged = []
@@ -186,7 +180,7 @@ struct Spoke: Sendable {
 
     // MARK: Receiving batches and answers
 
-    /// Handles a batch of the current hub, whose `entries` are already in `log`.
+    /// The batch must be of the current hub, and its `entries` already in `log`.
     mutating func receiveBatch(
         _ batch: HubMessage.Batch, of entries: [SequencedValue], queue: inout [SequencedValue],
         log: OriginLog, on host: inout some NodeHost
@@ -285,7 +279,6 @@ struct Spoke: Sendable {
 
     // MARK: The time-out and the failover
 
-    /// The time within which a report should be acknowledged.
     var reportTimeout: TimeSpan { timing.reportTimeout(batchInterval: settings.batchInterval) }
 
     private mutating func startTimeout(on host: inout some NodeHost) {
@@ -322,7 +315,6 @@ struct Spoke: Sendable {
         return .wait
     }
 
-    /// Counts a failed report, and queues its entries for the next report.
     private mutating func prepareRetry(in queue: inout [SequencedValue]) {
         // Let the next report ask for a comparison again.
         isAwaitingVectorAnswer = false

@@ -46,11 +46,8 @@ struct VectorExchange: Sendable {
         arrivals.bufferBytes + budgets.capacity * MemoryLayout<RepairBudget>.stride
     }
 
-    /// Records an entry that is new in the log.
     mutating func record(_ entry: SequencedValue) { arrivals.append(entry) }
 
-    /// Begins a round: pushes to the peers that have stayed silent, and starts an exchange with
-    /// `partners`.
     mutating func beginRound(with partners: [NodeID], log: OriginLog, on host: inout some NodeHost)
     {
         round += 1
@@ -75,7 +72,6 @@ struct VectorExchange: Sendable {
         }
     }
 
-    /// Ends the comparisons whose deadline has come, and returns their peers.
     private mutating func timeOutComparisons() -> [NodeID] {
         let silentPeers = outstanding.filter { $0.deadline <= round }.map(\.peer)
         outstanding.removeAll { [round] in $0.deadline <= round }
@@ -116,7 +112,6 @@ struct VectorExchange: Sendable {
             repair: .tell(missing, request: log.vectorIfLackingEntries(for: vector)), to: peer)
     }
 
-    /// Handles a `tell` with the entries `received`, and sends any entries that it requests.
     private mutating func answerTell(
         of received: [SequencedValue], request: VersionVector?, from peer: NodeID, log: OriginLog,
         on host: inout some NodeHost
@@ -163,7 +158,6 @@ struct VectorExchange: Sendable {
         return []
     }
 
-    /// Sends the vector of `log` to `peer`, and notes in its budget that a reply is due.
     private mutating func compare(
         _ log: OriginLog, with peer: NodeID, on host: inout some NodeHost
     ) {
@@ -181,7 +175,6 @@ struct VectorExchange: Sendable {
         if !entries.isEmpty { host.send(repair: .tell(entries), to: peer) }
     }
 
-    /// The budget of `peer`; a fresh budget if it has none yet.
     private subscript(budgetOf peer: NodeID) -> RepairBudget {
         get { budgets[peer] ?? RepairBudget() }
         set { budgets[peer] = newValue }

@@ -24,7 +24,6 @@ struct ConnectionAttempts: Sendable {
         return isOpen
     }
 
-    /// Plans a retry after 1, 2 or 4 s, or gives up.
     private mutating func recordFailure() {
         if failureCount < Self.maxRetries {
             nextAttemptTime = nextAttemptTime + .seconds(1 << Int64(failureCount))

@@ -1,4 +1,3 @@
-/// The rule `--protocol memberlist`: its traits, its settings, and the words for them.
 extension DisseminationRule {
     private static let retransmitMultKey = SettingKey("retransmit-mult", default: 4)
     private static let probesKey = SettingKey("probes", default: true)
@@ -34,8 +33,8 @@ extension DisseminationRule {
         return DisseminationRule(fanout: fanout, settings: settings, traits: traits)
     }
 
-    /// The values that a search for good settings tries, and the defaults for a switch to this
-    /// rule: if batching or anti-entropy is off, it is turned on with the library's interval.
+    /// If batching or anti-entropy is off at a switch to this rule, it is turned on with the
+    /// library's interval.
     private static let memberlistTuning = ProtocolTraits.Tuning(
         settings: [
             .init(
@@ -53,7 +52,6 @@ extension DisseminationRule {
             }
         })
 
-    /// `librarySettingNames` maps our options to the library's names.
     private static let memberlistWording = ProtocolTraits.Wording(
         summary: "to a few random nodes, several times, as Consul does",
         librarySettingNames: [
@@ -108,6 +106,5 @@ extension Scenario {
     /// True if the rule is memberlist, with or without a failure detector.
     package var usesMemberlist: Bool { broadcastProtocol.rule.runsFailureDetector != nil }
 
-    /// True if the nodes run a failure detector (SWIM).
     package var detectsFailures: Bool { broadcastProtocol.rule.runsFailureDetector == true }
 }

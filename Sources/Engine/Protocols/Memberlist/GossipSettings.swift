@@ -1,14 +1,11 @@
-/// The gossip settings of a `MemberlistNode` or a `SWIMNode`, which follow HashiCorp's memberlist.
+/// The gossip settings of a `MemberlistNode` or a `SWIMNode`.
 struct GossipSettings: Hashable, Sendable {
-    /// The time between two rounds of gossip.
     let interval: TimeSpan
-    /// The number of peers that get a packet in each round.
     let fanout: Int
-    /// The number of times that a value is sent, per decimal digit of the node count.
     private let multiplier: Int
-    /// The time between two push/pulls, which exchange the whole state, in a small cluster.
+    /// The time between two push/pulls in a small cluster.
     let exchangeInterval: TimeSpan
-    /// True if the node follows an older model; see `DisseminationRule.usesLegacyMemberlist`.
+    /// See `DisseminationRule.usesLegacyMemberlist`.
     let isLegacy: Bool
     /// True if values travel in memberlist's own push/pull, together with the list of members.
     ///
@@ -17,7 +14,6 @@ struct GossipSettings: Hashable, Sendable {
     /// its own timer.
     let pushPullCarriesValues: Bool
 
-    /// Takes the settings from `broadcastProtocol`, with memberlist's defaults for the rest.
     init(_ broadcastProtocol: BroadcastProtocol) {
         interval = broadcastProtocol.batching.interval ?? .milliseconds(200)
         fanout = broadcastProtocol.rule.fanout ?? 3

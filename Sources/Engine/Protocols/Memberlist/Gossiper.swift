@@ -13,7 +13,6 @@ struct Gossiper: Sendable {
 
     /// The bytes that remain in a UDP packet beside a ping.
     private static let piggybackRoom = 1_320
-    /// The limit on the draws of `randomMembers`, per node of the cluster.
     private static let maxDrawsPerNode = 3
 
     let id: NodeID
@@ -25,7 +24,6 @@ struct Gossiper: Sendable {
     var random: RandomStream
 
     private(set) var memberList: MemberList
-    /// The version of claims about this node. The node raises it to refute a suspicion.
     private(set) var incarnation = 1
     /// Lifeguard's local health score: 0 is healthy, and higher scores slow down probing.
     private(set) var healthScore = 0
@@ -33,7 +31,6 @@ struct Gossiper: Sendable {
     private var updateQueue = UpdateQueue()
     private var valueQueue: ValueQueue
     private(set) var nextGossipTime = Instant.zero
-    /// The number of packets sent, and their bytes.
     private(set) var traffic = (packets: 0, bytes: 0)
 
     private(set) var isStalled = false
@@ -110,12 +107,10 @@ struct Gossiper: Sendable {
         healthScore = min(worstScore, max(0, healthScore + change))
     }
 
-    /// Forgets the nodes that have been dead for too long to still receive gossip.
     mutating func forgetDeadNodes(at now: Instant) {
         memberList.forget(at: now, after: gossipToDeadTime)
     }
 
-    /// Declares each suspect dead that has not refuted the suspicion in time.
     mutating func expireSuspicions(at now: Instant, on host: inout some NodeHost) {
         for node in memberList.expiredSuspects(at: now) {
             apply(makeUpdate(.dead, of: node, memberList[node].incarnation), on: &host)
@@ -141,7 +136,6 @@ struct Gossiper: Sendable {
 
     // MARK: Packets
 
-    /// Sends `message` with the next updates and values from the queues.
     mutating func send(
         _ message: SWIMMessage, to destination: NodeID, on host: inout some NodeHost
     ) {
@@ -149,7 +143,7 @@ struct Gossiper: Sendable {
         send(message, with: piggyback, to: destination, on: &host)
     }
 
-    /// Sends one packet, and counts it as `traffic` of the failure detector.
+    /// Counts as `traffic` of the failure detector.
     mutating func send(
         _ message: SWIMMessage, with piggyback: Piggyback, to destination: NodeID,
         on host: inout some NodeHost
@@ -196,7 +190,6 @@ struct Gossiper: Sendable {
 
     private var hasQueuedGossip: Bool { !updateQueue.isEmpty || !valueQueue.isEmpty }
 
-    /// Sends the queued updates and values to a few random members.
     private mutating func sendGossip(on host: inout some NodeHost) {
         guard hasQueuedGossip else { return }
         let peers = randomGossipPeers(at: host.now)
@@ -225,7 +218,6 @@ struct Gossiper: Sendable {
         }
     }
 
-    /// Sends a packet to each of `peers`, until the queues have nothing more to send.
     private mutating func sendGossipPackets(
         to peers: ArraySlice<NodeID>, on host: inout some NodeHost
     ) {
@@ -236,8 +228,8 @@ struct Gossiper: Sendable {
         }
     }
 
-    /// Sends a packet of gossip. Without updates, it is a plain batch of values, which does not
-    /// count as `traffic` of the failure detector.
+    /// Without updates, the packet is a plain batch of values, which does not count as `traffic` of
+    /// the failure detector.
     private mutating func sendGossipPacket(
         _ piggyback: Piggyback, to destination: NodeID, on host: inout some NodeHost
     ) {

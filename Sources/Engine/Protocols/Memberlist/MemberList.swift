@@ -27,7 +27,6 @@ struct MemberList: Sendable {
         var isKnown = true
     }
 
-    /// A suspicion. Unless the node refutes it in time, the node is declared dead.
     private struct Suspicion: Sendable {
         let node: NodeID
         /// The number of suspicions that began before this one, by which `expiredSuspects` sorts.
@@ -42,7 +41,6 @@ struct MemberList: Sendable {
         var deadline: Instant
     }
 
-    /// The effect of an update on the list.
     enum Effect: Hashable, Sendable {
         /// The update was stale.
         case none
@@ -58,7 +56,6 @@ struct MemberList: Sendable {
     private(set) var updatedEntries: [(node: NodeID, entry: Entry)] = []
     /// A suspicion for each entry that is `suspect`, sorted by node ID.
     private var suspicions: [Suspicion] = []
-    /// The number of suspicions that have ever begun.
     private var suspicionCount = 0
     /// The earliest suspicion deadline. It is cached, because every packet needs it.
     private(set) var nextDeadline = Instant.distantFuture
@@ -109,8 +106,7 @@ struct MemberList: Sendable {
             + bytesPerArrayOfSources * suspicions.count
     }
 
-    /// Returns the nodes whose suspicion has timed out without a refutation, oldest suspicion
-    /// first.
+    /// Returns the oldest suspicion first.
     func expiredSuspects(at now: Instant) -> [NodeID] {
         guard nextDeadline <= now else { return [] }
         return suspicions.filter { $0.deadline <= now }.sorted { $0.number < $1.number }.map(\.node)
@@ -133,7 +129,6 @@ struct MemberList: Sendable {
         if ended.deadline == nextDeadline { findNextDeadline() }
     }
 
-    /// Forgets the nodes that have been dead for longer than `limit`.
     mutating func forget(at now: Instant, after limit: TimeSpan) {
         for index in updatedEntries.indices where updatedEntries[index].entry.isKnown {
             let entry = updatedEntries[index].entry
@@ -242,7 +237,6 @@ struct MemberList: Sendable {
         return accept(update, at: now)
     }
 
-    /// Stores the status and the incarnation of an update that has been accepted.
     private mutating func accept(_ update: MembershipUpdate, at now: Instant) -> Effect {
         var entry = self[update.node]
         let hasStatusChanged = entry.status != update.status

@@ -3,8 +3,7 @@ struct MembershipUpdate: Hashable, Sendable {
     let status: MemberStatus
     /// The node that the claim is about.
     let node: NodeID
-    /// The incarnation number, which orders claims about the node. Only the node itself increases
-    /// it, to refute a suspicion.
+    /// The version of `node` that the claim is about; see `MemberList`.
     let incarnation: Int
     /// The node that makes the claim.
     let source: NodeID
@@ -59,6 +58,5 @@ extension [MembershipUpdate] {
         return numbers
     }
 
-    /// The bytes that all the updates take in a packet.
     var size: Int { reduce(0) { $0 + $1.size } }
 }

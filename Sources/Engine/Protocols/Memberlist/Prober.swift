@@ -10,12 +10,10 @@
 /// An `ack`, direct or through a helper, finishes a probe that is awaiting it. Any other answer,
 /// such as an accepted TCP connection, only sets `isAcknowledged`, which the next step checks.
 ///
-/// A probe can change the node's `healthScore`, which is 0 at best. A higher score gives the next
-/// targets more time.
+/// A probe can change the node's `healthScore`. A higher score gives the next targets more time.
 ///
 /// A stalled node cannot send, so its probe waits at the step that is due until the node resumes.
 struct Prober: Sendable {
-    /// A test of whether one member is alive.
     struct Probe: Sendable {
         /// The steps in their order. A probe stays at a step that is "due" only during a stall.
         enum Step: Sendable {
@@ -35,9 +33,7 @@ struct Prober: Sendable {
         var step = Step.pingDue
         /// The time at which indirect probes begin; the distant future unless `awaitingAck`.
         var indirectProbeTime = Instant.distantFuture
-        /// The nodes that have been asked to probe indirectly.
         var helpers: [NodeID] = []
-        /// The number of replies in which a helper said that the target has not answered.
         var nackCount = 0
         /// True if the target has answered in a way that does not end the probe at once, such as by
         /// accepting the TCP connection. The probe then ends later, as a success.
@@ -57,7 +53,6 @@ struct Prober: Sendable {
         var deadline: Instant
     }
 
-    /// The probe in progress.
     private(set) var probe: Probe?
     /// The latest sequence number of a ping, whether for this node's probe or for another node's.
     private var lastSequenceNumber = 0
@@ -99,7 +94,6 @@ struct Prober: Sendable {
 
     // MARK: This node's probes
 
-    /// Begins the next probe, or marks it as overdue if the current probe has not ended.
     mutating func beginProbeIfDue(
         at now: Instant, with gossiper: inout Gossiper, on host: inout some NodeHost
     ) {
@@ -119,7 +113,6 @@ struct Prober: Sendable {
         nextProbeIndex = 0
     }
 
-    /// Probes the next member in the order, skipping this node and the dead.
     private mutating func beginProbe(with gossiper: inout Gossiper, on host: inout some NodeHost) {
         // The bound ends the search if all other members are dead. It allows for the rest of this
         // round and a whole new round.
@@ -142,7 +135,6 @@ struct Prober: Sendable {
         }
     }
 
-    /// Sends the direct ping of the current probe, and starts its time-out.
     private mutating func sendPing(with gossiper: inout Gossiper, on host: inout some NodeHost) {
         guard let current = probe else { return }
 
@@ -205,7 +197,6 @@ struct Prober: Sendable {
         if isOpen == true { probe?.isAcknowledged = true }
     }
 
-    /// Passes an `ack` on to the node that requested the ping, or counts it for this node's probe.
     mutating func receiveAck(
         to number: Int, with gossiper: inout Gossiper, on host: inout some NodeHost
     ) {
@@ -233,8 +224,6 @@ struct Prober: Sendable {
         if probe?.sequenceNumber == number { probe?.nackCount += 1 }
     }
 
-    /// Ends the probe if it has reached its deadline, and suspects the target if it never
-    /// acknowledged.
     mutating func expireProbeIfDue(with gossiper: inout Gossiper, on host: inout some NodeHost) {
         guard let current = probe, current.deadline <= host.now else { return }
         if current.isAcknowledged { return finishSuccessfulProbe(with: &gossiper, on: &host) }
@@ -249,7 +238,7 @@ struct Prober: Sendable {
         finishProbe(scoreChange: penalty, with: &gossiper, on: &host)
     }
 
-    /// Finishes a probe whose target has answered. That lowers, and so improves, the health score.
+    /// A lower health score is better.
     private mutating func finishSuccessfulProbe(
         with gossiper: inout Gossiper, on host: inout some NodeHost
     ) {
@@ -269,7 +258,6 @@ struct Prober: Sendable {
 
     // MARK: Pings for other nodes
 
-    /// Pings `target` on behalf of `requester`, and notes the request so as to pass the `ack` on.
     mutating func ping(
         _ target: NodeID, for requester: NodeID, requesterSequenceNumber: Int,
         with gossiper: inout Gossiper, on host: inout some NodeHost
@@ -283,7 +271,6 @@ struct Prober: Sendable {
         gossiper.send(.ping(sequenceNumber: lastSequenceNumber), to: target, on: &host)
     }
 
-    /// Answers with a `nack` each node that has asked for a ping which got no reply in time.
     mutating func expirePingRequests(
         at now: Instant, with gossiper: inout Gossiper, on host: inout some NodeHost
     ) {
@@ -311,7 +298,6 @@ struct Prober: Sendable {
         stalledNacks = []
     }
 
-    /// Sends the direct ping if a stall has held it back.
     mutating func sendStalledPing(with gossiper: inout Gossiper, on host: inout some NodeHost) {
         if probe?.step == .pingDue { sendPing(with: &gossiper, on: &host) }
     }

@@ -28,7 +28,6 @@ struct PushPuller: Sendable {
         }
     }
 
-    /// Returns the time between two exchanges, which is longer in a large cluster.
     private static func exchangeInterval(of gossiper: Gossiper) -> TimeSpan {
         gossiper.gossipSettings.exchangeInterval
             * Int64(MemberlistNode.exchangeIntervalFactor(nodeCount: gossiper.memberList.count))
@@ -112,7 +111,6 @@ struct PushPuller: Sendable {
     }
 }
 
-/// The two halves of a push/pull.
 extension Gossiper {
     /// Sends one half of a push/pull, `.pushPull` or `.pushPullReply`: the member list and, if the
     /// settings ask for it, all values.
@@ -176,7 +174,6 @@ extension Gossiper {
 
 /// The items of the member list in a push/pull.
 extension MembershipUpdate {
-    /// The incarnation with which every node starts.
     fileprivate static let initialIncarnation = 1
 
     /// True if the item only names a node, and claims nothing about it.

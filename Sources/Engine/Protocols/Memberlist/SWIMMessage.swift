@@ -6,8 +6,7 @@ enum SWIMMessage: Hashable, Sendable {
     case ack(sequenceNumber: Int)
     /// Asks the receiver to ping `target`, and to pass the `ack` on: an indirect probe.
     case pingRequest(sequenceNumber: Int, target: NodeID)
-    /// Says that the target of an indirect probe has not replied in time. It comes from
-    /// Lifeguard, a set of extensions to SWIM.
+    /// Says that the target of an indirect probe has not replied in time. It comes from Lifeguard.
     case nack(sequenceNumber: Int)
     /// Only carries updates and values.
     case gossip

@@ -103,7 +103,6 @@ struct SWIMNode: DisseminationStrategy {
         gossiper.enqueue(value)
     }
 
-    /// Handles a packet: first its values, then its SWIM message and membership updates.
     mutating func receive(
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
@@ -170,7 +169,6 @@ struct SWIMNode: DisseminationStrategy {
         host.set(Self.timer, at: earliest)
     }
 
-    /// Handles every deadline that has passed.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         guard timer == Self.timer else { return }
         let now = host.now
@@ -221,7 +219,6 @@ struct SWIMNode: DisseminationStrategy {
         }
     }
 
-    /// Sends everything that the node has held back during a stall.
     private mutating func endStall(on host: inout some NodeHost) {
         prober.sendStalledNacks(with: &gossiper, on: &host)
         gossiper.endStall(on: &host)

@@ -1,5 +1,4 @@
-/// The state of the failure detectors (`SWIMNode`) of all nodes, for the dashboard and reports. An
-/// outage is a crash or a pause.
+/// The state of the failure detectors (`SWIMNode`) of all nodes, for the dashboard and reports.
 extension SimulatedCluster {
     /// Returns the member list of `node`; nil if it is down or has no failure detector.
     func memberView(of node: NodeID) -> MemberView? {
@@ -71,8 +70,7 @@ extension SimulatedCluster {
         return declaredDead.count { simulation.outages.states[$0.index] != .down }
     }
 
-    /// The membership lists of all nodes, and the indirect probes in progress; nil if the nodes run
-    /// no failure detector. The row of a node that is down is nil.
+    /// Nil if the nodes run no failure detector. The row of a node that is down is nil.
     var membership: MembershipMatrix? {
         guard current.detectsFailures else { return nil }
 
@@ -110,7 +108,6 @@ extension SimulatedCluster {
         return MembershipMatrix(rows: rows, probes: probes)
     }
 
-    /// The packets that the failure detectors of all nodes have sent, and their bytes.
     var probeTraffic: (packets: Int, bytes: Int) {
         var total = (packets: 0, bytes: 0)
         for traffic in nodes.all.compactMap(\.failureDetector?.gossiper.traffic) {
@@ -122,7 +119,6 @@ extension SimulatedCluster {
 }
 
 extension HostedNode {
-    /// The node's failure detector; nil if it has none.
     var failureDetector: SWIMNode? { strategy(as: SWIMNode.self) }
 }
 

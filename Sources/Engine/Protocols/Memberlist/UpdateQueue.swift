@@ -15,14 +15,12 @@ struct UpdateQueue: Sendable {
         let serial: Int
     }
 
-    /// The rows come in pairs, for long and for short updates. Each send moves an update one pair.
     private static let rowsPerSend = 2
     private static let rowOfNewLongUpdates = 0
     private static let rowOfNewShortUpdates = 1
 
     /// The updates. Within a row, all have the same size, and the newest come last.
     private var rows: [[Item]] = []
-    /// The number of updates in all rows.
     private var count = 0
     private var insertionCount = 0
 
@@ -49,8 +47,8 @@ struct UpdateQueue: Sendable {
         count += 1
     }
 
-    /// Returns the updates for a packet with `room` bytes: least-sent first, then longest, then
-    /// newest. An update leaves the queue when it has been sent `limit` times.
+    /// Returns the updates for a packet with `room` bytes. An update leaves the queue when it has
+    /// been sent `limit` times.
     mutating func takeForPacket(room: Int, limit: Int) -> [MembershipUpdate] {
         if isEmpty { return [] }
 

@@ -42,7 +42,6 @@ struct ValueQueue: Sendable {
         return allSurelyFit ? takeAll() : takeLeastSent(room: room, payloadBytes: size)
     }
 
-    /// Returns all values below the retransmit limit, oldest first, and counts them as sent.
     private mutating func takeAll() -> [ValueID] {
         var values: [ValueID] = []
         values.reserveCapacity(items.count)

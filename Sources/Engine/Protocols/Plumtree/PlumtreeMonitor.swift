@@ -34,7 +34,6 @@ struct PlumtreeMonitor: ProtocolMonitor {
         return max(0, copyCount - usefulCount)
     }
 
-    /// Returns the headline for several values that have `total` redundant copies between them.
     private func meanHeadline(total: Int, valueCount: Int) -> ProtocolState.Headline {
         let decimalPlaces = total == 0 ? 0 : 1
         let mean = (Double(total) / Double(valueCount)).fixed(decimalPlaces)
@@ -44,7 +43,6 @@ struct PlumtreeMonitor: ProtocolMonitor {
         return headline
     }
 
-    /// Returns the headline for one value that has `total` redundant copies.
     private func singleValueHeadline(for value: ValueID, total: Int) -> ProtocolState.Headline {
         var headline = ProtocolState.Headline(
             "redundant copies of value \(value)", total.grouped, notes: [note(forTotal: total)])

@@ -24,7 +24,7 @@ struct PlumtreeNode: DisseminationStrategy {
     private let nodeCount: Int
     /// The time for which the node waits for an announced value before it asks for it.
     private let graftTimeout: TimeSpan
-    /// The neighbours that get only announcements of values, by the root of their tree.
+    /// The lazy peers, by the root of their tree.
     private var lazyPeers: [NodeID: NodeSet] = [:]
     /// The node's parent in the tree of each root: the neighbour that brought the root's first
     /// value, or to which the node last sent a graft.
@@ -43,7 +43,6 @@ struct PlumtreeNode: DisseminationStrategy {
         let root: NodeID
     }
 
-    /// A value that waits to be forwarded.
     private struct PendingValue: Hashable, Sendable {
         let value: ValueID
         let root: NodeID
@@ -142,7 +141,6 @@ struct PlumtreeNode: DisseminationStrategy {
         pending.removeAll(keepingCapacity: true)
     }
 
-    /// Sends values and announcements, each with the root of its tree.
     private func send(
         _ verb: String, _ kind: Message.Kind, carrying carried: [RootedValue] = [],
         naming named: [RootedValue] = [], to destination: NodeID, on host: inout some NodeHost
@@ -180,7 +178,6 @@ struct PlumtreeNode: DisseminationStrategy {
         }
     }
 
-    /// Queues the pushed values that are new, and sends prunes for the duplicates.
     private mutating func receivePushed(
         _ pushed: [RootedValue], from source: NodeID, on host: inout some NodeHost
     ) {
@@ -220,7 +217,6 @@ struct PlumtreeNode: DisseminationStrategy {
         return latestSender == sender ? nil : latestSender
     }
 
-    /// Starts a time-out for each announced value that the node lacks.
     private mutating func receiveAnnounced(
         _ announced: [RootedValue], from source: NodeID, on host: inout some NodeHost
     ) {
@@ -238,7 +234,6 @@ struct PlumtreeNode: DisseminationStrategy {
         for root in roots { lazyPeers[root, default: NodeSet()].insert(source) }
     }
 
-    /// Makes `source` an eager peer in the trees of the `wanted` values, and sends it the values.
     private mutating func receiveGraft(
         for wanted: [RootedValue], from source: NodeID, on host: inout some NodeHost
     ) {
@@ -299,7 +294,6 @@ private struct ListsByNeighbor<Element> {
 extension DisseminationRule {
     private static let graftTimeoutKey = SettingKey("graft-timeout", default: TimeSpan.seconds(1))
 
-    /// Returns the rule of `PlumtreeNode`.
     package static func plumtree(graftTimeout: TimeSpan = .seconds(1)) -> DisseminationRule {
         let traits = ProtocolTraits(
             name: "plumtree", routing: .scenarioTopology, strategyType: { _ in PlumtreeNode.self },

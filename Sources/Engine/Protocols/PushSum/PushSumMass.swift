@@ -7,7 +7,6 @@ struct PushSumMass: Hashable, Sendable {
     var sum: Double
     var weight: Double
 
-    /// The estimate of the mean.
     var estimate: Double { sum / weight }
 
     mutating func add(_ other: PushSumMass) {

@@ -1,10 +1,7 @@
 import Text
 
-/// The observer of push-sum, which knows the true mean and judges the estimates by it.
-///
-/// The monitor takes its numbers from a `PushSumSnapshot`, which defines when estimates are within
-/// the tolerance, and when they are settled. It decides when a run is over, writes the report, and
-/// shows each node's estimate and the course of all estimates on the dashboard.
+/// The observer of push-sum, which knows the true mean and judges the estimates by it. It takes its
+/// numbers from a `PushSumSnapshot`, and decides when a run is over.
 struct PushSumMonitor: ProtocolMonitor {
     static let goal = ProtocolGoal(
         subject: "the estimates", condition: "every estimate is within 0.1 %")
@@ -27,7 +24,6 @@ struct PushSumMonitor: ProtocolMonitor {
     /// The estimates in the latest rounds, oldest first; empty unless a dashboard shows the run.
     private var history: [PushSumSnapshot.EstimateRange] = []
 
-    /// Starts counting the rounds until convergence again.
     mutating func restart(at now: Instant) {
         startTime = now
         roundsToConverge = nil
@@ -116,7 +112,7 @@ struct PushSumMonitor: ProtocolMonitor {
         return "estimates are up to \(error) off"
     }
 
-    /// Returns the lines of the text report. `isSplit` is true if faults have divided the cluster.
+    /// `isSplit` is true if faults have divided the cluster.
     private func lines(about snapshot: PushSumSnapshot, isSplit: Bool) -> [ProtocolField] {
         var meanText = snapshot.trueMean.fixed(4)
         let hasEstimates = snapshot.latest != nil
@@ -137,7 +133,6 @@ struct PushSumMonitor: ProtocolMonitor {
         ]
     }
 
-    /// Returns how much mass was lost or added, and the result to which that leads.
     private func massText(of snapshot: PushSumSnapshot, isSplit: Bool) -> String {
         guard snapshot.isMassChanged else { return "conserved: nothing was lost or duplicated" }
 
@@ -233,7 +228,6 @@ extension PushSumMonitor {
         return headline
     }
 
-    /// Returns the live nodes, grouped by the shades of their estimates.
     private func marking(of snapshot: PushSumSnapshot) -> Marking {
         // There is one group for each shade, starting with the lowest: -4 is at index 0.
         var groups = Marking.scaleGroups
@@ -247,12 +241,10 @@ extension PushSumMonitor {
             scale: Marking.Scale(low: "30 % too low", middle: "within 0.1 %", high: "too high"))
     }
 
-    /// Returns the map's caption for the first case that applies.
     private func caption(about snapshot: PushSumSnapshot, in round: Int) -> Marking.Caption {
         guard let latest = snapshot.latest else { return .noNode }
         let mean = snapshot.trueMean.fixed(2)
 
-        // The estimates have converged.
         if latest.isWithinTolerance {
             let rounds = roundsToConverge.map { " after \($0.withNoun("round"))" } ?? ""
             let text = "within 0.1 % of \(mean)"
@@ -286,7 +278,6 @@ extension PushSumMonitor {
             return Marking.Caption(versions: versions, tone: .warning)
         }
 
-        // There is no result yet, so give the range of the estimates.
         let range = latest.rangeText
         return Marking.Caption(versions: [
             "round \(round): estimates \(range), true mean \(mean)",
@@ -298,7 +289,6 @@ extension PushSumMonitor {
 
     private static let noNodeNotes = [ProtocolChart.Note(label: "no node is running")]
 
-    /// Returns a chart of the range of the estimates in each round.
     private func estimatesChart(of snapshot: PushSumSnapshot) -> ProtocolChart {
         var notes = Self.noNodeNotes
         if let latest = snapshot.latest {
@@ -313,7 +303,6 @@ extension PushSumMonitor {
             notes: notes)
     }
 
-    /// Returns a chart of the largest error in each round, with a note on lost mass.
     private func errorChart(of snapshot: PushSumSnapshot) -> ProtocolChart {
         var notes = Self.noNodeNotes
         if let latest = snapshot.latest {
@@ -335,7 +324,6 @@ extension PushSumMonitor {
         return ProtocolChart.Note(value: change, isWarning: true)
     }
 
-    /// Returns a chart's sample for each round in `history`; `range` gives its vertical extent.
     private func samples(
         _ range: (PushSumSnapshot.EstimateRange) -> ClosedRange<Double>
     ) -> [ProtocolChart.Sample] {

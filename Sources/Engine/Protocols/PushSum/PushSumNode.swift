@@ -59,7 +59,6 @@ struct PushSumNode: DisseminationStrategy {
             fields: numbers.map { name, number in ProtocolField(name, .number(number)) })
     }
 
-    /// Begins a round: sends half of the mass to a random peer.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         guard timer == firstStrategyTimer else { return }
 
@@ -85,7 +84,6 @@ struct PushSumNode: DisseminationStrategy {
 }
 
 extension DisseminationRule {
-    /// Returns the rule of `PushSumNode`.
     package static func pushSum(
         roundInterval: TimeSpan = standardRoundInterval
     ) -> DisseminationRule {

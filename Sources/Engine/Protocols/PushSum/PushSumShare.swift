@@ -49,8 +49,6 @@ struct PushSumShare: Hashable, Sendable {
         return PushSumMass(sum: Double(sum) * unit, weight: Double(weight) * unit)
     }
 
-    /// Returns the encoded message, which also carries the broadcast `values` that the sender
-    /// holds.
     func content(carrying values: ValueSet) -> Message.Content {
         Message.Content(Self.verb, payload: .all(values), numbers: [sum, weight, fractionBitCount])
     }

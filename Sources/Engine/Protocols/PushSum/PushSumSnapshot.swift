@@ -3,7 +3,6 @@
 /// Messages only move mass around, so the sums should add up to the total of the inputs, and the
 /// weights to the number of nodes. The shortfall is `lostMass`.
 struct PushSumSnapshot {
-    /// The range of the estimates at one instant.
     struct EstimateRange: Hashable, Sendable {
         let instant: Instant
         let estimates: ClosedRange<Double>
@@ -26,7 +25,7 @@ struct PushSumSnapshot {
         }
     }
 
-    /// The relative error up to which an estimate counts as right: 0.1 %.
+    /// The relative error up to which an estimate counts as right.
     static let tolerance = 0.001
 
     /// The lost weight, and the lost sum as a share of the mean, that count as a rounding error.

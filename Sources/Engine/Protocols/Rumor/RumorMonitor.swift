@@ -5,8 +5,6 @@ import Text
 /// A node is susceptible until it hears a rumour, infective while it spreads the rumour, and
 /// removed once it has stopped. The residue is the share of the nodes that a finished rumour has
 /// missed.
-///
-/// The dashboard gets the residue as its headline number, and a `Marking` for each recent rumour.
 struct RumorMonitor: ProtocolMonitor {
     private static let infectiveMark = NodeMark("!", shade: 1, "infective")
     private static let removedMark = NodeMark("✓", shade: -3, "removed")
@@ -41,8 +39,6 @@ struct RumorMonitor: ProtocolMonitor {
         return spreaders
     }
 
-    /// Divides the holders of a rumour into the infective, which are among its `spreaders`, and
-    /// the removed.
     private func marking(
         of spread: ValueSpread, spreaders: NodeSet?, liveCount: Int, in cluster: MonitoredCluster
     ) -> Marking {
@@ -98,8 +94,6 @@ struct RumorMonitor: ProtocolMonitor {
         return headline
     }
 
-    /// Returns the map's caption for a rumour, which is still spreading, has reached all nodes, or
-    /// has died out early.
     private func caption(
         about spread: ValueSpread, infectiveCount: Int, liveCount: Int,
         in cluster: MonitoredCluster

@@ -38,7 +38,6 @@ struct RumorNode: DisseminationStrategy {
         counterLimit = broadcastProtocol.rule.rumorCounter ?? 1
     }
 
-    /// The values that the node still spreads.
     var unsent: [ValueID] { hot.map(\.value) }
 
     var estimatedBytes: Int { hot.bufferBytes + learnedThisRound.bufferBytes }
@@ -57,7 +56,6 @@ struct RumorNode: DisseminationStrategy {
         return true
     }
 
-    /// Starts spreading a value that the node has just learned.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         hot.append(HotRumor(value: value))
         learnedThisRound.append(value)
@@ -80,8 +78,6 @@ struct RumorNode: DisseminationStrategy {
         rounds.setTimer(on: &host)
     }
 
-    /// Learns the `values` that a message carries, whatever its verb. Then answers a push with
-    /// feedback, or counts the feedback on a push of its own.
     mutating func receive(
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
@@ -100,8 +96,6 @@ struct RumorNode: DisseminationStrategy {
         }
     }
 
-    /// Raises the counter of each rumour that the peer knew, and resets the others. A rumour whose
-    /// counter reaches the limit is no longer spread.
     private mutating func updateCounters(with feedback: ControlMessage) {
         for (value, flag) in zip(feedback.namedValues, feedback.numbers) {
             guard let index = hot.firstIndex(where: { $0.value == value }) else { continue }
@@ -115,7 +109,6 @@ struct RumorNode: DisseminationStrategy {
 extension DisseminationRule {
     private static let rumorCounterKey = SettingKey("rumor-counter", default: 2)
 
-    /// Returns the rule of `RumorNode`.
     package static func rumor(
         counter: Int = 2, roundInterval: TimeSpan = standardRoundInterval
     ) -> DisseminationRule {
