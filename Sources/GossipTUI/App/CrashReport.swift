@@ -54,7 +54,6 @@ struct CrashReport {
         }
     }
 
-    /// Returns true if an input at `now` gets its time in brackets.
     private func needsTime(at now: Instant) -> Bool {
         guard let lastTime else { return true }
         // The clock goes back when the user rewinds or starts a new run.

@@ -26,7 +26,6 @@ struct Dashboard: ~Copyable {
     /// The time to wait for a first turn that has to run the chapter of a lesson. Until then, the
     /// lesson has nothing to show.
     private static let lessonOpeningWaitLimit = Duration.seconds(1)
-    /// The polling interval for a busy model.
     private static let pollInterval = Duration.milliseconds(15)
     /// The delay before the screen reports that the model is busy, and between updates of that.
     private static let progressInterval = Duration.milliseconds(500)
@@ -38,7 +37,6 @@ struct Dashboard: ~Copyable {
     private var state: DashboardState
     /// True if the terminal shows `state`.
     private var isScreenCurrent = false
-    /// The input not yet sent to the model.
     private var input = DashboardInput()
     /// The time at which the screen opened, from which frames are timed.
     private let openingTime: ContinuousClock.Instant
@@ -106,7 +104,6 @@ struct Dashboard: ~Copyable {
 
     // MARK: A turn
 
-    /// The way in which a turn has ended.
     private enum Turn {
         case reported(DashboardModel.Report)
         /// The user has quit or, with its number, a signal ends the program.
@@ -221,7 +218,6 @@ struct Dashboard: ~Copyable {
             Terminal.setCrashMessage(crashReport.text)
             switch event {
             case .key(let key):
-                // The redraw key repaints every cell, whatever else has written to the terminal.
                 if state.action(for: key) == .display(.redraw) { terminal.invalidate() }
                 input.keys.append(key)
                 // The key may ask for an export. The model writes it, but only this loop has the
@@ -238,7 +234,6 @@ struct Dashboard: ~Copyable {
         return nil
     }
 
-    /// Draws `state` on the terminal, and records the picture.
     private mutating func show() {
         isScreenCurrent = true
         let time = (clock.now - openingTime) / .seconds(1)

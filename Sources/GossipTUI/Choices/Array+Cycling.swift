@@ -8,6 +8,5 @@ extension Array where Element: Equatable {
         return self[(index + step + count) % count]
     }
 
-    /// Returns the element that follows `current`, wrapping around.
     func next(after current: Element) -> Element { element(1, after: current) }
 }

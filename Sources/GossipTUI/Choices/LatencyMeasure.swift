@@ -7,7 +7,7 @@ enum LatencyMeasure: String, CaseIterable, Hashable {
     /// The time after which no read misses a value, which is Maelstrom's estimate.
     case stable
 
-    /// Descriptions for a title, longest first, so that the title can take the first that fits.
+    /// The wordings for a title.
     var descriptions: [String] {
         switch self {
         case .delivery: ["time until a node has the value", "time to each node", "each node"]

@@ -13,7 +13,6 @@ struct LogFilter: Hashable {
     /// Only events of this node; nil for all nodes.
     var node: NodeID?
 
-    /// The word for the filter that shows only the printed lines.
     private static let printed = "printed"
     /// The words that the command accepts, apart from a node.
     static let choices = ["all"] + Journal.Kind.allCases.map(\.word) + [printed]
@@ -21,10 +20,8 @@ struct LogFilter: Hashable {
     private var showsEverything: Bool { kinds == Journal.Kind.allCases }
     private var showsOnlyPrinted: Bool { kinds.isEmpty }
 
-    /// True if the log shows the printed lines.
     var showsPrinted: Bool { showsOnlyPrinted || showsEverything }
 
-    /// The filters that a key cycles through: everything, then one kind at a time.
     static let cycleOrder: [LogFilter] =
         [LogFilter()] + Journal.Kind.allCases.map { LogFilter(kinds: [$0]) }
 
@@ -72,7 +69,6 @@ extension LogFilter {
             }
         }
 
-        // Put the kinds into their standard order.
         if !wanted.isEmpty { kinds = Journal.Kind.allCases.filter(wanted.contains) }
     }
 }

@@ -29,7 +29,6 @@ struct Speed: Hashable {
         all.first { $0.simulatedSpan(of: wallTime) >= span } ?? all[all.count - 1]
     }
 
-    /// True if the speed is real time or faster, and false in slow motion.
     var isAtLeastRealTime: Bool { thousandths >= Self.realTime.thousandths }
 
     /// True if the eye can follow a value through any cluster: up to twice real time.

@@ -11,7 +11,6 @@ enum StepUnit: Hashable {
     case single(WatchedRun.Milestone)
     /// To the next value that this node puts into its queue of outgoing messages.
     case upload(NodeID)
-    /// By a fixed span of simulated time.
     case time(TimeSpan)
 
     static let event = single(.event)

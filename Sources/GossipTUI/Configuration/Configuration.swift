@@ -26,20 +26,16 @@ struct Configuration: Hashable {
     var hasIntro = false
     /// The scenario that replaces the opening scenario.
     var scenario: DefaultScenario?
-    /// The key bindings, with the changes from the table `[keys]`.
     var keys = KeyMap.standard
 
     // MARK: Set only on the command line
 
-    /// True to show a run's outcome in large letters.
     var isForProjector = false
-    /// The view to open with.
     var view: ViewKind?
     /// The challenge in which runs are judged.
     var challenge: BroadcastChallenge?
 }
 
-/// An error in a configuration file, with its location and advice.
 struct ConfigurationError: Error, Hashable, CustomStringConvertible {
     let file: String
     /// The number of the line, counted from 1; nil if the error is not in a line.
@@ -76,7 +72,6 @@ extension Configuration {
         try self.init(ConfigurationLine.lines(of: text, file: path))
     }
 
-    /// Creates a configuration from the lines of a file.
     init(_ lines: [ConfigurationLine]) throws {
         self.init()
         for line in lines { try apply(line) }

@@ -71,7 +71,6 @@ struct ConfigurationLine: Hashable {
         }
     }
 
-    /// Returns an error that points to this line.
     func error(_ message: String) -> ConfigurationError {
         ConfigurationError(file: file, line: number, message: message)
     }

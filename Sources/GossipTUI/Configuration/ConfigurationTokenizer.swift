@@ -1,4 +1,4 @@
-/// The tokenizer with which `ConfigurationLine` reads a configuration file, one line at a time.
+/// The tokenizer of a configuration file, which reads one line at a time.
 ///
 ///     partition = ["P", Ctrl-P]  # a comment
 ///
@@ -27,7 +27,6 @@ struct ConfigurationTokenizer {
     private(set) var lineNumber = 0
     /// The unread part of the current line.
     private var rest = Substring.UnicodeScalarView()
-    /// The lines after the current line.
     private var laterLines: ArraySlice<Substring>
 
     init(_ text: String, file: String) {

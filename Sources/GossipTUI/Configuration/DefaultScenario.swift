@@ -13,7 +13,6 @@ struct DefaultScenario: Hashable {
     let scenario: Scenario
     /// The playback speed, unless the user chooses another.
     let speed: Speed
-    /// True if the options in the configuration file make a choice about anti-entropy.
     private var fileChoosesAntiEntropy = false
 
     /// The built-in opening scenario: one value at a time, slow enough to follow, and without a
@@ -48,7 +47,6 @@ extension DefaultScenario {
         // by the user makes `--protocol FILE` an error.
         let untypedSettings = options.given.markedAsTyped(false)
         scenario = try untypedSettings.interactiveScenario(base: Self.standard.scenario)
-        // A preset plays in real time, and the opening scenario in slow motion.
         speed = options.presetWasGiven ? .realTime : .opening
         fileChoosesAntiEntropy = options.choosesAntiEntropy
     }

@@ -14,8 +14,7 @@ import JSON
 ///
 /// The encoder remembers the previous screen, so that an event usually holds only what has changed.
 struct Asciicast {
-    /// The start of our own recordings, in which `%` stands for a number. It tells them from the
-    /// user's other files, which a new recording must not overwrite.
+    /// The start of our own recordings, in which `%` stands for a number.
     static let fileKind = FileKind(
         prefix: #"{"version":2,"width":%,"height":%,"title":"GossipTUI"}"#)
 
@@ -68,7 +67,6 @@ struct Asciicast {
             events.append(Event(time: time, kind: "r", data: "\(canvas.columns)x\(canvas.rows)"))
         }
 
-        // The first screen is drawn in full, and so is a screen with a new size or theme.
         let output =
             if isSameSize && isSameTheme {
                 canvas.output(since: previous, in: theme)

@@ -15,8 +15,7 @@ struct CurveTable {
     private static let header = ["seconds", "metric", "value"]
     private static let raceHeader = header + ["contender"]
 
-    /// The first lines of our own tables. They tell those tables from the user's other files, which
-    /// an export must not overwrite.
+    /// The first lines of our own tables.
     static let fileKinds = [header, raceHeader].map { FileKind(prefix: $0.csvRow + "\n") }
 
     /// The file without its last line break.

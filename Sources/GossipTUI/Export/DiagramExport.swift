@@ -16,7 +16,6 @@ struct DiagramExport {
     /// The files that earlier exports wrote, as they were when written.
     var ownFiles: Set<FileVersion> = []
 
-    /// The most messages in an exported diagram.
     static let maxMessages = 400
     static let mermaidSuffix = ".mmd"
     private static let suffixes = [".svg", mermaidSuffix]
@@ -82,7 +81,6 @@ struct DiagramExport {
 
     // MARK: Recognizing earlier exports
 
-    /// The pattern of exported pictures.
     static let svgFileKind = FileKind(prefix: SequenceDiagram.svgStart)
     /// The pattern of exported Mermaid files: two fixed lines, followed only by lines of the forms
     /// that we write. `#58;` is Mermaid's escape for a colon.

@@ -30,7 +30,6 @@ struct Exports {
 
     private var hasSession: Bool { store == nil }
 
-    /// The notice for the user, and the written files.
     struct Receipt: Equatable {
         let notice: String
         var files: [String] = []
@@ -147,9 +146,7 @@ struct Exports {
         case json
         /// The statistics as a table.
         case csv
-        /// The screen as text.
         case txt
-        /// The screen as a picture.
         case svg
         /// The last minute of the screen.
         case cast

@@ -3,9 +3,8 @@ import Files
 import Formats
 import Text
 
-/// The statistics of a run as a CSV file, which `Exports` writes. It has a row for each stretch of
-/// the run between two changes of topology, protocol, network or rate, with the stretch's times,
-/// options and metrics:
+/// The statistics of a run as a CSV file. It has a row for each stretch of the run between two
+/// changes of topology, protocol, network or rate, with the stretch's times, options and metrics:
 ///
 ///     start-seconds,end-seconds,node-count,topology,rate,...
 ///     0,12.5,25,grid,100,...
@@ -76,8 +75,7 @@ struct MetricsTable {
 
     // MARK: Recognizing earlier exports
 
-    /// The patterns of our own tables, for a single cluster and for a race. They tell those tables
-    /// from the user's other files, which an export must not overwrite.
+    /// The patterns of our own tables, for a single cluster and for a race.
     ///
     /// A table of an older version matches too, because only the first columns are required. A
     /// table to which the user has added a column does not match.

@@ -48,7 +48,6 @@ extension ScreenSVG {
             """
     }
 
-    /// Returns `elements` as a group that is visible only during `frames`.
     private func group(_ elements: String, in frames: FrameRange) -> String {
         let isVisibleAtStart = frames.first == 0
         let isVisibleAtEnd = frames.end == frameTimes.count

@@ -7,7 +7,6 @@ extension ScreenSVG {
         let end: Int
     }
 
-    /// The properties that all characters of a layer share.
     struct LayerKey: Hashable {
         let frames: FrameRange
         let appearance: Appearance
@@ -30,7 +29,6 @@ extension ScreenSVG {
 
         var byteCount: Int { textBytes + backgroundPath.utf8.count }
 
-        /// Adds a character to the last run if possible, and otherwise as a new run.
         mutating func add(_ glyph: Unicode.Scalar, at place: Point, isUnderlined: Bool) {
             if let last = runs.indices.last {
                 let bytesBefore = runs[last].byteCount

@@ -20,8 +20,7 @@ import Text
 ///
 /// `+Document` writes the layers as SVG.
 struct ScreenSVG {
-    /// The start of our own pictures, in which `%` stands for a number. It tells them from the
-    /// user's other files, which an export must not overwrite.
+    /// The start of our own pictures, in which `%` stands for a number.
     static let fileKind = FileKind(
         prefix: """
             <svg xmlns="http://www.w3.org/2000/svg" viewBox="-10 -10 % %" width="%" height="%" \
@@ -50,7 +49,6 @@ struct ScreenSVG {
 
     /// The newest screen, if it has not become a frame.
     private var pending: (canvas: Canvas, theme: Theme, time: Double)?
-    /// The screen and the theme of the latest frame.
     private var latestCanvas: Canvas
     private var latestTheme: Theme
     /// For each cell of `latestCanvas`, row by row, the frame since which it has been unchanged.

@@ -19,7 +19,6 @@ struct TextRun {
     /// collapse several into one, so an ordinary space is used only for a gap of one cell.
     private static let noBreakSpace: Unicode.Scalar = "\u{A0}"
 
-    /// The characters for box drawing and the block elements.
     private static let boxesAndBlocks: ClosedRange<Unicode.Scalar> = "─"..."▟"
 
     /// The cell of the first character.
@@ -41,7 +40,6 @@ struct TextRun {
     mutating func append(_ glyph: Unicode.Scalar, at place: Point, allowsGap: Bool) -> Bool {
         guard place.row == start.row else { return false }
 
-        // The number of blank cells between the end of the run and the new character.
         let gap = place.column - start.column - cellCount
         let canJoin =
             if firstGlyph.isASCII && glyph.isASCII {

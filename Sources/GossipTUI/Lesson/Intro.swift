@@ -8,7 +8,6 @@ import Text
 /// It is an ordinary simulation with cues. `IntroScreen` draws it with a caption that follows the
 /// same times.
 enum Intro {
-    /// The time at which the animation ends.
     static let end = Instant.zero + .seconds(16)
 
     // The times of the cues, from the start.
@@ -18,7 +17,6 @@ enum Intro {
     private static let healingTime = TimeSpan.milliseconds(8_000)
     private static let antiEntropyTime = TimeSpan.milliseconds(9_800)
 
-    /// The cluster and the cues of the animation.
     static let scene: Chapter.Scene = {
         // Only the cues broadcast values, and anti-entropy is off until the last cue.
         var scenario = Scenario.wave  // The grid, defined at the end of this file.
@@ -59,7 +57,6 @@ enum Intro {
     /// The number of columns to the left of the partition.
     private static let leftColumnCount = 19
 
-    // The nodes at which the first and the second value start.
     private static let middleNode = node(row: sideLength / 2, column: sideLength / 2)
     private static let nodeLeftOfPartition = node(row: 13, column: 6)
 
@@ -76,7 +73,6 @@ enum Intro {
 
     // MARK: The caption
 
-    /// Returns the sentence below the picture.
     static func caption(for snapshot: ClusterSnapshot) -> String {
         let now = snapshot.now.sinceStart
         let nodeCount = snapshot.neighbors.count

@@ -9,7 +9,6 @@ struct LessonCatalog: Hashable {
     /// The step that was open last; nil before the first.
     private var lastOpenedStep: LessonStep?
 
-    /// The files, followed by the courses.
     var lessons: [Lesson] { files + Course.all.map(\.lesson) }
 
     /// The step at which the user resumes the lessons. Before any step was opened in this session,

@@ -6,7 +6,6 @@ import Search
 /// the best solution. Each is kept as its `Grade`, which has the moves and the result of running
 /// them. Moves are stored as a *line* of text, such as `link n0 n24, link n4 n20`.
 struct PuzzleAttempts: Hashable {
-    /// The attempt on the screen.
     @Indirect private(set) var current: Grade
     /// The attempts before it, oldest first.
     private(set) var earlier: [Grade] = []
@@ -58,7 +57,6 @@ struct PuzzleAttempts: Hashable {
         return (attempt: results[0], best: results[results.count - 1])
     }
 
-    /// Makes `grade` the current attempt, and keeps the previous attempt for `undo`.
     mutating func add(_ grade: Grade, at puzzle: Puzzle) {
         earlier = earlier.suffix(Self.maxUndoCount - 1) + [current]
         current = grade

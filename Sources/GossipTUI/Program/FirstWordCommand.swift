@@ -21,7 +21,6 @@ extension FirstWordCommand {
 
     static var siblingNames: [String] { FirstWordCommands.commands.map { $0.word } }
 
-    /// The stand-in for this command in the parent's list of subcommands.
     fileprivate static var placeholder: any ParsableCommand.Type { MisplacedCommand<Self>.self }
 }
 

@@ -96,7 +96,6 @@ struct GossipTUI: ParsableCommand {
             )
         }
 
-        // Turn the words into the options that they stand for: `heap` into `--topology heap`.
         options = try sessionOptions.moveBareWords(to: options)
         let describesRun = sessionOptions.areGiven || !options.given.isEmpty
         if let replay, describesRun {
@@ -129,7 +128,6 @@ struct GossipTUI: ParsableCommand {
 
     // MARK: Opening a run
 
-    /// Opens the stored run of real nodes at `path`. `--print` shows its end by default.
     private func openReplay(of path: String, _ configuration: Configuration) throws {
         let run = ClusterRun(try FirstWordCommands.tester.replay(path))
         if try output.printIfRequested(
@@ -144,7 +142,6 @@ struct GossipTUI: ParsableCommand {
     private func openScenario(_ configuration: Configuration) throws {
         let opening = configuration.scenario ?? .standard
         let scenario = try opening.scenario(with: options)
-        // For a large cluster, a debug build may replace itself here with an optimized build.
         UnoptimizedBuild.relaunchOptimized(ifLarge: [scenario])
 
         let defersAntiEntropy = opening.defersAntiEntropy(in: scenario, with: options)
@@ -155,7 +152,6 @@ struct GossipTUI: ParsableCommand {
             for warning in warnings { StandardError.writeLine("gossip-tui: \(warning)") }
         }
 
-        // A preset runs at normal speed, the opening scenario slowly.
         let speed = options.presetWasGiven ? .realTime : opening.speed
         let hasIntro = beginsWithIntro(configuration)
 
@@ -168,7 +164,6 @@ struct GossipTUI: ParsableCommand {
         try screen.openDashboard(on: run, speed: speed, configuration) { model in
             if let warning = warnings.last { model.announce(Notice(warning)) }
             model.state.run.exploration.enablesAntiEntropyAtFault = defersAntiEntropy
-            // The dashboard may change how often clients broadcast, unless the user has chosen it.
             model.state.run.exploration.hasChosenPace = scenario.hasChosenPace(with: options)
             model.rememberSettingsForReset()
             if hasIntro { model.replaceInitialRun(with: .run(.playIntro), speed: .realTime) }
@@ -186,7 +181,6 @@ struct GossipTUI: ParsableCommand {
         return configuration.hasIntro && !hasChosenScenario && !hasChosenDisplay
     }
 
-    /// Prints the opening animation. Returns false if `--print` was not given.
     private func printIntroIfRequested(_ configuration: Configuration) throws -> Bool {
         try output.printIfRequested(ClusterRun(Intro.scene), speed: .realTime, configuration) {
             state in
@@ -225,7 +219,6 @@ struct GossipTUI: ParsableCommand {
         session.hasActivity ? ClusterRun(session) : ClusterRun(session.scenario)
     }
 
-    /// Shows `run`, which has been simulated to the end of `session`.
     private func openAtEnd(
         _ session: Session, in run: ClusterRun, _ configuration: Configuration
     ) throws {
@@ -244,7 +237,6 @@ struct GossipTUI: ParsableCommand {
 
     // MARK: A session from its start
 
-    /// Plays `session` from time 0, and repeats its commands at their times.
     private func playFromStart(_ session: Session, _ configuration: Configuration) throws {
         // Playback repeats the commands in the run's history. To put them there, simulate up to the
         // last command; the run is rewound below.
@@ -294,7 +286,6 @@ struct GossipTUI: ParsableCommand {
         return try output.printIfRequested(run, defaultMoment: time, speed: speed, configuration)
     }
 
-    /// Remembers the opening settings for `:reset`, and shows the session's warnings.
     private func finishOpening(_ session: Session, in model: inout DashboardModel) {
         // Two settings give the pace of broadcasts. In a session, `value-interval` counts as the
         // user's choice. `rest` does not, because a command line that the dashboard has printed

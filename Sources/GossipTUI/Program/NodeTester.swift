@@ -1,8 +1,7 @@
 package import ArgumentParser
 import Files
 
-/// The options of `gossip-tui test`, and the tester that carries them out: it runs the user's own
-/// node programs as real processes.
+/// The options of `gossip-tui test`, and the tester that carries them out.
 ///
 /// This module does not depend on the tester's modules. A program with the tester passes a
 /// conforming type to `runGossipTUI`, and any other gets `MissingTester`.
@@ -21,7 +20,6 @@ package protocol NodeTester: ParsableArguments {
 }
 
 extension NodeTester {
-    /// The command `gossip-tui test` with these options.
     static var command: any FirstWordCommand.Type { WatchTestCommand<Self>.self }
 }
 

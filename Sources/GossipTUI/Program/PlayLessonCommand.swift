@@ -50,7 +50,6 @@ struct PlayLessonCommand: FirstWordCommand {
         let namedChapter = index.map { lesson.chapters[$0] }
         let attempt = try solution.map { try Self.attempt($0, at: namedChapter) }
 
-        // If no chapter is named, `--print` shows the first.
         if try output.printIfRequested(lesson, chapter: index ?? 0, attempt, configuration) {
             return
         }

@@ -55,7 +55,6 @@ struct PrintOptions: ParsableArguments {
         }
     }
 
-    /// True if `--print` was given.
     var isRequested: Bool { print != nil }
 
     // MARK: Printing a run
@@ -103,7 +102,6 @@ struct PrintOptions: ParsableArguments {
         return true
     }
 
-    /// Writes `text` to standard output, and then throws any `failure` of a protocol in Python.
     private func write(_ text: String, thenReport failure: ProtocolFailure?) throws {
         try StandardOutput.writeRawLine(text)
         if let failure { throw InputFailure("\(failure)") }
@@ -111,7 +109,6 @@ struct PrintOptions: ParsableArguments {
 
     // MARK: Formats
 
-    // The frames per second of the formats `cast` and `animation`.
     private static let castFrameRate: Int64 = 15
     private static let animationFrameRate: Int64 = 10
 
@@ -131,7 +128,6 @@ struct PrintOptions: ParsableArguments {
         case .text: return still().text
         case .svg: return ScreenSVG(still(), in: theme).text
         case .animation:
-            // The first screen creates the picture, and later screens are added to it.
             var picture: ScreenSVG?
             recording(Self.animationFrameRate) { screen, time in
                 if picture == nil {
@@ -160,7 +156,6 @@ struct PrintOptions: ParsableArguments {
     ) throws -> Bool {
         guard let size = print else { return false }
 
-        // `forRace` silences the clients, because the race starts all values itself.
         let runs = scenarios.map { ClusterRun($0.forRace) }
         var state = configuration.state(
             showing: runs[0], size: (size.columns, size.rows),
@@ -178,7 +173,6 @@ struct PrintOptions: ParsableArguments {
         return true
     }
 
-    /// Runs each scenario separately under load, and stores the results for the statistics view.
     private static func runLoadTest(for state: inout DashboardState, _ clusters: inout Clusters) {
         guard case .race(var racing) = state.run.mode else { return }
 
@@ -189,7 +183,6 @@ struct PrintOptions: ParsableArguments {
         clusters.loadTest = loadTest
     }
 
-    /// Plays the race from its `initial` state, and writes it in the chosen format.
     private func printRace(of clusters: Clusters, from initial: DashboardState) throws {
         let end = requestedMoment ?? Self.defaultPrintTime
         let player = RunPlayer(initial: initial)
@@ -289,12 +282,10 @@ private struct LessonPlayer {
         model.state.run.mode = .lesson(mode)
 
         let end = min(requestedEnd ?? .distantFuture, mode.chapterState.nextStopTime)
-        // The simulated time that passes in one frame.
         let step = model.state.run.clock.speed.simulatedSpan(of: .microseconds(1_000_000 / rate))
         emit(receive)
         while model.clusters.now < end, !model.clusters.isOver {
             model.clusters.advance(to: min(end, model.clusters.now + step))
-            // The control run gets no time limit.
             model.updateState(runningControlFor: nil)
             emit(receive)
         }
@@ -310,7 +301,6 @@ private struct LessonPlayer {
         chapterState.hasReadIntroduction = true
     }
 
-    /// Types `move` into the command line, and enters it.
     mutating func type(_ move: String, _ receive: FrameReceiver) {
         wait(seconds: 1, receive)
         for count in 0...move.count {

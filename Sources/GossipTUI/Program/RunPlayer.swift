@@ -8,7 +8,6 @@ import Engine
 ///
 /// The control run of a `Comparison` must catch up before a state is drawn.
 struct RunPlayer {
-    /// The state with which playback begins.
     let initial: DashboardState
 
     private var initialSpeed: Speed { initial.run.clock.speed }
@@ -119,7 +118,6 @@ struct RunPlayer {
         _ clusters: inout Clusters, _ state: inout DashboardState, to now: Instant
     ) {
         clusters.advance(to: now)
-        // Once each running node has started a value, the race pauses instead, with a notice.
         if let notice = clusters.beginHeatIfDue(in: &state) { state.notice.show(notice, at: .now) }
         state.updateState(from: clusters)
         if let automaticSpeed = state.run.mode.behavior.speed(in: state) {
@@ -127,7 +125,6 @@ struct RunPlayer {
         }
     }
 
-    /// Returns the simulated time that `frame` shows at the initial speed.
     private func simulatedTime(ofFrame frame: Int64, rate: Int64) -> Instant {
         .zero + initialSpeed.simulatedSpan(of: .microseconds(frame * 1_000_000 / rate))
     }

@@ -28,7 +28,6 @@ struct ScreenOptions: ParsableArguments {
     @Option(help: ArgumentHelp("The view to open with. (default: map)", valueName: "name"))
     var view: ViewKind?
 
-    /// The condition under which `--projector` shows large letters.
     static let projectorWindowRequirement =
         "a window of at least \(LargeText.minWindow.columns)x\(LargeText.minWindow.rows)"
 
@@ -138,7 +137,6 @@ struct ScreenOptions: ParsableArguments {
                 try Recorder(path: record)
             }
         }
-        // From here on, a debug build must not print its advice about a slow start.
         UnoptimizedBuild.noteScreenOpened()
         let terminal = try openTerminal(with: configuration)
 
@@ -152,7 +150,6 @@ struct ScreenOptions: ParsableArguments {
         var model = DashboardModel(
             run, state,
             framesPerSecond: configuration.framesPerSecond ?? Self.defaultFramesPerSecond)
-        // The user's progress in the lessons is kept between sessions.
         if let folder = UserFolder.state.path() {
             model.useProgressFile(at: "\(folder)/progress.ndjson")
         }
@@ -226,7 +223,6 @@ struct ScreenOptions: ParsableArguments {
         if recordingError != nil { throw ExitCode.internalError }
     }
 
-    /// Stops the model, closes the terminal, and returns the lines to print.
     private func stopModel(
         of dashboard: borrowing Dashboard, closing terminal: Terminal, hasUserQuit: Bool
     ) -> [String] {
@@ -253,7 +249,6 @@ extension Configuration {
         state.preferences.keys = keys
         state.preferences.isForProjector = isForProjector
         state.preferences.challenge = challenge
-        // The dashboard may vary the speed by itself, unless the user has chosen a speed.
         state.preferences.hasAutomaticSpeed = speed == nil
         if let view { state.run.views.open(view) }
         return state

@@ -2,8 +2,8 @@ import ArgumentParser
 import Engine
 import Formats
 
-/// `gossip-tui test`: starts the user's node programs as real processes, and shows them while they
-/// are tested. The `Tester` supplies the options of the test, and runs it.
+/// `gossip-tui test`: shows the user's real nodes while they are tested. The `Tester` supplies the
+/// options of the test, and runs it.
 struct WatchTestCommand<Tester: NodeTester>: FirstWordCommand {
     static var word: String { "test" }
 

@@ -47,7 +47,6 @@ struct DashboardState: Hashable {
 
     // MARK: Facts that need several parts
 
-    /// The facts that decide whether an action is available.
     var context: ActionContext { ActionContext(mode: run.mode, cluster: run.cluster, keys: keys) }
 
     /// The commands for the cluster that keys such as `t` stand for in this state.
@@ -101,7 +100,6 @@ struct DashboardState: Hashable {
     /// challenge applies.
     var getsVerdict: Bool { getsVerdict(in: run.cluster.snapshot.scenario) }
 
-    /// Returns true if the run is judged once it has the settings of `scenario`.
     func getsVerdict(in scenario: Scenario) -> Bool {
         guard run.mode.traits.allowsVerdict else { return false }
         let hasRealNodes = run.cluster.realNodes != nil

@@ -68,7 +68,6 @@ struct ControlString {
     }
 }
 
-/// The roles of characters in a `ControlString`.
 extension CursesScreen.Input {
     /// True if this input begins a control string when it follows Esc.
     var opensString: Bool { scalar.map("P]_^X".unicodeScalars.contains) ?? false }

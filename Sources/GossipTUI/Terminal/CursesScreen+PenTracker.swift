@@ -1,14 +1,12 @@
 import Drawing
 
 extension CursesScreen {
-    /// Chooses the pens, the colours and attributes in which curses draws, for the cells of a row
-    /// from left to right.
+    /// Chooses the pens for the cells of a row from left to right.
     ///
     /// Each change of pen costs an escape sequence. A blank looks the same in most pens, so it
     /// keeps the current pen if it can: two red words with a plain blank between them are sent all
     /// in red.
     struct PenTracker {
-        /// The current pen.
         private var pen: Pen
         /// The style to which `pen` is known to belong; nil if unknown. Further cells in this style
         /// need no lookup.
@@ -16,7 +14,6 @@ extension CursesScreen {
 
         init(pen: Pen) { self.pen = pen }
 
-        /// Returns the pen for the next cell. `pens` has the pen of each style.
         @inline(__always)
         mutating func choosePen(for cell: Cell, from pens: [Style: Pen]) -> Pen {
             if cell.style == styleOfPen { return pen }

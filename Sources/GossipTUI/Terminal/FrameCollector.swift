@@ -21,7 +21,6 @@ struct FrameCollector {
 
     private static let reservedByteCount = 256 << 10
 
-    /// The sequence before a synchronized frame.
     private static let beginSequence = Array("\u{1b}[?2026h".utf8)
     /// The sequence after a synchronized frame. It also ends a frame that was sent only in
     /// part.
@@ -46,7 +45,6 @@ struct FrameCollector {
             return nil
         }
 
-        // Child processes must not inherit the two descriptors.
         for descriptor in [file, terminal] { _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC) }
         self.output = output
         self.synchronizes = synchronizes

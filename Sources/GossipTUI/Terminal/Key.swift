@@ -1,7 +1,6 @@
 /// A key press, a mouse event or a pasted text.
 ///
-/// `KeyReader` decodes keys from the terminal, and the dashboard binds them to actions. A character
-/// literal is a key, as in `key == "q"`.
+/// A character literal is a key, as in `key == "q"`.
 enum Key: Hashable {
     case character(Character)
     case up

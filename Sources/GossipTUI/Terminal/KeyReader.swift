@@ -67,7 +67,6 @@ struct KeyReader {
 
     /// The inputs of an incomplete key or mouse report.
     private var unfinished: [CursesScreen.Input] = []
-    /// The kind of input in `unfinished`.
     private var state = State.empty
     /// The time at which curses handed over the latest input.
     private var lastArrival: ContinuousClock.Instant?

@@ -1,6 +1,5 @@
 import Drawing
 
-/// A mouse event.
 struct Mouse: Hashable {
     enum Gesture: Hashable {
         case press
@@ -19,7 +18,7 @@ struct Mouse: Hashable {
     var point: Point { Point(column: column, row: row) }
 }
 
-/// Decoding the mouse reports that a terminal sends, for `KeyReader`.
+/// Decoding the mouse reports that a terminal sends.
 ///
 /// They are in the SGR format, which most terminals support: `Esc [ < button;column;row`, and then
 /// `M` for a press or `m` for a release. Columns and rows count from 1, so `Esc [<0;12;3M` is a
@@ -33,7 +32,6 @@ extension Mouse {
     /// The input after Esc at the start of a report.
     static let reportPrefix: [CursesScreen.Input] = [.character("["), .character("<")]
 
-    /// The valid column and row numbers.
     private static let coordinateRange = 1...65_535
 
     /// Reads a report without Esc and the `reportPrefix`, such as `0;12;3M`. Nil if it is not in

@@ -1,13 +1,9 @@
 /// Bracketed paste: the terminal marks the start and the end of a text that the user pastes, which
 /// would otherwise look like keys.
-///
-/// `CursesScreen` switches the marks on, and `KeyReader` collects the text between them.
 enum Paste {
-    /// The sequences that switch the marks on and off.
     static let enableSequence = "\u{1b}[?2004h"
     static let disableSequence = "\u{1b}[?2004l"
 
-    /// The marks before and after the text.
     static let startMarker = inputs("\u{1b}[200~")
     static let endMarker = inputs("\u{1b}[201~")
 

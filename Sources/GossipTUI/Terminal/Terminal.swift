@@ -98,7 +98,6 @@ final class Terminal {
         // After `returnToShell`, this frame takes the terminal again, so the guard resumes too.
         if !screen.isActive { terminal_guard_enter() }
 
-        // Send only the cells that have changed, or all if the picture on the screen is unknown.
         let isSameSize = shown?.columns == canvas.columns && shown?.rows == canvas.rows
         if !isSameSize {
             screen.invalidate()
@@ -234,7 +233,6 @@ final class Terminal {
     }
 }
 
-/// An event from the terminal.
 enum TerminalEvent: Hashable {
     case key(Key)
     case resized(columns: Int, rows: Int)
@@ -245,7 +243,6 @@ enum TerminalEvent: Hashable {
     case terminated(signal: Int32)
 }
 
-/// The reason why the dashboard cannot use the terminal.
 enum TerminalError: Error, Hashable, CustomStringConvertible {
     /// The named stream, standard input or output, is not a terminal.
     case notATerminal(stream: String)

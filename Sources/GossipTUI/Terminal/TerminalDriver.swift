@@ -1,7 +1,7 @@
 import Platform
 
-/// The system's terminal driver, which sits between the program and the terminal. `CursesScreen`
-/// changes here the settings of the driver for which it does not use curses.
+/// The system's terminal driver, which sits between the program and the terminal. This type has the
+/// settings that are not changed through curses.
 enum TerminalDriver {
     /// Switches off two habits of the driver that would interrupt the picture:
     ///

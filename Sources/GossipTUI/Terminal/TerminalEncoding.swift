@@ -1,9 +1,8 @@
 import Files
 import Platform
 
-/// The choice between UTF-8 and ASCII for the terminal, which `Terminal` makes when it opens.
-///
-/// The choice follows the user's locale, such as `LANG=de_DE.UTF-8`.
+/// The choice between UTF-8 and ASCII for the terminal. It follows the user's locale, such as
+/// `LANG=de_DE.UTF-8`.
 enum TerminalEncoding {
     case utf8
     case ascii

@@ -1,12 +1,11 @@
 import Drawing
 
-/// The numbers by which a terminal knows colours, for `CursesScreen`.
+/// The numbers by which a terminal knows colours.
 ///
 /// The dashboard names a colour by its index in the usual palette of 256 colours, and most
 /// terminals take that index as it is. A *direct-colour* terminal, such as `xterm-direct`, takes
 /// the red, green and blue of the colour instead, as the number 0xRRGGBB.
 struct TerminalPalette {
-    /// The number of colours that the terminal has.
     let colorCount: Int32
 
     /// The first colour after the basic colours, which keep their index on any terminal.

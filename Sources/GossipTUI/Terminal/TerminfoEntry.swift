@@ -2,10 +2,9 @@
 /// `TERMINFO`. An entry describes a type of terminal: the escape sequences that it understands and
 /// sends.
 ///
-/// Minimal systems have no terminfo database, so entries for common terminals are built in.
-/// `CursesScreen` falls back on them. They are made with `infocmp -0 -Q2 -q NAME`.
+/// Minimal systems have no terminfo database, so entries for common terminals are built in. They
+/// are made with `infocmp -0 -Q2 -q NAME`.
 struct TerminfoEntry {
-    /// The name of the terminal type in the entry.
     let name: String
     /// The entry in Base64, split into lines.
     private let lines: String

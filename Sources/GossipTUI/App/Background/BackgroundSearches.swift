@@ -6,7 +6,6 @@ import Search
 /// The state says whether the user wants a search. Each poll starts or stops the search to match
 /// that, and copies its progress into the state.
 struct BackgroundSearches: Sendable {
-    /// The end of a search for a minimal failing run.
     enum ShrinkingEnd {
         case found
         case notFound(reason: String)

@@ -5,14 +5,13 @@ import Platform
 import Search
 import Synchronization
 
-/// Shrinks a failing run in the background: it looks for a minimal run that still fails.
+/// Shrinks a failing run in the background.
 ///
 /// The search begins when the shrinker is created, and stops when the last reference is released.
 final class BackgroundShrinker: Sendable {
     enum Outcome: Sendable {
         /// The minimal run twice: as a cluster to play, and as a description for the user.
         case found(ClusterRun, MinimalRun)
-        /// The reason why there is no minimal run.
         case notFound(String)
     }
 
@@ -20,7 +19,6 @@ final class BackgroundShrinker: Sendable {
     /// that the thread does not keep the shrinker alive, whose `deinit` stops the search.
     private final class SharedState: Sendable {
         struct Status {
-            /// False once the search should stop.
             var isWanted = true
             /// The number of runs of real nodes so far; nil for simulated nodes.
             var runCount: Int?
@@ -32,7 +30,6 @@ final class BackgroundShrinker: Sendable {
         var isWanted: Bool { status.withLock(\.isWanted) }
     }
 
-    /// The time-out for shrinking a simulated run.
     private static let timeout = Duration.seconds(80)
     /// The preset that equals the library's default scenario. The dashboard's default is another.
     private static let libraryDefaultPreset = "maelstrom-grid"
@@ -41,7 +38,6 @@ final class BackgroundShrinker: Sendable {
     private let work = DispatchGroup()
     private let start = ContinuousClock.now
 
-    /// Starts shrinking `run`, which has failed.
     init(_ run: ClusterRun) {
         DispatchQueue(label: "minimal run").asyncWithSignalStack(group: work) { [shared] in
             let outcome =
@@ -116,7 +112,6 @@ final class BackgroundShrinker: Sendable {
         return description
     }
 
-    /// Returns the command-line arguments that open `scenario` in the dashboard.
     private static func dashboardArguments(for scenario: Scenario) -> [String] {
         // A `Session` finds short arguments for most scenarios.
         if let short = Session(scenario: scenario, entries: []).arguments { return short }

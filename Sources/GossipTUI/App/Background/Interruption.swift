@@ -9,7 +9,6 @@ import Synchronization
 /// thread and waits for it. The main loop calls `request`, which ends that wait. The work is then
 /// cancelled, but the model goes on without waiting for the work to notice.
 final class Interruption: Sendable {
-    /// The error of work that was abandoned.
     struct Abandoned: Error, CustomStringConvertible {
         var description: String { "the runs were interrupted" }
     }
@@ -19,7 +18,6 @@ final class Interruption: Sendable {
         let result = Mutex<Result<Value, any Error>?>(nil)
     }
 
-    /// The time between two checks whether the work is still wanted.
     private static let pollInterval = DispatchTimeInterval.milliseconds(50)
 
     /// The time from its start in which work is not abandoned. If the user makes a move in a puzzle

@@ -18,8 +18,6 @@ extension ParetoPlan {
     /// The largest cluster for which the full mesh, `Overlay.total`, is tried.
     private static let maxFullMeshSize = 50
 
-    /// Creates the plan for the cluster of `scenario`, without its faults. The cluster of the
-    /// broadcast challenges has a ready-made plan.
     init(for scenario: Scenario) {
         if Self.usesChallengePlan(scenario) {
             self = .challenge
@@ -28,7 +26,6 @@ extension ParetoPlan {
         }
     }
 
-    /// Creates the plan that varies the settings of `base`.
     private init(varying base: Scenario) {
         let axes = Self.axes(for: base)
         let own = Self.withShortRun(base)
@@ -179,7 +176,6 @@ extension ParetoPlan {
 }
 
 extension ParetoSearch {
-    /// Starts or resumes the search for the cluster of `scenario`. Does nothing if it is complete.
     mutating func search(for scenario: Scenario) {
         // The present plan still applies if `scenario` differs only in settings that it varies.
         search(plan.appliesTo(scenario) ? plan : ParetoPlan(for: scenario))

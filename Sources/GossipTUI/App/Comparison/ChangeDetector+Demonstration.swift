@@ -172,9 +172,8 @@ extension ChangeDetector {
     // MARK: The repair
 
     // After a partition has healed, playback pauses on the repaired map. The *old* values are those
-    // from before the healing. A value is *complete* once every live node has it. While the old
-    // values are repaired, clients go on sending *later* values. The pause waits for both, and then
-    // for redundant copies to arrive:
+    // from before the healing. While they are repaired, clients go on sending *later* values. The
+    // pause waits for both, and then for redundant copies to arrive:
     //
     //     ────┬──────────────┬─────────────────┬──────────────────────┬────▶ simulated time
     //       start        repairEnd      convergenceTime    convergenceTime + pauseDelay

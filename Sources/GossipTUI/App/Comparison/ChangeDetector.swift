@@ -50,7 +50,6 @@ struct ChangeDetector {
         return (compared, demonstration)
     }
 
-    /// The latest faults or the latest change of settings, whichever came later.
     var latestChange: LatestChange? { faultsUnlessSettingIsLater ?? settingsToCompare }
 
     // MARK: The kind of cluster
@@ -63,7 +62,7 @@ struct ChangeDetector {
             || snapshot.scenario.broadcastProtocol.traits.goal != nil
     }
 
-    /// True if a fault gets an answer: in the playground mode, if the nodes only spread values.
+    /// True if a fault is compared: in the playground mode, if the nodes only spread values.
     /// Other clusters have a result of their own to show, which matters more.
     private var showsFaults: Bool {
         guard case .playground = state.mode else { return false }
@@ -129,9 +128,6 @@ struct ChangeDetector {
     }
 
     // MARK: Settings
-
-    // The comparison has two sides: the present scenario (`changed`), and the same scenario with
-    // the change undone (`baseline`).
 
     /// The latest change of settings, ready to be compared; nil if there is none, or if it makes no
     /// difference.
@@ -236,7 +232,6 @@ struct ChangeDetector {
             difference: ScenarioDifference(from: scenarioBefore, to: snapshot.scenario))
     }
 
-    /// Returns true if a setting was changed after the latest event of `episode`.
     private func isSettingLater(than episode: FaultEpisode) -> Bool {
         let settingTime =
             run.hasRealNodes ? run.latestPeriodBoundary?.at : commandSummary.latestSettingTime
@@ -290,7 +285,6 @@ struct ChangeDetector {
 }
 
 extension ScenarioDifference {
-    /// True if the share of lost messages is the only setting that differs.
     fileprivate var changesOnlyLoss: Bool {
         var baseline = scenarios.baseline
         baseline.network.loss = scenarios.changed.network.loss

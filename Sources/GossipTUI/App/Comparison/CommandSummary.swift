@@ -1,7 +1,7 @@
 import Engine
 
 /// The user's last intervention in a run, and the latest change of a setting, as found in the run's
-/// commands. `ChangeDetector` decides from them what the screen compares.
+/// commands.
 ///
 /// After the commands `topology heap`, `partition` and `heal`, the last intervention is the
 /// healing, and the latest change of a setting is the new topology.
@@ -15,9 +15,7 @@ struct CommandSummary {
     struct Intervention {
         enum Kind {
             case settings
-            /// A cut, or its healing.
             case cutOrHealing
-            /// Another fault, or its end.
             case otherFault
         }
 
@@ -25,7 +23,6 @@ struct CommandSummary {
         /// The number of the run's commands up to and including those of this intervention.
         let commandCount: Int
 
-        /// The index of its last command among those of the run.
         var lastCommandIndex: Int { commandCount - 1 }
     }
 
@@ -82,7 +79,6 @@ struct CommandSummary {
             case .restart, .resume:
                 lastIntervention = Intervention(kind: .otherFault, commandCount: readCount)
             case .partition, .strike:
-                // These commands start a fault.
                 let kind: Intervention.Kind =
                     entry.liveCommand.cutsLinks ? .cutOrHealing : .otherFault
                 lastIntervention = Intervention(kind: kind, commandCount: readCount)
@@ -92,7 +88,6 @@ struct CommandSummary {
         }
     }
 
-    /// Reads a `group` of simultaneous changes, and applies them to `scenario`.
     private mutating func read(
         _ group: ArraySlice<RunHistory.Entry>, at instant: Instant,
         changing scenario: inout Scenario
@@ -150,14 +145,12 @@ extension SettingChange {
 }
 
 extension Scenario {
-    /// Returns true if this scenario has anti-entropy, and `previous` had none.
     fileprivate func hasGainedAntiEntropy(since previous: Scenario) -> Bool {
         previous.broadcastProtocol.antiEntropy == nil && broadcastProtocol.antiEntropy != nil
     }
 }
 
 extension LiveChange {
-    /// Returns true if this changes a setting of `scenario`: its topology, network or protocol.
     fileprivate func countsAsSetting(in scenario: Scenario) -> Bool {
         // A run restarts its statistics for exactly two kinds of change: a setting, and the load.
         !changesLoad && restartsStatistics(in: scenario)

@@ -4,7 +4,6 @@ import Engine
 /// Measuring one side of a comparison from a period of a run.
 extension ComparedValues {
     /// Measures all values that were broadcast in one `period` of `run`, whose state is `snapshot`.
-    /// The side has an `origin`, the node at which a value began, if there is just one value.
     init(allIn period: RunPeriod, of run: WatchedRun, _ snapshot: ClusterSnapshot) {
         let values = period.values.clamped(to: 0..<snapshot.valueCount)
         let origin = values.count == 1 ? run.spreads(of: values).first?.origin : nil

@@ -2,8 +2,8 @@ import Drawing
 import Engine
 import Formats
 
-/// Measures the effect of a `LatestChange`. The resulting `Comparison` has two sides: the latencies
-/// with the change, and a *baseline* without it. The baseline has one of three sources:
+/// Measures the effect of a `LatestChange`. The baseline of the resulting `Comparison` has one of
+/// three sources:
 ///
 /// * for a setting, a control run, which repeats the same values without the change;
 /// * for a setting of a cluster that cannot be simulated twice, the values before the change;
@@ -39,7 +39,6 @@ struct ComparisonRunner: Sendable {
             // `take` empties the property. A second reference would make Swift copy the clusters.
             var running = experiment.take() ?? ControlledExperiment(of: settingChange, in: history)
 
-            // For a new batch interval, the cost in messages is measured as well as the latency.
             let result = running.result(
                 for: history, countsMessages: change.kind == .batching, while: shouldContinue)
             experiment = running

@@ -3,7 +3,7 @@ import Engine
 /// Measures the batch intervals that the user had tried before the two that are being compared.
 ///
 /// Each interval gets a `SettingTrial` under the present topology, network and load, so that all
-/// rows of the answer differ only in their interval.
+/// rows of the `IntervalTable` differ only in their interval.
 struct IntervalTrials: Sendable {
     /// The trials that are wanted now. They are kept from frame to frame, and from key to key.
     private var trials: [SettingTrial] = []

@@ -2,9 +2,8 @@ import Drawing
 import Engine
 import Formats
 
-/// Comparing the values before an event (`baseline`) with those since (`changed`), within one run.
-/// `ComparisonRunner` does that when it has no control run: for a fault, for real nodes, or for a
-/// very large cluster, for example.
+/// Comparing the values before an event with those since, within one run. `ComparisonRunner` does
+/// that when it has no control run.
 extension WatchedRun {
     /// Returns the values before and since an `episode` of faults began; nil for real nodes, whose
     /// own histogram has the figures of their verdict.

@@ -87,8 +87,7 @@ extension DashboardModel {
             ?? state.clusterCommands.adviceOnPartialCut(by: commands)
     }
 
-    /// Updates the state after a fork. Returns the clause that tells the user where the replaced
-    /// part of the run can still be seen.
+    /// Returns the clause that tells the user where the replaced part of the run can still be seen.
     private mutating func finishFork() -> String {
         state.run.clock.sessionEnd = nil
         updateState()
@@ -111,16 +110,13 @@ extension DashboardModel {
     private struct CommandPreparation {
         /// The commands still to be applied: the user's, adapted to the anti-entropy and the drain.
         var pendingCommands: [LiveCommand]
-        /// The anti-entropy that is switched on; nil if there is none.
         var antiEntropy: AntiEntropyActivation?
         /// The words that announce the clients' new pace; nil if the commands set none.
         var paceClause: String?
-        /// True if a command has caused a fork.
         var isFork = false
     }
 
     /// Prepares the clusters for the `requested` commands, which it does not apply yet.
-    /// `drainedCopy` is the result of a drain that the caller has already simulated, if any.
     private mutating func prepare(for requested: [LiveCommand], drainedCopy: DrainedClusters?)
         -> CommandPreparation
     {
@@ -205,7 +201,6 @@ extension DashboardModel {
         }
     }
 
-    /// Returns true if `commands` change any setting of the broadcast protocol.
     private func changesProtocol(_ commands: [LiveCommand]) -> Bool {
         let present = clusters.first.scenario
         return present.applying(commands).broadcastProtocol != present.broadcastProtocol

@@ -99,7 +99,6 @@ extension DashboardModel {
         return detector?.latestChange?.topologies
     }
 
-    /// Shows a value that demonstrates a new topology, if possible from `origin`.
     private mutating func demonstrateTopology(from origin: NodeID, in snapshot: ClusterSnapshot) {
         guard state.getsVerdict(in: snapshot.scenario) else {
             startValue(at: origin, in: snapshot)

@@ -20,7 +20,6 @@ extension DashboardModel {
         }
     }
 
-    /// Applies `action` to the screen, and then performs its effect.
     mutating func perform(_ action: Action) {
         let previous = state.run
         // While the user tries one result of the Pareto search after another, undo should still
@@ -54,7 +53,6 @@ extension DashboardModel {
         state.notice.restartTimer(at: wallClock.now)
     }
 
-    /// An effect that is ready to be executed.
     private struct PreparedEffect {
         let effect: Effect
         /// The result of a trial: before a new topology, `chooseRun` may simulate a copy of the
@@ -79,7 +77,6 @@ extension DashboardModel {
         }
     }
 
-    /// Ends the pause for reading, unless `action` concerns the views, the display or an output.
     private mutating func endPauseForReading(at action: Action) {
         switch action {
         case .view, .display, .output: break
@@ -182,8 +179,6 @@ extension DashboardModel {
         // Trying a result of the Pareto search counts, whatever its effect.
         let isWorthKeeping = action == .pareto(.run) || effect.canBeUndone(in: previous.cluster)
 
-        // The mode has a say too. A lesson does not keep a chapter's run when the next chapter
-        // opens, so that undo returns to the run from before the lesson.
         return isWorthKeeping && previous.mode.behavior.keepsRun(after: effect)
     }
 

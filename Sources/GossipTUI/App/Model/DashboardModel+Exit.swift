@@ -117,7 +117,6 @@ extension DashboardModel {
         return ["# Screenshot: \(folder)/last.svg"]
     }
 
-    /// Saves the screen as an SVG file, without a notice or a popup, and with its `command`.
     private func saveScreenshot(with command: String, at path: String) throws(SystemFailure) {
         var last = state
         last.notice.clear()

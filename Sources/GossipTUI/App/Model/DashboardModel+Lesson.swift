@@ -34,7 +34,6 @@ extension DashboardModel {
         }
     }
 
-    /// Runs the chapter whose text is on the screen, if its run was deferred.
     mutating func openDeferredChapter() {
         guard lessonLoader.hasDeferredChapter, let shown = state.run.mode.chapter else { return }
         openChapter(shown.step, attempt: lessonLoader.endDeferral())
@@ -82,7 +81,6 @@ extension DashboardModel {
 
     // MARK: The first simulation, for the results
 
-    /// The outcome of simulating a chapter to its end.
     private struct ChapterFindings: Sendable {
         let result: ChapterResult
         /// The first mistake in the lesson's file that the result reveals; nil if there is none.
@@ -118,7 +116,6 @@ extension DashboardModel {
         shown.attempts = findings.attempts
     }
 
-    /// Returns the text that the screen shows for an `error` in the lesson's `file`.
     private static func errorText(for error: any Error, in file: String) -> String {
         if let error = error as? LessonError { return error.diagnostic(in: file) }
         let firstLine = "\(error)".prefix { !$0.isNewline }
@@ -127,7 +124,6 @@ extension DashboardModel {
 
     // MARK: The second simulation, on the screen
 
-    /// Resets the screen for a newly opened chapter, and shows the chapter.
     private mutating func presentChapter(_ shown: ChapterState) {
         state.preferences.catalog.noteOpening(of: shown.step)
         state.input.popup = .closed
@@ -144,7 +140,6 @@ extension DashboardModel {
         playFromStart(shown)
     }
 
-    /// Shows the runs of a chapter from their start.
     mutating func playFromStart(_ shown: ChapterState) {
         state.show(shown)
         clusters = Clusters(shown.scenes)
@@ -201,7 +196,6 @@ extension DashboardModel {
 
     // MARK: The user's progress
 
-    /// Reads the user's progress from the file at `path`, and saves it there from now on.
     mutating func useProgressFile(at path: String) {
         state.preferences.catalog.progress = progressStore.open(path)
     }
@@ -212,7 +206,6 @@ extension DashboardModel {
         updateRecord(of: shown) { _ in }
     }
 
-    /// Marks the chapter as done once its answer is on the screen, and notes a correct choice.
     mutating func markChapterDoneIfAnswered() {
         guard let shown = state.run.mode.chapter,
             shown.stage(at: state.run.cluster.now) == .answered
@@ -234,7 +227,6 @@ extension DashboardModel {
         }
     }
 
-    /// Changes the user's progress in a chapter, and saves it.
     mutating func updateRecord(
         of shown: ChapterState, _ change: (inout LearnerProgress.Record) -> Void
     ) {
@@ -243,7 +235,6 @@ extension DashboardModel {
 
     // MARK: Autoplay
 
-    /// Advances an autoplaying lesson when its reading time is over.
     mutating func advanceAutoplay(at now: ContinuousClock.Instant) {
         // This is a loop so that the timer of the next page starts at once. If the run has ended,
         // there would be no further frame to start it.
@@ -256,7 +247,6 @@ extension DashboardModel {
         }
     }
 
-    /// Starts the timer if the lesson shows a new page. Returns true if the page's time is over.
     private mutating func pollPageTimer(wallTime: ContinuousClock.Instant) -> Bool {
         let simulatedTime = state.run.cluster.snapshot.now
         return autoplay?.pollPageTimer(

@@ -33,7 +33,6 @@ extension DashboardModel {
         return nil
     }
 
-    /// Returns the notice for a message `number` of which the run has no record.
     private func reasonForAbsence(of number: Int) -> String {
         let hasBeenSent = number < messageSource.messageCount
         if hasBeenSent { return "message \(number) is no longer kept: rewind to it" }
@@ -52,7 +51,6 @@ extension DashboardModel {
         state.run.clock.playback = .paused
     }
 
-    /// Returns the event with which the diagram must begin to show `record`.
     private func eventOfFirstRow(revealing record: MessageRecord) -> Int {
         let rows = state.run.cluster.details.messageWindow.rows
         guard let top = rows.first, let bottom = rows.last else { return record.eventNumber }
@@ -96,7 +94,6 @@ extension DashboardModel {
         return "to see older messages, rewind with \(rewindKey)"
     }
 
-    /// Selects the last visible row. Returns a notice if there is none.
     private mutating func selectLastRow() -> String? {
         guard let last = state.run.cluster.details.messageWindow.rows.last else {
             return "there is no message to select"

@@ -12,14 +12,12 @@ import Engine
 ///
 /// Real nodes get a new topology at once, to show how they cope.
 extension DashboardModel {
-    /// The run in which some commands take effect.
     enum RunChoice {
         /// The present run continues. `drainedCopy` is nil if the choice did not need a drain.
         case presentRun(drainedCopy: DrainedClusters? = nil)
         case newRun
     }
 
-    /// Decides whether `commands` are applied to the present run, or start a new run.
     func chooseRun(for commands: [LiveCommand]) -> RunChoice {
         guard state.run.mode.traits.mayBroadcastOrStartNewRun, state.run.cluster.isSingleSimulation
         else { return .presentRun() }
@@ -36,7 +34,6 @@ extension DashboardModel {
         return restartsForVerdict ? .newRun : .presentRun()
     }
 
-    /// True if a new setting should get a new run for the sake of the verdict.
     private var restartsForVerdict: Bool {
         // A run may be judged as it goes, but have no time limit at which its verdict is final.
         let hasTimeLimit = clusters.first.scenario.workload.timeLimit != nil

@@ -22,7 +22,6 @@ extension DashboardModel {
     private static let maxLargeFrameTime = Duration.seconds(1)
     /// The wall time per frame for the simulation. The rest of the frame is for drawing.
     private static let simulationBudget = Duration.milliseconds(15)
-    /// The wall time per frame for the load test of a race.
     private static let loadTestBudget = Duration.milliseconds(12)
     /// The simulated time between two checks for a repair, during a fast-forward.
     private static let fastForwardStep = TimeSpan.milliseconds(20)
@@ -148,7 +147,6 @@ extension DashboardModel {
         pacing.readingStop ?? state.run.mode.behavior.nextStop(in: state)
     }
 
-    /// Pauses playback once, when it has reached the end of a replayed session.
     private mutating func pauseAtSessionEnd() {
         guard let end = state.run.clock.sessionEnd, clusters.now >= end else { return }
 
@@ -216,7 +214,6 @@ extension DashboardModel {
     mutating func continueRunning(for waypoint: Waypoint) -> Notice? {
         switch continueStep(to: waypoint) {
         case .underWay:
-            // This makes the next frame call this method again.
             state.run.clock.playback = .runningTo(waypoint)
             return nil
 
@@ -279,7 +276,6 @@ extension DashboardModel {
             thousandthsOfRealTime: speed, stopAtMistake: state.run.clock.stopsAtMistake)
     }
 
-    /// Replaces the run on the screen with `rerun`. The `notice` tells the user why.
     private mutating func show(_ rerun: any RealRun, notice: String) {
         clusters = Clusters(ClusterRun(rerun))
         state.run = state.run.forNewRun(rerun.recording.scenario)
@@ -317,7 +313,6 @@ extension DashboardModel {
         return mode.race
     }
 
-    /// Continues a race's load test while its statistics are on the screen.
     private mutating func continueLoadTest() {
         guard var race = raceUnderLoadTest else { return }
 

@@ -26,8 +26,6 @@ extension DashboardModel {
         return Session(scenario: history.run.scenario, entries: history.entries, end: history.end)
     }
 
-    /// Shows a warning about a protocol file that the user has not seen, if no notice is in the
-    /// way.
     mutating func showNextWarning() {
         let warnings = clusters.all.flatMap(\.history.run.warnings)
         guard state.notice.text == nil,
@@ -63,7 +61,6 @@ extension DashboardModel {
     }
 
     /// Shows the error of a file that cannot be loaded, or removes the error if `failure` is nil.
-    /// Either change also ends the present notice.
     private mutating func showRejectedSave(_ failure: ProtocolFailure?) {
         guard failure != state.run.cluster.fileStatus.rejectedSave else { return }
         state.run.cluster.fileStatus.rejectedSave = failure

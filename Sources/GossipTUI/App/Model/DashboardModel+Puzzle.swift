@@ -10,7 +10,6 @@ extension DashboardModel {
     /// Turns the current attempt into the next attempt. Throws if the puzzle forbids the move.
     private typealias Move = @Sendable (Puzzle, Attempt) throws -> Attempt
 
-    /// The meaning of an effect in a puzzle.
     private enum PuzzleRequest {
         case replay
         case undo
@@ -78,7 +77,6 @@ extension DashboardModel {
         case .puzzle(.reset): return .move { puzzle, _ in puzzle.emptyAttempt }
         case .puzzle(.add(let moves)):
             return .move { puzzle, current in try puzzle.attempt(current.movesText + "," + moves) }
-        // The puzzle does not allow the action. The error tells the user what it allows.
         case .puzzle(.explainAllowedMoves):
             return .move { puzzle, _ in throw ValidationError(puzzle.disallowedMoveMessage) }
         // A setting that would start a new run. The attempt gets the setting, but keeps its seed.
@@ -117,7 +115,6 @@ extension DashboardModel {
 
     // MARK: After a move
 
-    /// Shows the current attempt of a chapter, and remembers it.
     private mutating func showAttempt(of updated: ChapterState) {
         let gradesBeforeMove = state.run.mode.chapter?.knownGrades ?? []
         var shown = updated
@@ -154,7 +151,6 @@ extension DashboardModel {
         }
     }
 
-    /// Returns the shell command that opens the puzzle with `attempt`.
     private static func command(for attempt: Attempt, in shown: ChapterState) -> String {
         ClusterRun.command(shown.lesson.arguments(for: attempt, at: shown.chapter))
     }

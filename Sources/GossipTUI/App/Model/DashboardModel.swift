@@ -49,7 +49,6 @@ struct DashboardModel: Sendable {
         let deadline: ContinuousClock.Instant?
         /// A text for the clipboard; nil if there is none.
         let copiedText: String?
-        /// True if a key asked the program to end.
         let hasQuit: Bool
         /// The scenario and the commands so far; nil unless the user's own run is shown and has a
         /// protocol file. If that file's code never returns, the main loop can print them on exit.
@@ -60,9 +59,7 @@ struct DashboardModel: Sendable {
     private static let controlBudget = Duration.milliseconds(20)
     /// The time between two frames while nothing but a clock changes.
     private static let idleFrameInterval = Duration.milliseconds(100)
-    /// The polling interval for changes to the program of real nodes.
     private static let rebuildPollInterval = Duration.seconds(1)
-    /// The polling interval for changes to the file of a lesson.
     private static let lessonPollInterval = Duration.milliseconds(500)
     /// The polling interval for protocol files. A save should show within half a second.
     private static let protocolPollInterval = Duration.milliseconds(150)
@@ -74,7 +71,6 @@ struct DashboardModel: Sendable {
 
     var clusters: Clusters
     var state: DashboardState
-    /// The scenario that the program began with.
     @Indirect private(set) var firstScenario: Scenario
     /// True once a key has asked the program to end. Later keys are ignored.
     var hasQuit = false
@@ -89,7 +85,6 @@ struct DashboardModel: Sendable {
     // MARK: Settings
 
     var wallClock = WallClock()
-    /// The wall time between two frames.
     let frameDuration: Duration
     /// The wall time per frame for simulating a step or a seek, which may take several frames.
     var stepBudget = Duration.milliseconds(30)
@@ -121,7 +116,6 @@ struct DashboardModel: Sendable {
 
     // MARK: Starting
 
-    /// Creates the model for `run`, which `state` shows.
     init(_ run: ClusterRun, _ state: DashboardState, framesPerSecond: Int = 25) {
         frameDuration = .microseconds(1_000_000 / framesPerSecond)
         clusters = Clusters(run)
@@ -184,7 +178,6 @@ struct DashboardModel: Sendable {
     /// True while simulations run that are not on the map.
     private var hasBackgroundRuns: Bool { searches.isRunning || raceUnderLoadTest != nil }
 
-    /// Applies the size of the terminal and the keys, and ends a notice whose time is over.
     private mutating func applyInput(_ input: DashboardInput) {
         if let (columns, rows) = input.size {
             state.display.columns = columns
@@ -199,7 +192,6 @@ struct DashboardModel: Sendable {
         state.notice.expire(at: wallClock.now)
     }
 
-    /// Presses `keys`, until one of them quits.
     private mutating func pressKeys(_ keys: [Key]) {
         guard !keys.isEmpty else { return }
 
@@ -323,7 +315,6 @@ struct DashboardModel: Sendable {
         if hasWorkForEachFrame { return frameDuration }
         guard state.run.isClockRunning || clusters.first.hasRunningPrograms else { return nil }
 
-        // A run is idle if it plays in slow motion and no value is moving.
         return state.run.isIdle ? max(frameDuration, Self.idleFrameInterval) : frameDuration
     }
 

@@ -79,7 +79,6 @@ struct Exporter: Sendable {
     {
         let filter = run.messageFilter
         let names = run.cluster.snapshot.names
-        // There is no fixed first row while the diagram scrolls with the newest messages.
         let firstRow = run.firstMessageRow
         let showsNewest = firstRow == nil
         let records = source.messages(DiagramExport.maxMessages, near: firstRow, filter)

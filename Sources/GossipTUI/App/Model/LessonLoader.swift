@@ -14,7 +14,6 @@ struct LessonLoader: Sendable {
 
     // MARK: Deferring
 
-    /// Defers the chapter with which the program opens. A puzzle begins with `attempt`, if any.
     mutating func deferFirstChapter(beginningWith attempt: Attempt?) {
         hasDeferredChapter = true
         deferredAttempt = attempt

@@ -54,8 +54,7 @@ final class ModelThread: Sendable {
         return end.wait(timeout: .now() + limit) == .success
     }
 
-    /// Interrupts the turn, waits for its end, and then calls `body` with the model. Returns the
-    /// lines that `body` returns.
+    /// Interrupts the turn, waits for its end, and then calls `body` with the model.
     func finish(_ body: (inout DashboardModel) throws -> [String]) throws -> [String] {
         interrupt()
         return try queue.sync { try model.withLock { try body(&$0) } }

@@ -12,7 +12,6 @@ struct ProgressStore: Sendable {
 
     /// The path of the file; nil if the progress is not saved.
     private var path: String?
-    /// True once the user has been told that the progress cannot be saved.
     private var hasReportedError = false
     /// The best solution of each puzzle that was played since the program began, newest last.
     private var solutions: [Solution] = []

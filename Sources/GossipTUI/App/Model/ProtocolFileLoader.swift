@@ -9,7 +9,6 @@ import Text
 /// Loading starts the file's code, and the model asks in every turn. So each result, even a
 /// failure, is kept until one of its sources changes.
 struct ProtocolFileLoader: Sendable {
-    /// The result of loading a protocol file, and the versions of its sources at that time.
     private struct LoadedFile: Sendable {
         let sources: FileVersions
         let result: Result<ProtocolFile, ProtocolFailure>
@@ -72,7 +71,6 @@ struct ProtocolFileLoader: Sendable {
         return result
     }
 
-    /// Returns the first of `warnings` that the user has not seen, and counts it as seen.
     mutating func takeUnseenWarning(among warnings: [String]) -> String? {
         guard let next = warnings.first(where: { !shownWarnings.contains($0) }) else { return nil }
         shownWarnings.insert(next)

@@ -11,7 +11,7 @@ struct RunStack: Sendable {
     var count: Int { entries.count }
     var isEmpty: Bool { entries.isEmpty }
 
-    /// Keeps a run. A full stack forgets its oldest run.
+    /// A full stack forgets its oldest run.
     mutating func push(_ clusters: Clusters, shownAs run: RunState) {
         entries = entries.suffix(Self.maxDepth - 1) + [(clusters, run)]
     }

@@ -89,7 +89,6 @@ extension ClusterRun {
         }
     }
 
-    /// Writes `session` to the user's state folder, and returns the file's path.
     private func save(_ session: Session) throws(SystemFailure) -> String {
         guard let folder = UserFolder.state.path() else {
             throw SystemFailure("there is no folder for the session: HOME is not set")
@@ -106,7 +105,6 @@ extension ClusterRun {
         return path
     }
 
-    /// Returns the shell command that starts the dashboard with `arguments`.
     static func command(_ arguments: [String]) -> String { Launcher.dashboard.command(arguments) }
 }
 

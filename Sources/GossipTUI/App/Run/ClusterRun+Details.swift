@@ -14,7 +14,6 @@ extension ClusterRun {
     /// The time for which a rumour of a node's failure is still shown after all nodes agree on it.
     private static let rumorMemory = TimeSpan.seconds(4)
 
-    /// Returns the details for the panes on the screen and the selection.
     func details(for state: DashboardState) -> RunDetails {
         let layout = ScreenLayout(state)
         var details = RunDetails()
@@ -58,7 +57,6 @@ extension ClusterRun {
         details.nodeReport = run.report(of: node)
     }
 
-    /// Adds the progress of the shown value, and the time of the next value.
     private func addShownValue(
         to details: inout RunDetails, for state: DashboardState, in layout: ScreenLayout
     ) {
@@ -74,7 +72,6 @@ extension ClusterRun {
         details.arrivalsAcrossCut = [details.shownValueArrivals.flatMap(arrivalAcrossCut)]
     }
 
-    /// Adds the latencies of the present *period*, the part of the run with the present settings.
     private func addLatencies(to details: inout RunDetails, for state: DashboardState) {
         // A value's `propagation` is its time to the last node. It is `timely` if it met no fault.
         let period = history.run.currentPeriod
@@ -88,7 +85,6 @@ extension ClusterRun {
         }
     }
 
-    /// Adds the state of all nodes, and the `EarlierRun`.
     private func addWholeCluster(to details: inout RunDetails, for state: DashboardState) {
         details.membership = history.run.membership
         details.heldRanges = history.run.heldRanges(limit: ValueSets.maxDepth)
@@ -146,7 +142,6 @@ extension ClusterRun {
 
     // MARK: The timeline
 
-    /// The length of the run and the events that are marked on its timeline.
     var timeline: Timeline {
         // The broadcast with which the run opens, at time 0, gets no mark.
         let broadcasts = history.entries.filter {
@@ -166,7 +161,6 @@ extension ClusterRun {
     /// The number of lines that stay visible, however far the log is scrolled.
     private static let minLogLines = 10
 
-    /// Adds the events that the log pane shows.
     private func addLog(to details: inout RunDetails, for state: DashboardState) {
         let log = state.run.views.log
 
@@ -180,7 +174,6 @@ extension ClusterRun {
         // A mistake in a protocol file ends the run, but the log must not call that a finish.
         if protocolFailure != nil { details.entries.removeAll { $0.event == .entered(.finished) } }
 
-        // For real nodes, the log also describes the contents of replies and messages.
         for entry in details.entries {
             details.answers[entry.number] = nodes?.recording.keyedAnswer(atEvent: entry.number)
             details.messages[entry.number] = nodes?.recording.shortDescription(
@@ -214,8 +207,6 @@ extension ClusterRun {
             .map { ProtocolFileStatus.PrintedEntry(number: $0.number, line: $0.line) }
     }
 
-    /// Returns the number of lines that scrolling hides: `offset`, unless that would leave fewer
-    /// than `minLogLines`.
     private static func hiddenLineCount(of lineCount: Int, scrolledBy offset: Int) -> Int {
         min(offset, max(0, lineCount - minLogLines))
     }

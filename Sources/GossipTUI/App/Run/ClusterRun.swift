@@ -23,13 +23,11 @@ struct ClusterRun: Sendable {
     /// True if a lesson gives the run commands at set times.
     private var isScene: Bool { !script.cues.isEmpty }
 
-    /// The settings with which the run began.
     var initialScenario: Scenario { history.run.scenario }
 
     /// The settings at the moment shown: `initialScenario`, as commands have changed it.
     var scenario: Scenario { history.run.currentScenario }
 
-    /// True if the scenario calls for a broadcast at its start.
     private var opensWithBroadcast: Bool { initialScenario.firstBroadcastOnDashboard != nil }
 
     // MARK: Starting
@@ -64,7 +62,6 @@ struct ClusterRun: Sendable {
         realCluster = RealCluster(nodes)
     }
 
-    /// Returns a new run of `newScenario`.
     func restarted(as newScenario: Scenario) -> ClusterRun {
         if let realCluster { return ClusterRun(realCluster.nodes.restarted(as: newScenario)) }
 
@@ -109,7 +106,6 @@ struct ClusterRun: Sendable {
 
     var now: Instant { history.run.now }
 
-    /// True if nothing more will happen.
     var isOver: Bool { history.isOver }
 
     /// The file that defines the protocol at the start; nil for a built-in protocol.
@@ -160,7 +156,6 @@ struct ClusterRun: Sendable {
         return realCluster.sentCommands.prefix { $0.moment.instant <= now }
     }
 
-    /// True if the user has given a command.
     var hasUserCommands: Bool { history.entries.contains(where: isByUser) }
 
     /// Returns true if the user has given the command in `entry`. That is every command except the
@@ -169,7 +164,6 @@ struct ClusterRun: Sendable {
         !isOpeningBroadcast(entry) && !script.contains(entry)
     }
 
-    /// Returns true if `entry` is the broadcast with which the scenario opens, at whichever node.
     private func isOpeningBroadcast(_ entry: RunHistory.Entry) -> Bool {
         guard entry.liveCommand.isBroadcast, entry.moment.instant == .zero else { return false }
         return entry == history.entries.first && opensWithBroadcast
@@ -188,7 +182,7 @@ struct ClusterRun: Sendable {
         return history.apply(command)
     }
 
-    /// Broadcasts a value for a race. It does not count as a user command.
+    /// The broadcast does not count as a user command.
     mutating func startRaceValue(at node: NodeID) {
         script.raceTimes.insert(now)
         history.apply(.broadcast(at: node))
@@ -203,7 +197,6 @@ struct ClusterRun: Sendable {
         comparisonRunner.switchProtocolFile(file)
     }
 
-    /// Removes from the charts the run that a replay or a change in the past has replaced.
     mutating func discardEarlierRun() { branches.replaced = nil }
 
     // MARK: Steps
@@ -325,7 +318,6 @@ struct ClusterRun: Sendable {
 
     // MARK: The whole run
 
-    /// The session, from which the whole run can be repeated.
     var session: Session {
         var session = Session(
             scenario: initialScenario, entries: history.entries, end: history.end,

@@ -20,7 +20,6 @@ extension Clusters {
         /// True if the user had rewound, so that `rate 0` has discarded the rest of the run.
         var hasDiscardedFuture = false
 
-        /// The result of a drain that has needed no command.
         static let withoutCommands = DrainResult()
     }
 
@@ -30,7 +29,6 @@ extension Clusters {
     fileprivate static let maxDrainedNodeCount = 2_000
     /// The most steps to wait for a gap in a light load, before the clients are stopped.
     private static let maxStepsUntilGap = 40
-    /// The most values per second that count as a light load.
     private static let maxLightValueRate = 1.0
     /// The limits for the simulated time of one step.
     private static let shortestDrainStep = TimeSpan.milliseconds(1)

@@ -25,7 +25,6 @@ struct Clusters: Sendable {
         self.rivals = rivals
     }
 
-    /// Starts one or more scenes of a lesson. Several scenes run side by side.
     init(_ scenes: [Chapter.Scene]) {
         self.init(ClusterRun(scenes[0]), against: scenes.dropFirst().map { ClusterRun($0) })
     }
@@ -35,7 +34,6 @@ struct Clusters: Sendable {
     /// The time of the cluster that is ahead.
     var now: Instant { rivals.reduce(first.now) { max($0, $1.now) } }
 
-    /// True if nothing more will happen.
     var isOver: Bool { protocolFailure != nil || (first.isOver && rivals.allSatisfy(\.isOver)) }
 
     /// The mistake in a protocol file that has stopped a cluster, and so all others.
@@ -91,7 +89,6 @@ struct Clusters: Sendable {
         return status
     }
 
-    /// Calls `change` for each cluster, in the order of `all`.
     private mutating func changeAll(_ change: (inout ClusterRun) -> Void) {
         change(&first)
         for index in rivals.indices { change(&rivals[index]) }
@@ -107,7 +104,6 @@ struct Clusters: Sendable {
     mutating func stepBack(_ unit: StepUnit) -> Bool {
         let latest = now
         guard first.now < latest, let leader = rivals.firstIndex(where: { $0.now == latest }) else {
-            // No rival is ahead of the first cluster.
             let hasStepped = first.stepBack(unit)
             for index in rivals.indices { rivals[index].seek(to: first.now) }
             return hasStepped
@@ -140,7 +136,6 @@ struct Clusters: Sendable {
     /// Processes all events that are due now, such as the arrival of a request.
     mutating func processDueEvents() { advance(to: first.now) }
 
-    /// Starts the next value of a race in all clusters.
     mutating func startRaceValue(at node: NodeID) { changeAll { $0.startRaceValue(at: node) } }
 
     /// Continues with the first cluster alone, to which clients send one value at a time.

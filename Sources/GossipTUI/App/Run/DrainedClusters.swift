@@ -15,7 +15,6 @@ import Engine
 /// that repeating the run needs no special case for a drain. `Clusters.drain` does the work.
 struct DrainedClusters {
     @Indirect private(set) var clusters: Clusters
-    /// True if the clients were stopped, and need commands to continue.
     private let hasStoppedClients: Bool
     /// True if the user had rewound, so that `rate 0` has discarded the rest of the run.
     let hasDiscardedFuture: Bool

@@ -23,7 +23,6 @@ struct PortableCommands: Sendable {
     /// The simulated time between checks for cancellation.
     private static let slice = TimeSpan.milliseconds(100)
 
-    /// Takes the commands from everything that `history` has recorded.
     init(_ history: RunHistory) { self.init(history.entries, to: history.end.instant, in: history) }
 
     /// Takes all commands of a saved session, although a mistake in the protocol file has ended
@@ -37,7 +36,6 @@ struct PortableCommands: Sendable {
     private init(_ entries: [RunHistory.Entry], to end: Instant, in history: RunHistory) {
         var past = history
         timedCommands = entries.map { entry in
-            // A message's number is valid only in this history, so look the message up.
             var message: MessageRecord?
             if case .message(let command) = entry.liveCommand, let number = command.number {
                 past.seek(to: entry.moment.instant)
@@ -71,7 +69,6 @@ struct PortableCommands: Sendable {
         return history
     }
 
-    /// Returns the command of `timed`, translated for the new `run`.
     private static func command(of timed: TimedCommand, in run: WatchedRun) -> LiveCommand {
         // A command that changes the protocol's settings carries the whole protocol, including the
         // old version of the file. Put the new version in its place.

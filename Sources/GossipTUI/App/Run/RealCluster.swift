@@ -15,7 +15,7 @@ struct RealCluster: Sendable {
 
     init(_ nodes: any RealRun) { self.nodes = nodes }
 
-    /// Sets the speed of the nodes. A speed of 0 pauses them.
+    /// A speed of 0 pauses the nodes.
     mutating func setSpeed(thousandthsOfRealTime speed: Int, stopAtMistake: Bool) {
         stepTarget = nil
         nodes.run(atThousandths: speed, stopAtMistake: stopAtMistake)
@@ -37,7 +37,6 @@ struct RealCluster: Sendable {
         return .underWay
     }
 
-    /// The progress of the step that the nodes were last asked to take.
     private var stepProgress: StepProgress {
         switch nodes.hasReachedStepEvent {
         case nil: .underWay
@@ -62,14 +61,12 @@ struct RealCluster: Sendable {
         return mistakes
     }
 
-    /// Sends `command` to the nodes, and notes that it was given at `moment`.
     mutating func apply(_ command: LiveCommand, at moment: WatchedRun.Moment) {
         nodes.apply(command)
         sentCommands.append(RunHistory.Entry(moment: moment, command: command))
     }
 }
 
-/// Access to the real nodes of a run, if it has any.
 extension ClusterRun {
     /// Nil for a simulated cluster.
     var nodes: (any RealRun)? { realCluster?.nodes }
@@ -77,13 +74,11 @@ extension ClusterRun {
     /// True if real nodes are running, and so may produce events while the screen is paused.
     var hasRunningPrograms: Bool { nodes?.isRunning ?? false }
 
-    /// True if real nodes are running, and are paced (`RealRun.isPaced`).
     var hasPacedNodes: Bool {
         guard let nodes else { return false }
         return nodes.isRunning && nodes.isPaced
     }
 
-    /// True if the screen shows the latest moment of paced nodes.
     var isFollowingPacedNodes: Bool { hasPacedNodes && history.isLive }
 
     /// True if the latest fetch of events found that the nodes had just paused at a mistake.

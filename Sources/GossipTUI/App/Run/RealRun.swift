@@ -33,7 +33,6 @@ package protocol RealRun: Sendable {
 
     // MARK: Controlling the nodes
 
-    /// Applies a command, such as a partition, to the nodes.
     func apply(_ command: LiveCommand)
     /// Ends the nodes' programs if they are still alive, and waits for their results.
     func stop()

@@ -40,7 +40,6 @@ struct ScriptedCommands: Sendable {
 }
 
 extension Chapter.Cue {
-    /// Returns true if `entry` is the record of this cue in the history.
     fileprivate func isApplied(by entry: RunHistory.Entry) -> Bool {
         entry.moment.instant == instant && entry.liveCommand == command
     }

@@ -8,7 +8,6 @@ import Lessons
 struct Stepper: Sendable {
     private static let shortestSlice = TimeSpan.microseconds(50)
     private static let longestSlice = TimeSpan.milliseconds(20)
-    /// The number of wave steps that are remembered.
     private static let maxWaveStepCount = 1_000
 
     /// The simulated time between calls of `shouldContinue`. It adapts to the cost of the cluster:
@@ -94,7 +93,6 @@ struct Stepper: Sendable {
         return hasAppliedCue && !isSpecificEvent(milestone)
     }
 
-    /// Returns true if `unit` asks for a delivery, a batch or an upload in particular.
     private static func isSpecificEvent(_ unit: StepUnit) -> Bool {
         switch unit {
         case .single(.delivery), .single(.batch), .upload: true
@@ -130,7 +128,6 @@ struct Stepper: Sendable {
     private mutating func stepBackOneWave(_ history: inout RunHistory) -> Bool {
         let here = history.run.now
 
-        // If a step forward has ended exactly here, undo it.
         if let last = waveSteps.last, last.end == here {
             waveSteps.removeLast()
             history.seek(to: last.start)

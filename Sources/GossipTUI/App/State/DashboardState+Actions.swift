@@ -80,7 +80,6 @@ extension DashboardState {
         return closePartOfView()
     }
 
-    /// True if a message is selected, and has been sent by the moment shown.
     private var isSelectedMessageVisible: Bool { run.selectedMessage != nil }
 
     /// Closes the first thing, in the order below, that is open. If nothing is, the mode decides
@@ -118,7 +117,6 @@ extension DashboardState {
 
     private mutating func changeView(_ action: ViewAction) -> ActionResult {
         let opensUplink = action == .toggleUplink && run.views.mainPane != .uplink
-        // The uplink pane is about the selected node, so highlight that node.
         if opensUplink { run.selection.isNodeHighlighted = true }
         return run.views.apply(action, in: context, showsLog: ScreenLayout(self).isVisible(.log))
     }
@@ -141,14 +139,12 @@ extension DashboardState {
         }
 
         var result = run.clock.apply(action, in: context, &preferences)
-        // If real nodes run in real time, tell the user that the action affects only the screen.
         result.notice = result.notice ?? run.cluster.realNodes?.paceNotice(after: action)
         return result
     }
 
     // MARK: The cluster
 
-    /// Returns the result of a key that acts on the cluster, usually commands for the model.
     mutating func changeCluster(_ action: ClusterAction) -> ActionResult {
         switch action {
         case .nextTopology: return clusterCommands.switchTopology(by: 1, in: run.exploration)
@@ -182,7 +178,6 @@ extension DashboardState {
         }
     }
 
-    /// Takes the selected node as one end of a link. The second end adds or removes that link.
     private mutating func pickLinkEnd() -> ActionResult {
         let node = run.selection.node
         run.selection.isNodeHighlighted = true
@@ -227,7 +222,6 @@ extension DashboardState {
     private func enterLesson(_ action: LessonAction) -> ActionResult {
         switch action {
         case .openChapter(let index):
-            // Without an index, continue where the user left off.
             let latest = preferences.catalog.stepToResume
             guard let index else { return .perform(.openLesson(latest)) }
             return .perform(.openLesson(LessonStep(latest.lesson, index: index)))

@@ -62,7 +62,6 @@ extension DashboardState {
         return min(countFromValueOn + headroom, maxCount)
     }
 
-    /// Takes the snapshots of the rivals, and the status of real nodes.
     private mutating func updateRivalsAndRealNodes(from clusters: Clusters) {
         let rivals = clusters.rivals.map {
             $0.snapshot(
@@ -144,7 +143,6 @@ extension DashboardState {
     }
 
     /// Updates the value that the panes show, `selection.value`, and whether the map shows it too.
-    /// There is a `followedValue` while the user follows values.
     private mutating func updateValueOnMap() {
         if run.selection.followedValue == nil {
             // The map shows the focus, which the mode may replace. A race takes its latest value.
@@ -180,7 +178,6 @@ extension DashboardState {
         // `fileStatus` is a copy-on-write box, which even an equal assignment may copy.
         if printed != run.cluster.fileStatus.printed { run.cluster.fileStatus.printed = printed }
 
-        // A trail marks a message that took less than a frame, and so may not be seen in flight.
         let times = run.clock.pictureSpeed.trailTimes
         let value = run.selection.valueOnMap
         run.cluster.details.trails = clusters.all.map {
@@ -209,7 +206,6 @@ extension DashboardState {
         run.views.spread.updateForecasts(from: clusters, for: progress)
     }
 
-    /// Appends an entry for each rival to the lists in `details`.
     private mutating func addDetails(ofRivals rivals: [ClusterRun]) {
         let isLesson = run.mode.traits.isNarrated
         for rival in rivals {

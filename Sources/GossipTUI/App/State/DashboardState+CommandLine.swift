@@ -6,9 +6,6 @@ import Formats
 /// Running `:` commands, such as `:topology heap`. The menu makes its changes through the same
 /// commands.
 ///
-/// `TypedCommand` turns most lines into an `Action`, like a key. If a line is wrong,
-/// `CommandCorrection` tries similar lines on a copy of the state, to suggest one that works.
-///
 /// The dashboard adjusts some settings by itself, until the user makes a choice about them. So
 /// commands are also reported to `run.exploration`, which remembers those choices.
 extension DashboardState {
@@ -67,7 +64,6 @@ extension DashboardState {
 
     // MARK: Running a line
 
-    /// Runs the command `line`. Throws an error for the user if the line is wrong.
     private mutating func execute(_ line: String) throws -> ActionResult {
         let words = Command.words(of: line)
         try Self.checkFiles(namedBy: words)
@@ -92,7 +88,6 @@ extension DashboardState {
         return try parseAndApply(line, words: words)
     }
 
-    /// Turns `line`, which consists of `words`, into an action and applies it.
     private mutating func parseAndApply(_ line: String, words: [String]) throws -> ActionResult {
         let snapshot = run.cluster.snapshot
         let scenario = snapshot.scenario
@@ -125,7 +120,6 @@ extension DashboardState {
         return "for all messages, use \(context.typedCommand(line))"
     }
 
-    /// Applies the `action` that `line` stands for.
     private mutating func apply(_ action: Action, typed line: String) throws -> ActionResult {
         if case .cluster(.commands(let commands)) = action {
             return changeRunningCluster(by: commands, typed: line)
@@ -151,7 +145,6 @@ extension DashboardState {
         return result
     }
 
-    /// Asks the mode for a new run of `scenario`, unless that is refused.
     private mutating func requestNewRun(of scenario: Scenario, typed line: String) throws
         -> ActionResult
     {
@@ -196,7 +189,6 @@ extension DashboardState {
         return .done
     }
 
-    /// Changes `parameter` to its next or previous value.
     private mutating func change(_ parameter: Parameter, by step: Int) -> ActionResult {
         if let reason = menu.inactiveReason(of: parameter) {
             return .notice("\(parameter.label) has no effect now: \(reason)")

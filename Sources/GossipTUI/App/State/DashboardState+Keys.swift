@@ -3,10 +3,8 @@
 /// `keys.mainScreen` has the bindings of the main screen. The notice, the view, the mode and an
 /// open popup may each give a key another meaning.
 extension DashboardState {
-    /// The number of rows by which Page Up and Page Down move in the settings menu.
     private static let menuPageRows = 8
 
-    /// The keys of the settings menu.
     private static let menuActions: [Key: Action] = [
         .up: .menu(.choose(-1)), "k": .menu(.choose(-1)), .pageUp: .menu(.choose(-menuPageRows)),
         .down: .menu(.choose(1)), "j": .menu(.choose(1)), .pageDown: .menu(.choose(menuPageRows)),

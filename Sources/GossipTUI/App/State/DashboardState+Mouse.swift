@@ -7,7 +7,6 @@ import Lessons
 /// A gesture arrives as a press, any number of drags, and a release. `run.selection.drag` remembers
 /// the press, so that the release can tell a click from a drag.
 extension DashboardState {
-    /// The number of lines by which one step of the wheel scrolls.
     private static let linesPerWheelStep = 3
 
     private var geometry: ScreenGeometry { ScreenGeometry(state: self) }
@@ -20,9 +19,8 @@ extension DashboardState {
         return Footer(self).action(atColumn: mouse.column, of: columns)
     }
 
-    /// Handles a mouse event. A click on a node starts a value there, in a race in both clusters. A
-    /// drag from one node to another adds a link, or cuts the link between them; a drag across
-    /// links cuts those links.
+    /// A click on a node starts a value there, in a race in all clusters. A drag from one node to
+    /// another adds a link, or cuts the link between them; a drag across links cuts those links.
     mutating func handleMouse(_ mouse: Mouse) -> ActionResult {
         highlightSelectedNode(for: mouse)
 
@@ -146,10 +144,8 @@ extension DashboardState {
         return clusterCommands.cutOrHeal(geometry.linksCrossed(from: start, to: mouse.point))
     }
 
-    /// Handles a click on `node`, which the press has already selected. The mode decides whether a
-    /// click broadcasts a value there, crashes the node, or does nothing more.
+    /// Handles a click on `node`, which the press has already selected.
     private mutating func click(_ node: NodeID) -> ActionResult {
-        // After the key that starts a link, a click chooses its other end.
         let isChoosingLinkEnd = run.selection.linkStart != nil
         if isChoosingLinkEnd { return changeCluster(.pickLinkEnd) }
 
@@ -172,7 +168,6 @@ extension DashboardState {
             && context.refusal(of: .cluster(.broadcast(at: nil))) == nil
     }
 
-    /// Scrolls the values or the log, if the pointer is over either.
     private mutating func wheel(_ mouse: Mouse, by lines: Int) {
         if ScreenLayout(self).frame(of: .values)?.contains(mouse.point) ?? false {
             run.views.values.scroll(by: lines, valueCount: run.cluster.snapshot.valueCount)

@@ -54,9 +54,7 @@ extension DashboardState {
         return .open(cluster.scenario)
     }
 
-    /// Starts the default cluster.
     mutating func startDefaultCluster() -> ActionResult {
-        // The first hint for a new user is "t turns the grid into a heap".
         let firstHint = TourStep.heap
         let notice =
             "Your turn: \(keys.label(for: firstHint.action)) \(firstHint.words), "
@@ -65,7 +63,6 @@ extension DashboardState {
         return .perform(open(OpeningCluster()), notice: notice)
     }
 
-    /// Starts the demonstration of a flood through a large cluster, in real time.
     private mutating func startWave() -> ActionResult {
         run = run.forNewRun(.wave)
         run.clock.speed = .realTime
@@ -76,7 +73,6 @@ extension DashboardState {
         return .perform(.start([Intro.wave]), notice: notice)
     }
 
-    /// Starts the cluster's scenario again with `seed`.
     private mutating func runAgain(seed: UInt64) -> ActionResult {
         let scenario = run.cluster.snapshot.scenario.seeded(seed)
         run = run.forNewRun(scenario, keepsExploration: true)
@@ -93,7 +89,6 @@ extension DashboardState {
         let isPreset = words.contains("preset")
         if preferences.hasAutomaticSpeed, isPreset { run.clock.speed = .realTime }
 
-        // Anti-entropy may be deferred until a scenario needs it.
         let antiEntropy =
             run.exploration.enablesAntiEntropyAtFault ? AntiEntropyActivation(for: requested) : nil
         var scenario = antiEntropy?.scenario ?? requested
@@ -151,7 +146,6 @@ extension DashboardState {
         }
     }
 
-    /// Starts a new run without the selected node.
     mutating func removeNode() -> ActionResult {
         let snapshot = run.cluster.snapshot
         let node = run.selection.node
@@ -219,7 +213,6 @@ extension DashboardState {
         return .perform(.restart(scenario), notice: "a new run of \(name)\(size)\(load)\(back)")
     }
 
-    /// Opens the map if the present view has no room for the cluster.
     mutating func revealCluster() {
         if !ScreenLayout(self).isVisible(.cluster) { run.views.current = .map }
     }
@@ -284,7 +277,6 @@ extension DashboardState {
         run.views.messages.scope = .all
     }
 
-    /// Returns true if a chapter opens in the spread view.
     private func opensWithSpread(_ shown: ChapterState) -> Bool {
         // If the user has opened or closed it in a puzzle, that choice lasts through the further
         // attempts at the same puzzle.

@@ -8,11 +8,8 @@ import Formats
 struct FileSettingsChange {
     /// The words after `set`, such as `fanout=4`.
     private let assignments: [String]
-    /// The scenario of each cluster.
     private let scenarios: [Scenario]
-    /// The first of the `scenarios` that has a protocol file.
     private let firstWithFile: Scenario
-    /// The names of the clusters in a race.
     private let clusterNames: [String]
 
     /// Reads the `words` of a line. Returns nil unless they are `set` with assignments, and `run`

@@ -18,7 +18,6 @@ extension SpreadState {
         let nodeCount = shown.cluster.snapshot.nodeStates.count
         guard nodeCount <= Self.maxForecastNodes else { return }
 
-        // There is one forecast for each cluster; a race has several.
         let previous = forecasts
         let clustersWithArrivals = zip(clusters.all, shown.arrivalsByCluster)
         forecasts = clustersWithArrivals.enumerated().map { index, pair in

@@ -12,12 +12,10 @@ struct Autoplay {
 
     /// The wall time at which to leave the page; nil if no timer is running.
     private(set) var deadline: ContinuousClock.Instant?
-    /// The page for which the deadline was set.
     private var page: Page?
 
     /// The reading time for one character, which includes some time to think.
     private static let timePerCharacter = Duration.milliseconds(56)
-    /// The shortest reading time for a text.
     private static let minReadingTime = Duration.seconds(4)
     /// The shortest wait at an introduction that the user could read while the run played.
     private static let minPauseAfterPlaying = minReadingTime / 2
@@ -53,7 +51,6 @@ struct Autoplay {
     private func duration(of stage: ChapterState.Stage, in shown: ChapterState) -> Duration? {
         let chapter = shown.chapter
         switch stage {
-        // The run is playing, and the stage ends when the run gets to its next stop.
         case .watching, .playingToAnswer: return nil
 
         case .reading:
@@ -70,7 +67,6 @@ struct Autoplay {
             return readingTime(of: texts, in: shown)
 
         case .answered:
-            // Autoplay ends at the last chapter, and leaves a puzzle to the user.
             guard !shown.isLast, chapter.puzzle == nil else { return nil }
             let text = chapter.explanation.isEmpty ? chapter.introduction : chapter.explanation
             return readingTime(of: [text], in: shown)

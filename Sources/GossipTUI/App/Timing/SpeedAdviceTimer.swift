@@ -1,7 +1,6 @@
 /// Adds up the wall time that the user waits for slow simulations, to decide when the dashboard
 /// should advise an optimized build.
 struct SpeedAdviceTimer: Sendable {
-    /// The wait after which the advice is due.
     private static let delay = Duration.seconds(2)
     /// The additional time that the user must have waited before the advice is repeated.
     private static let repetitionDelay = Duration.seconds(60)
@@ -30,7 +29,6 @@ struct SpeedAdviceTimer: Sendable {
         case .paused:
             return false
         case .playing:
-            // `actualSpeed` is set only while the simulation is slower than the chosen speed.
             return run.clock.actualSpeed != nil
         case .runningTo:
             // A step or a seek is simulated as fast as possible, and the user waits for its end.
@@ -45,6 +43,5 @@ struct SpeedAdviceTimer: Sendable {
         remaining = min(Self.delay, remaining + elapsed / Self.decayDivisor)
     }
 
-    /// Starts again after the advice has been shown, with a longer wait.
     mutating func postponeRepetition() { remaining = Self.delay + Self.repetitionDelay }
 }

@@ -5,7 +5,6 @@ import Engine
 /// After each `window` of wall time, the meter compares the sums of its frames, updates
 /// `actualSpeed`, and starts again.
 struct SpeedMeter {
-    /// The wall time of one measurement.
     private static let window = Duration.milliseconds(500)
     /// The share of the wanted progress that still counts as keeping up.
     private static let tolerance = 0.9
@@ -19,7 +18,6 @@ struct SpeedMeter {
     /// The actual speed as a multiple of the wall clock's; nil if the simulation keeps up.
     private(set) var actualSpeed: Double?
 
-    /// Adds a frame: the wanted and the actual progress of the cluster's time.
     mutating func note(wanted: TimeSpan, got actual: TimeSpan, in elapsed: Duration) {
         wantedSum = wantedSum + wanted
         actualSum = actualSum + actual

@@ -33,7 +33,6 @@ enum Action: Hashable {
 
 // MARK: The screen
 
-/// A request about the help.
 enum HelpAction: Hashable {
     case toggle
     /// Scrolls by this many lines, down if positive.
@@ -42,7 +41,6 @@ enum HelpAction: Hashable {
     case search(String?)
 }
 
-/// A request about the menu of parameters.
 enum MenuAction: Hashable {
     case open
     /// Moves the selection by this many lines.
@@ -53,13 +51,11 @@ enum MenuAction: Hashable {
     case typeValue
 }
 
-/// A request about typed or pasted text.
 enum InputAction: Hashable {
     /// Opens the command line with this text.
     case openCommandLine(String)
     /// Edits the command line with a key.
     case edit(Key)
-    /// Runs the text of the command line.
     case runLine
     /// Explains that pasted text is ignored outside the command line.
     case refusePaste
@@ -67,7 +63,6 @@ enum InputAction: Hashable {
     case explainLayout(Character)
 }
 
-/// A request about the look of the screen.
 enum DisplayAction: Hashable {
     /// Repaints the terminal, to which another program may have written.
     case redraw
@@ -82,7 +77,6 @@ enum DisplayAction: Hashable {
     case histogram(LatencyMeasure?)
 }
 
-/// A request about the views and their panes.
 enum ViewAction: Hashable {
     case next
     case previous
@@ -125,7 +119,6 @@ enum SelectionAction: Hashable {
 
 // MARK: The run
 
-/// A request about playback.
 enum TimeAction: Hashable {
     case togglePause
     /// Pauses if true, and resumes if false.
@@ -173,13 +166,10 @@ enum ClusterAction: Hashable {
     case addNode
     /// Starts a new run without the selected node.
     case removeNode
-    /// Applies commands, in order.
     case commands([LiveCommand])
 }
 
-/// A request for another run.
 enum RunAction: Hashable {
-    /// Starts the run again.
     case again
     case newSeed
     /// Starts a run with other settings.
@@ -188,15 +178,12 @@ enum RunAction: Hashable {
     case toggleRace
     /// Runs these clusters side by side.
     case race([Scenario], names: [String])
-    /// Plays the opening animation.
     case playIntro
     /// Ends the opening animation, and starts the playground.
     case startPlayground
     /// Starts the cluster with which the program opened.
     case reset
-    /// Opens the cluster of a thousand nodes.
     case openThousandNodes
-    /// Returns to the previous run.
     case returnToPrevious
     /// Starts or stops shrinking (see `ShrinkState`). Once the search has found a minimal run,
     /// shows it.
@@ -230,7 +217,6 @@ enum LessonAction: Hashable {
     case toggleHelp
 }
 
-/// A request that only puzzles have.
 enum PuzzleAction: Hashable {
     /// Plays the run again.
     case replay
@@ -243,7 +229,6 @@ enum PuzzleAction: Hashable {
     case explainAllowedMoves
 }
 
-/// A request about the Pareto front.
 enum ParetoAction: Hashable {
     /// Opens the trade-off pane and searches for the front, or stops the search.
     case toggleSearch

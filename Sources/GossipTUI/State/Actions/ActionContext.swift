@@ -3,9 +3,8 @@ import Formats
 
 /// The facts that decide whether an action is possible, and the keys that its notice may name.
 ///
-/// The parts of `DashboardState` get a context when they apply an action. A *refusal* is the text
-/// that tells the user why an action is not possible. The footer and the help use the same refusals
-/// to leave keys out.
+/// A *refusal* is the text that tells the user why an action is not possible. The footer and the
+/// help use the same refusals to leave keys out.
 struct ActionContext {
     let mode: Mode
     let cluster: ClusterState

@@ -2,9 +2,7 @@
 ///
 /// A refused action has a notice with the reason, and no effect.
 struct ActionResult: Hashable {
-    /// The work that is left to `DashboardModel`; nil if there is none.
     var effect: Effect?
-    /// The text for the user, such as the reason for a refusal; nil for none.
     var notice: String?
     /// A clause after the notice, with a command that the user may want to type; nil for none.
     var advice: String?
@@ -28,7 +26,6 @@ struct ActionResult: Hashable {
         notice = "\(text); \(clause)"
     }
 
-    /// The result of an action that needs neither an effect nor a notice.
     static let done = ActionResult()
 
     static func notice(_ text: String) -> ActionResult { ActionResult(notice: text) }

@@ -238,7 +238,6 @@ extension ClusterSnapshot {
 }
 
 extension PartitionKind {
-    /// The effect of the partition, for the notice.
     fileprivate var notice: String {
         switch self {
         case .one: "one random node is cut off"

@@ -4,10 +4,9 @@ import Formats
 
 /// Turns an action on the cluster into commands for it, or into the reason for a refusal.
 ///
-/// It changes nothing in the cluster itself. Each method returns an `ActionResult`, whose effect
-/// has the `LiveCommand`s for the model to apply, and whose notice tells the user what happened.
-/// For example, `broadcast(at:)` returns the command `.broadcast` with the notice "broadcast at
-/// n3", or only the notice "n3 is down: it cannot broadcast".
+/// It changes nothing in the cluster itself. For example, `broadcast(at:)` returns the command
+/// `.broadcast` with the notice "broadcast at n3", or only the notice "n3 is down: it cannot
+/// broadcast".
 ///
 /// Commands go through `request`. This file also has the actions on nodes. The other subjects are
 /// in `+Links`, `+Partitions` and `+Settings`.
@@ -15,7 +14,6 @@ struct ClusterCommands {
     let context: ActionContext
     /// True if the run will be judged at its end, or has been.
     let getsVerdict: Bool
-    /// True if the user has chosen the clients' pace.
     let hasChosenPace: Bool
 
     var snapshot: ClusterSnapshot { cluster.snapshot }
@@ -32,7 +30,6 @@ struct ClusterCommands {
 
         if let reason = noOpReason(of: commands) { return refusal(reason) }
 
-        // Leave out the restarts of nodes that are not down, and resumptions of those not paused.
         let effective = commands.filter { unmetRequirement(of: $0) == nil }
         if let reason = context.refusal(of: .cluster(.commands(effective))) {
             return refusal(reason)

@@ -3,10 +3,8 @@ import Formats
 import Lessons
 import Search
 
-/// The work that an action leaves to the model, because it needs the clusters, a file or time.
-///
-/// `DashboardState` has only snapshots of the clusters. So it returns an effect in its
-/// `ActionResult`, and `DashboardModel`, which owns the running clusters, performs it.
+/// The work that an action leaves to `DashboardModel`, because it needs a file, time or the running
+/// clusters, of which `DashboardState` has only snapshots.
 enum Effect: Hashable {
     case quit
 
@@ -18,7 +16,6 @@ enum Effect: Hashable {
     case stepBack(StepUnit)
     /// Simulates as fast as possible, up to the time or the event of the waypoint.
     case advance(Waypoint)
-    /// Applies commands, in order.
     case commands([LiveCommand])
     case message(MessageEffect)
     /// Removes from the charts the run as it went before the user rewound and changed something.
@@ -83,7 +80,6 @@ enum MessageEffect: Hashable {
     case move(Int)
     /// Selects the message that the event with this number sent.
     case selectEvent(Int)
-    /// Selects the message with this number.
     case selectNumber(Int)
     /// Drops, duplicates or delays a message.
     case alter(MessageCommand)

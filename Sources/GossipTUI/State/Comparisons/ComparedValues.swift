@@ -19,7 +19,6 @@ struct ComparedValues: Hashable {
     /// The settings of this side, and the latencies of all values of the period.
     let period: RunPeriod
     let selection: Selection
-    /// The number of values that are compared.
     let valueCount: Int
     /// The number of values of the period that are not compared; 0 for `.paired`.
     let omittedCount: Int
@@ -35,7 +34,6 @@ struct ComparedValues: Hashable {
 
     var scenario: Scenario { period.scenario }
 
-    /// The number of undisturbed values that are *complete*: they have reached every live node.
     private var completeUndisturbedCount: Int { period.timely.propagation.count }
 
     /// True if a delivery was late, or is missing.

@@ -1,7 +1,7 @@
 import Engine
 
 /// The user's latest change, such as another batch interval or a partition, with the latencies that
-/// were measured without the change (the baseline) and with it.
+/// were measured without the change and with it.
 ///
 /// It is derived from the history of the run, in two steps:
 ///
@@ -66,7 +66,6 @@ extension Pair<ComparedValues> {
         }
     }
 
-    /// True if a delivery on either side is missing.
     var isDisturbed: Bool {
         baseline.backlog.hasMissing || changed.backlog.hasMissing
     }

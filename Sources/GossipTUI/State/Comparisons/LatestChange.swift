@@ -6,17 +6,15 @@ import Formats
 /// `ChangeDetector` derives it from the history, so a rewound or replayed run finds the same
 /// change. `ComparisonRunner` then measures it, which gives a `Comparison`.
 ///
-/// A change of settings is measured against a control run, a second simulation that repeats the
-/// same broadcasts with the old settings. That is not always possible, for example with real nodes,
-/// a script or a very large cluster. Then the values broadcast before the change are compared with
-/// those broadcast since.
+/// A change of settings is measured against a control run. That is not always possible, for example
+/// with real nodes, a script or a very large cluster. Then the values broadcast before the change
+/// are compared with those broadcast since.
 struct LatestChange: Hashable {
     enum Kind: Hashable {
         /// Another topology, which is compared with the previous topology.
         case topology(TopologyComparison)
         /// A fault has begun or ended.
         case faults(FaultProgress)
-        /// Another batch interval.
         case batching
         /// Any other setting. It is shown only by two histograms, without a summary in words.
         case settings
@@ -55,7 +53,6 @@ struct LatestChange: Hashable {
         return faults.healing
     }
 
-    /// The two topologies, if those are compared.
     var topologies: TopologyComparison? {
         if case .topology(let topologies) = kind { topologies } else { nil }
     }

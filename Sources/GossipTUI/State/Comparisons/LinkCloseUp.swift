@@ -2,7 +2,7 @@ import Drawing
 import Engine
 
 /// The newest values that have passed one link, and the batches in which they have travelled. The
-/// answer about batches draws them, to show what a batch is.
+/// `ChangeSummaryPane` draws them, to show what a batch is.
 struct LinkCloseUp: Hashable {
     static let valueCount = 10
 

@@ -3,11 +3,9 @@ import Engine
 
 /// The Pareto front of latency and messages, as far as a `ParetoSearch` has found it.
 ///
-/// The search runs the combinations of settings that a `ParetoPlan` lists. One combination
-/// *dominates* another if it is better in latency or messages, and no worse in the other. The front
-/// consists of the combinations that are not dominated.
+/// One combination *dominates* another if it is better in latency or messages, and no worse in the
+/// other. The front consists of the combinations that are not dominated.
 struct ParetoFront: Hashable {
-    /// A combination of settings on the front.
     struct Point: Hashable {
         let scenario: Scenario
         /// The settings in which the combinations differ: `tree4, 50 ms`.
@@ -26,7 +24,6 @@ struct ParetoFront: Hashable {
     /// fewest messages among those that pass the challenges or, if the plan varies the user's own
     /// settings, among those that are no slower than these.
     private(set) var best: Point?
-    /// The chart positions of the dominated combinations.
     private(set) var dominatedPositions: [TradeOff] = []
 
     init() {}

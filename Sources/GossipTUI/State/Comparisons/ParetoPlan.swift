@@ -24,7 +24,6 @@ struct ParetoPlan: Hashable {
     let baseScenario: Scenario
     /// The combinations; the first one is the user's own, except for the challenge.
     let scenarios: [Scenario]
-    /// The number of runs of each combination.
     let seedCount: Int
     /// The settings in which the combinations differ; empty for the challenge.
     let axes: [Axis]
@@ -34,7 +33,6 @@ struct ParetoPlan: Hashable {
     /// The fewest requests per second that a search needs.
     private static let minRate = 1.0
 
-    /// True if this is the `challenge` plan, which is recognized by its lack of `axes`.
     var isForChallenge: Bool { axes.isEmpty }
 
     // MARK: The plan for a scenario
@@ -87,7 +85,6 @@ struct ParetoPlan: Hashable {
         return base
     }
 
-    /// Returns true if `scenario` gets the `challenge` plan.
     static func usesChallengePlan(_ scenario: Scenario) -> Bool {
         // A protocol that sends only on a timer is tuned, not replaced with the plan's protocols.
         let sendsOnlyOnTimer = scenario.broadcastProtocol.traits.sending.alwaysBatches

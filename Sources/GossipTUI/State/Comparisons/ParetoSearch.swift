@@ -3,17 +3,15 @@ import Engine
 
 /// The search for the `ParetoFront`, and the user's choice of a point on it.
 ///
-/// The `plan` lists combinations of settings, and each is run with several seeds. This type runs
-/// nothing itself: after `search`, the model runs the `remainingRuns` in the background, and passes
-/// their outcomes to `add` in the same order. Each call computes the front again, so `TradeOffPane`
-/// can draw it while the search goes on.
+/// This type runs nothing itself: after `search`, the model runs the `remainingRuns` in the
+/// background, and passes their outcomes to `add` in the same order. Each call computes the front
+/// again, so `TradeOffPane` can draw it while the search goes on.
 struct ParetoSearch: Hashable {
     private(set) var plan = ParetoPlan.challenge
     /// The outcomes of the runs finished so far: of every combination with the first seed, then of
     /// every combination with the second seed, and so on.
     private var outcomes: [RunOutcome] = []
     private(set) var isSearching = false
-    /// The front according to the `outcomes` so far.
     private var front = ParetoFront()
     /// The scenario to which the user has moved the cursor on the front; nil before any move.
     @Indirect private var cursorScenario: Scenario?
@@ -96,7 +94,6 @@ struct ParetoSearch: Hashable {
         }
     }
 
-    /// Replaces the front with the one that follows from the outcomes in `report`.
     mutating func updateFront(_ report: SweepReport) {
         front = ParetoFront(from: report, of: plan)
     }

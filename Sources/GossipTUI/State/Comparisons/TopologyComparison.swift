@@ -2,8 +2,8 @@ import Engine
 
 /// Two topologies, ranked by the time that a flood needs from the worst origin to the last node.
 ///
-/// `TopologyTable` creates it when the user changes the topology. The dashboard then broadcasts a
-/// value at `origin`, the node from which the worse topology is slowest, to show the difference.
+/// After a change of topology, the dashboard broadcasts a value at `origin`, the node from which
+/// the worse topology is slowest, to show the difference.
 struct TopologyComparison: Hashable {
     typealias Flood = FloodProfile.Flood
 
@@ -53,7 +53,6 @@ struct TopologyComparison: Hashable {
         return hasAwkwardPossessive ? "the worst origin for \(name)" : "\(name)'s worst origin"
     }
 
-    /// True if the topologies are equally fast at worst.
     var isTie: Bool { winner.worstTimeOrHopCount == loser.worstTimeOrHopCount }
 
     /// Returns the floods in which the loser is faster than the winner is from the same origin.

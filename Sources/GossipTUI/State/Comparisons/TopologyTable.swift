@@ -3,15 +3,13 @@ import Engine
 
 /// The topologies that the user has tried, each with its `FloodProfile` under the present settings.
 ///
-/// `TopologiesPane` lists the rows, and `comparison(with:in:)` compares two of them after a change
-/// of topology. A row stays after a seek or a restart. It is computed again only if a setting
-/// changes on which it depends.
+/// A row stays after a seek or a restart. It is computed again only if a setting changes on which
+/// it depends.
 ///
 /// Most topologies are built for whatever size the cluster has. A topology has a *fixed size* if it
 /// is a graph from a file, or if the user's edits add or remove nodes. The *table size* is the
 /// cluster's size before such edits.
 struct TopologyTable: Hashable {
-    /// One topology, with the computed reach and cost of a flood over it.
     struct Row: Hashable {
         let overlay: Overlay
         let nodeCount: Int
@@ -44,7 +42,6 @@ struct TopologyTable: Hashable {
 
     /// The rows in the order in which they were first tried; empty until there are two.
     private(set) var rows: [Row] = []
-    /// The index of the present topology's row.
     private(set) var currentRowIndex: Int?
     /// The user's own entry in the cycle of topologies that the key `t` steps through; nil until a
     /// topology is loaded or edited. A loaded graph is added to the cycle. An edited grid replaces
@@ -144,7 +141,6 @@ struct TopologyTable: Hashable {
         return fitsTable ? sizeAfterEdits : nil
     }
 
-    /// Updates `extraTopologyInCycle` for the user's change to `overlay`.
     private mutating func updateExtraTopology(with overlay: Overlay) {
         // `topologyOrder` lists the standard topologies with the default seed, and `==` compares
         // seeds too.

@@ -15,7 +15,6 @@ struct CommandLine: Hashable {
     private var historyIndex: Int
     /// The unfinished line, kept while the user browses the history.
     private var draft = ""
-    /// The number of times that Tab was pressed on this line.
     private(set) var tabCount = 0
     /// True if the whole text is selected, as it is after the line was refused. Typing then
     /// replaces the text, whereas an editing key only ends the selection.
@@ -181,7 +180,6 @@ struct CommandLine: Hashable {
     // The footer shows these while the user types. Most come from `TypedCommand`, but those of the
     // command `set` come from `assignments`.
 
-    /// The possible completions of the word at the cursor.
     var candidates: [String] {
         if offersCommonWords { return TypedCommand.commonWords }
         if isTypingAssignment { return settingNames(completing: wordBeforeCursor) }

@@ -4,8 +4,7 @@ import Engine
 /// The keys that the footer, the screen's last line, offers: `space pause  t topology  q quit`.
 ///
 /// A view or a mode lists the actions that matter in it. The `KeyMap` has the key and the usual
-/// word for each action, and `words` overrides single words. `Footer` draws as many of the keys as
-/// fit.
+/// word for each action. `Footer` draws as many of the keys as fit.
 struct FooterKeys {
     /// The actions to show, most important first.
     var actions: [Action]
@@ -23,18 +22,15 @@ struct FooterKeys {
         .quit, .help(.toggle), .run(.returnToPrevious), .run(.shrink),
     ]
 
-    /// The experiments with a cluster.
     static let experiments: [Action] = [
         .cluster(.nextTopology), .cluster(.togglePartition), .cluster(.broadcast(at: nil)),
         .cluster(.cycleBatchInterval), .run(.toggleRace),
     ]
 
-    /// The faults of the selected node.
     static let faults: [Action] = [.cluster(.killOrRestart), .cluster(.pauseOrResume)]
 
     static let steps: [Action] = [.time(.step(nil)), .time(.stepBack(nil))]
 
-    /// The actions on the selected message.
     static let messageCommands: [Action] = [
         .message(.alter(.drop)), .message(.alter(.duplicate)), .message(.delay),
     ]
@@ -57,10 +53,8 @@ struct FooterKeys {
         return footer
     }
 
-    /// Returns the footer without the key of `action`.
     func hiding(_ action: Action) -> FooterKeys { relabeling(action, nil) }
 
-    /// Returns `bindings`, with the entries of `words` in place of their usual words.
     func applyingWords(_ bindings: [KeyBinding]) -> [KeyBinding] {
         bindings.map { binding in
             var relabeled = binding
@@ -77,8 +71,6 @@ struct FooterKeys {
         let view = run.views.current
         var footer = view.definition.footer(in: state)
 
-        // The keys for the uplink's pane, or the key that opens the pane, go before those of the
-        // view.
         if run.views.mainPane == .uplink {
             footer.actions = [.view(.toggleUplink), .time(.togglePause)] + steps + footer.actions
             footer = footer.relabeling(.view(.toggleUplink), "close")
@@ -107,7 +99,6 @@ struct FooterKeys {
             footer = footer.relabeling(.run(.returnToPrevious), "undo")
         }
 
-        // Leave out the keys for settings that the protocol ignores.
         let snapshot = run.cluster.snapshot
         if snapshot.scenario.broadcastProtocol.traits.sending.decidesWhenToSend {
             footer = footer.hiding(.cluster(.cycleBatchInterval))

@@ -1,4 +1,4 @@
-/// A key binding: the keys for an action, and its description. A row of `KeyTable`.
+/// A row of `KeyTable`.
 struct KeyBinding: Hashable {
     /// The section of the help.
     enum Group: String, CaseIterable, Hashable {

@@ -31,7 +31,6 @@ struct KeyMap: Hashable {
     mutating func bind(_ name: String, to keys: [Key]) {
         customizedNames.insert(name)
         for index in mainScreen.indices {
-            // A row without a name cannot be rebound.
             guard let rowName = mainScreen[index].name else { continue }
             if rowName == name {
                 replaceKeys(ofRow: index, with: keys)

@@ -25,7 +25,6 @@ enum KeyTable {
     /// The rows that views define for themselves, in their `definition`.
     static let ofViews = ViewKind.allCases.flatMap { $0.definition.keys }
 
-    /// The rows before those of the views.
     private static let leading: [KeyBinding] = [
         .init(
             "pause", [" "], "pause or resume", footer: "pause", section: .essential,
@@ -181,7 +180,6 @@ enum KeyTable {
         .init("tab-log", ["6"], "log", section: .views, .view(.show(.log))),
     ]
 
-    /// The rows after those of the views.
     private static let trailing: [KeyBinding] = [
         .init(
             "next-latency-scale", ["y"], "linear or logarithmic axis", footer: "axis",

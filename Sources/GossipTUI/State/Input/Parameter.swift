@@ -12,11 +12,9 @@ import Text
 struct Parameter: Hashable {
     /// The word after `:`.
     let name: String
-    /// The group in the menu.
     let group: String
     /// The values that the menu steps through, in order. Numbers are ascending.
     let steps: [String]
-    /// True if a change restarts the run.
     var restartsRun = false
 
     /// All rows, in the order of the menu.
@@ -72,7 +70,6 @@ struct Parameter: Hashable {
     static let topology = named("topology")
     static let batchInterval = named("batch-interval")
 
-    /// True if it is either on or off.
     var isFlag: Bool { steps == ["off", "on"] }
 
     /// Returns the reason why it has no effect in `scenario`; nil if it has an effect.
@@ -146,7 +143,6 @@ extension Parameter {
     /// The name that the menu shows: the usual spelling of `name`. Commands and options accept it.
     var label: String { Setting.usualName(of: name) }
 
-    /// Returns `value` as the menu shows it.
     func phrase(for value: String) -> String {
         specialPhrase(for: value) ?? addingUnit(to: value)
     }

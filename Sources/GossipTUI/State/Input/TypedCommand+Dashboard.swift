@@ -111,7 +111,6 @@ extension TypedCommand {
             if words.isEmpty, let alone { return alone }
             if words.count == 1, let parseArgument { return try parseArgument(words[0]) }
 
-            // The number of words is wrong.
             let isArgumentRequired = alone == nil
             if isArgumentRequired {
                 let firstExample = (example ?? "").prefix { $0 != "," }

@@ -11,12 +11,10 @@ import Formats
 ///
 /// A `BareWord`, such as `heap`, has no name of a setting before it.
 extension TypedCommand {
-    /// A cluster to race against.
     private struct Rival {
         /// The word that the user typed for it, which errors quote.
         let word: String
         let scenario: Scenario
-        /// The name on the screen.
         let name: String
     }
 
@@ -34,7 +32,6 @@ extension TypedCommand {
         return entry.kind == .option || entry.kind == .flag
     }
 
-    /// Returns the action that races `present` against a copy with the settings in `words`.
     private static func race(of present: Scenario, againstSettings words: [String]) throws -> Action
     {
         // All clusters of a race have the same seed, even if `words` ask for another.
@@ -45,7 +42,6 @@ extension TypedCommand {
         return .run(.race(scenarios, names: Race.names(of: scenarios, given: [nil, nil])))
     }
 
-    /// Returns the action that races `present` against one rival for each of `words`.
     private static func race(
         of present: Scenario, againstBareWords words: [String]
     ) throws -> Action {
@@ -95,7 +91,6 @@ extension TypedCommand {
             return Rival(word: word, scenario: scenario, name: scenario.broadcastProtocol.rule.name)
         }
 
-        // Any other word must be a topology.
         do {
             let scenario = try present.changed(by: ["topology", word])
             // A topology that is given in another way, such as a file, is shown by its title.

@@ -31,7 +31,6 @@ struct TypedCommand: Sendable {
         /// The words after the name, without quotes. A number and its unit are one word.
         let words: [String]
         let scenario: Scenario
-        /// The lookup of the cluster's nodes by their names.
         let nodes: NodeResolver
 
         /// The words after the name, read as a list of nodes: `n1 n4` or `n1,n4`.
@@ -150,11 +149,9 @@ struct TypedCommand: Sendable {
     /// Other names that are accepted after `:`. Completion and the help offer only the main names.
     private static let synonyms = ["symbols": "glyphs", "colours": "theme", "q": "quit"]
 
-    /// Returns the command with this name or synonym; nil if there is none.
     static func named(_ word: some StringProtocol) -> TypedCommand? {
         if let command = all.first(where: { $0.name == word }) { return command }
 
-        // Settings have other names too, which `Setting` knows.
         let mainName = synonyms[String(word)] ?? Setting(word: String(word))?.name
         return all.first { $0.name == mainName }
     }
@@ -208,7 +205,6 @@ struct TypedCommand: Sendable {
         }
     }
 
-    /// Returns the action that leads from `scenario` to `changed`, or throws `NoChange`.
     private static func changeAction(
         from scenario: Scenario, to changed: Scenario, typed words: [String]
     ) throws -> Action {
@@ -267,7 +263,6 @@ struct TypedCommand: Sendable {
         return allowedWords(atEndOf: words).filter { $0.hasPrefix(last) && $0 != last }
     }
 
-    /// Returns all words that may stand in the place of the last of `words`.
     private static func allowedWords(atEndOf words: [Substring]) -> [String] {
         if let command = commandExpectingArgument(atEndOf: words) { return command.choices }
         if words.count < 2 { return firstWords }

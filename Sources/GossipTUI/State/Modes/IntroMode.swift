@@ -2,7 +2,6 @@ import Engine
 
 /// The opening animation. Its end, the mouse, or any key that does not quit starts the playground.
 struct IntroMode: ModeBehavior, Hashable {
-    /// The hint at the keys, which the screen shows below the animation's caption.
     static let keysText = "any key: try it yourself   q: quit"
 
     /// Returns true if a key that ends the intro then also performs its usual `action`.

@@ -11,7 +11,6 @@ extension LessonMode {
         /// The entry's key; nil if it stands for several keys.
         let key: Key?
         let label: String
-        /// The meaning of the key.
         let word: String
 
         init(_ key: Key, _ word: String) {
@@ -20,7 +19,6 @@ extension LessonMode {
             self.word = word
         }
 
-        /// Creates an entry for several keys, such as `↑ ↓`.
         init(keys label: String, _ word: String) {
             key = nil
             self.label = label
@@ -121,7 +119,6 @@ extension LessonMode {
         return entries
     }
 
-    /// Returns the entries of a puzzle that follow those for its moves.
     private func otherEntries(of puzzle: Puzzle, in state: DashboardState) -> [Entry] {
         let grade = chapterState.attempts?.current
         let moves = grade?.attempt.moves ?? []
@@ -178,7 +175,6 @@ extension LessonMode {
         return Entry(key, state.run.views.showsSpread ? "map" : "spread")
     }
 
-    /// Returns the first key that is bound to `action` on the main screen; nil if there is none.
     private func boundKey(for action: Action, in state: DashboardState) -> Key? {
         state.keys.mainScreen.first { $0.action == action }?.keys.first
     }

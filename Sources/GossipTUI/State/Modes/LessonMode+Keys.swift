@@ -86,7 +86,7 @@ extension LessonMode {
         .lesson(.openChapter(chapterState.step.chapterIndex))
     }
 
-    /// The action that starts the next chapter; nil in the last chapter.
+    /// Nil in the last chapter.
     private var nextChapterAction: Action? {
         chapterState.step.nextIndex.map { .lesson(.openChapter($0)) }
     }
@@ -137,13 +137,11 @@ extension LessonMode {
         // ← and → turn pages, as in any chapter, unless they select nodes.
         if key == .left || key == .right, !chapterState.selectsWithArrows { return nil }
 
-        // The key keeps its meaning from the main screen, if puzzles allow that.
         let mainScreenAction = KeyMap.action(for: key, in: state.keys.mainScreen)
         if let mainScreenAction, let action = meaning(of: mainScreenAction, at: puzzle, in: state) {
             return action
         }
 
-        // Otherwise it may be one of the puzzle's own keys.
         let hasSelection = isPickingPair(in: state) || state.run.selectedMessage != nil
         let hasHint = !chapterState.chapter.furtherReadingOrHint.isEmpty
         let hasProofOrHint = puzzle.proof != nil || hasHint
@@ -158,7 +156,6 @@ extension LessonMode {
         }
     }
 
-    /// Returns true if the user has picked the first node of a pair, and not yet the second.
     private func isPickingPair(in state: DashboardState) -> Bool {
         state.run.selection.linkStart != nil
     }
@@ -206,7 +203,6 @@ extension LessonMode {
     // The *contents* list the lessons, which the screen calls courses. Up and down choose a lesson,
     // or a step of that lesson. Right and left change between these levels.
 
-    /// Returns the action of `key` while the cursor of the list is at `selection`.
     private func contentsAction(
         for key: Key, at selection: ContentsSelection, in state: DashboardState
     ) -> Action? {

@@ -5,8 +5,8 @@ import Lessons
 
 /// The dashboard's mode while a lesson is open.
 ///
-/// `chapterState` has the chapter and its stages. Some chapters end with a puzzle, in which the
-/// user's actions on the cluster are *moves*, and are graded.
+/// `chapterState` has the chapter and its stages. In a puzzle, the user's actions on the cluster
+/// are moves, and are graded.
 ///
 /// This file applies the actions, and is the only one of the type that changes the chapter: it
 /// stores a changed copy of the mode, usually through `updateChapter`. `+Keys` turns keys into
@@ -14,10 +14,8 @@ import Lessons
 struct LessonMode: ModeBehavior, Hashable {
     @Indirect var chapterState: ChapterState
 
-    /// True if the chapter's puzzle is on the screen.
     var isPuzzle: Bool { chapterState.puzzle != nil }
 
-    /// True if the chapter shows one cluster. Each of its `scenes` is a cluster with a name.
     private var hasOneCluster: Bool { chapterState.scenes.count == 1 }
 
     var clusterNames: [String] { hasOneCluster ? [] : chapterState.scenes.map(\.name) }
@@ -30,7 +28,6 @@ struct LessonMode: ModeBehavior, Hashable {
         traits.withholdsAnswer = chapterState.hidesCounts
         traits.latencyMeasure = chapterState.latencyMeasure
 
-        // In a puzzle, the mouse makes the kinds of moves that `puzzle.changes` allows.
         guard let puzzle = chapterState.puzzle, let attempts = chapterState.attempts else {
             return traits
         }
@@ -82,7 +79,6 @@ struct LessonMode: ModeBehavior, Hashable {
         }
     }
 
-    /// Returns true if the command line of a puzzle has a list of moves, separated by commas.
     private func isTypingSeveralMoves(in state: DashboardState) -> Bool {
         guard isPuzzle, let line = state.input.popup.commandLine else { return false }
         return line.text.contains(",")
@@ -121,7 +117,6 @@ struct LessonMode: ModeBehavior, Hashable {
         if case .openLesson = effect { false } else { true }
     }
 
-    /// Returns true while the run has stopped for the user, or the table of contents is open.
     func holdsClock(at now: Instant) -> Bool {
         let showsContents = chapterState.contentsSelection != nil
         return showsContents || chapterState.stage(at: now).holdsClock
@@ -191,7 +186,6 @@ struct LessonMode: ModeBehavior, Hashable {
         }
     }
 
-    /// Asks the model to open the next chapter or puzzle; does nothing at the lesson's end.
     private func openNextStep() -> ActionResult {
         guard let next = chapterState.step.next else { return .done }
         return .perform(.openLesson(next))
@@ -205,7 +199,6 @@ struct LessonMode: ModeBehavior, Hashable {
         if chapterState.scenes.count > 1 { return leaveForRace(in: &state) }
 
         state.run.mode = .playground(PlaygroundMode())
-        // Forget a link of which the user has chosen only the first node.
         state.run.selection.linkStart = nil
         let key = state.keys.label(for: .lesson(.openChapter(nil)))
         return .notice("Try anything. \(key) opens the lesson again.")
@@ -236,7 +229,6 @@ struct LessonMode: ModeBehavior, Hashable {
             return result
         }
 
-        // No search has begun, so return to the puzzle.
         state.run = puzzleRun
         return result
     }

@@ -23,7 +23,6 @@ struct MinimalRunMode: ModeBehavior, Hashable {
 
     var traits: ModeTraits { ModeTraits(isUserRun: false, isAboutSingleValues: true) }
 
-    /// The speed at which the run starts.
     var speed: Speed { .slowest(showing: run.operationTime, within: Self.maxPlaybackTime) }
 
     func respond(to action: Action, in state: inout DashboardState) -> ActionResult? {
@@ -39,15 +38,14 @@ struct MinimalRunMode: ModeBehavior, Hashable {
 
     func close(in state: inout DashboardState) -> ActionResult { .perform(.popRun()) }
 
-    /// Returns true if this playback goes onto the stack of previous runs when `effect` replaces
-    /// it. Playing the minimal run from the start does not put it there, so that one `.popRun`
-    /// still leads to the user's own run.
+    /// Playing the minimal run from the start does not put it onto the stack of previous runs, so
+    /// that one `.popRun` still leads to the user's own run.
     func keepsRun(after effect: Effect) -> Bool {
         if case .showMinimalRun = effect { false } else { true }
     }
 
-    /// Responds to a command of the user that is about to change the cluster. The lines would no
-    /// longer describe what happens, so the mode switches to the playground.
+    /// After a command, the lines would no longer describe what happens, so the mode switches to
+    /// the playground.
     func noteCommand(in state: inout DashboardState) {
         state.run.mode = .playground(PlaygroundMode(shrinking: .found(run)))
     }
@@ -83,7 +81,6 @@ struct MinimalRunMode: ModeBehavior, Hashable {
         return Waypoint(limit: endOfSkip, resumesPlayback: true)
     }
 
-    /// Returns the time at which playback reaches the next line; nil after the last line.
     private func timeOfNextLine(in state: DashboardState) -> Instant? {
         run.timeOfNextLine(after: state.run.cluster.now)
     }

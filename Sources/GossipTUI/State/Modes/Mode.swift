@@ -11,14 +11,10 @@ import Formats
 ///
 /// Code that works in several modes asks `behavior` or `traits` for the fact that it needs.
 enum Mode: Hashable {
-    /// The opening animation.
     case intro(IntroMode)
-    /// Free play with one cluster: the main screen.
     case playground(PlaygroundMode)
-    /// Several clusters side by side.
     case race(RaceMode)
     case lesson(LessonMode)
-    /// The playback of a minimal run that fails as the user's run did.
     case minimalRun(MinimalRunMode)
 
     var behavior: any ModeBehavior {
@@ -52,7 +48,6 @@ protocol ModeBehavior {
 
     /// Returns the action of a key while no popup is open; nil if it has none.
     func action(for key: Key, in state: DashboardState) -> Action?
-    /// Returns the action of a mouse event; nil if it has none.
     func action(for mouse: Mouse, in state: DashboardState) -> Action?
     /// Handles an action that has a meaning of its own in this mode; otherwise returns nil.
     func respond(to action: Action, in state: inout DashboardState) -> ActionResult?
@@ -60,7 +55,6 @@ protocol ModeBehavior {
     func close(in state: inout DashboardState) -> ActionResult
     /// Returns the reason why the mode lacks `feature`; nil if it has it.
     func refusal(of feature: Feature, keys: KeyMap) -> String?
-    /// Returns the rows of the menu of settings.
     func parameters(in state: DashboardState) -> [Parameter]
 
     // MARK: Runs
@@ -76,7 +70,6 @@ protocol ModeBehavior {
 
     // MARK: The screen and the clock
 
-    /// Returns the keys that the screen's last line offers.
     func footer(in state: DashboardState) -> FooterKeys
     /// Returns the phrases that describe the run in the header. `first` describes the first
     /// cluster, in short words if `isBrief` is true.
@@ -84,7 +77,6 @@ protocol ModeBehavior {
         -> [ScenarioPhrase]
     /// Returns the value that the map follows unless the user has selected one.
     func focus(in run: RunState) -> ValueID?
-    /// Returns true while the mode stops the clock.
     func holdsClock(at now: Instant) -> Bool
     /// Returns the next time that playback must not step over; nil if there is none.
     func nextStop(in state: DashboardState) -> PlaybackStop?

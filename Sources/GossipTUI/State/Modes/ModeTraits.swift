@@ -22,7 +22,6 @@ struct ModeTraits {
         case drop
     }
 
-    /// True if the keys of the main screen work.
     var hasMainKeys = true
     var click = Click.broadcast
     var drag = Drag.cutOrLink

@@ -51,7 +51,6 @@ struct PlaygroundMode: ModeBehavior, Hashable {
 
     // MARK: Shrinking
 
-    /// Starts or stops the search, or shows the run that it found.
     private func shrink(in state: inout DashboardState) -> ActionResult {
         switch shrinking {
         case .found(let run): return .perform(.showMinimalRun(run))

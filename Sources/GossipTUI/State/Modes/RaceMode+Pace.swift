@@ -19,7 +19,6 @@ extension RaceMode {
         (25, .milliseconds(600)), (50, .milliseconds(300)),
     ]
 
-    /// The slow motion that suits the expected length of a heat.
     private var slowMotion: Speed { .slowMotion(of: race.expectedTime) }
 
     /// Returns the speed for the latest heat; nil if the user has chosen a speed.
@@ -125,8 +124,7 @@ extension RaceMode {
 
     // MARK: The pause after a lap
 
-    /// Responds to a command of the user. A command ends the pause after a lap, so that its effect
-    /// can be seen.
+    /// A command ends the pause after a lap, so that its effect can be seen.
     func noteCommand(in state: inout DashboardState) {
         let isPausedAfterLap = race.lapPauseTime == state.run.cluster.now
         if isPausedAfterLap { resumeAfterLap(in: &state) }

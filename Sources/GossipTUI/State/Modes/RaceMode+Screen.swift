@@ -4,19 +4,14 @@ import Formats
 import Lessons
 import Text
 
-/// The facts that the screen needs about a race: what it shows, its footer, and its header.
-///
 /// A race has three views: the maps, the spread, and the statistics of the load test.
 extension RaceMode {
-    /// Returns true if the screen has the chart of the value's progress.
     func showsChart(in state: DashboardState) -> Bool {
         race.hasChart && state.run.views.current != .statistics && !state.run.views.showsSpread
     }
 
-    /// Returns the latest value, which the maps follow.
     func focus(in run: RunState) -> ValueID? { race.course.heats.last?.value }
 
-    /// Returns true while the load test is on the screen and still running.
     func showsRunningLoadTest(in run: RunState) -> Bool {
         let hasProtocolFileFailed = run.cluster.fileStatus.failure != nil
         guard run.views.current == .statistics, !hasProtocolFileFailed else { return false }
@@ -38,7 +33,6 @@ extension RaceMode {
         var footer = FooterKeys(
             actions: actionsByImportance(in: state), words: words(in: state, isNarrow: isNarrow))
 
-        // A key without a word is left out.
         for action in omittedActions(in: state, isNarrow: isNarrow) {
             footer = footer.relabeling(action, nil)
         }
@@ -69,7 +63,6 @@ extension RaceMode {
         ]
     }
 
-    /// Returns the actions whose keys the footer leaves out.
     private func omittedActions(in state: DashboardState, isNarrow: Bool) -> [Action] {
         var omitted: [Action] = [
             .time(.step(nil)), .time(.stepBack(nil)), .time(.skip(.seconds(-1))), .menu(.open),

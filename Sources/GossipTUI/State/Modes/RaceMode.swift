@@ -59,8 +59,6 @@ struct RaceMode: ModeBehavior, Hashable {
         return .perform(.endRace, notice: "the race is over; \(race.names[0]) continues")
     }
 
-    /// Returns the reason why a race does not offer `feature`; nil if it does.
-    ///
     /// `.clusterSettings` is the changing of a running cluster. `.protocolSettings` only means that
     /// the protocol has settings that the dashboard controls, which is true in a race too.
     func refusal(of feature: Feature, keys: KeyMap) -> String? {
@@ -104,7 +102,6 @@ struct RaceMode: ModeBehavior, Hashable {
         return .done
     }
 
-    /// Starts the same race again with `seed`.
     private func again(seed: UInt64, in state: inout DashboardState) -> ActionResult {
         start(state.run.cluster.snapshots.map { $0.scenario.seeded(seed) }, race.names, in: &state)
     }

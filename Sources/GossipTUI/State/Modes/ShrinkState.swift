@@ -9,7 +9,6 @@ enum ShrinkState: Hashable {
     case searching(Progress)
     indirect case found(MinimalRun)
 
-    /// The progress of a search.
     struct Progress: Hashable {
         /// The number of runs so far; nil if it is not known.
         var runCount: Int?

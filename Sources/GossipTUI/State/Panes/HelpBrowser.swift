@@ -3,7 +3,6 @@ import Drawing
 /// The user's position in the help, and the meaning of keys while the help is open. `/` starts a
 /// search, which then takes all typed characters.
 struct HelpBrowser: Hashable {
-    /// The lines that Page Up and Page Down scroll.
     private static let pageLineCount = 10
     /// The most characters that the search takes from a pasted text.
     private static let maxPasteLength = 100

@@ -6,7 +6,6 @@ import Formats
 /// A message is identified by the number of the event that sent it. The messages that these choices
 /// put on the screen are in the `MessageWindow`.
 struct MessageBrowser: Hashable {
-    /// The messages that the diagram shows.
     enum Scope: Hashable {
         /// The messages of the value that the map follows, or all messages if there is none.
         case followedValue
@@ -24,7 +23,6 @@ struct MessageBrowser: Hashable {
     /// there is none.
     var delayedValue: ValueID?
 
-    /// Resets everything but the scope.
     mutating func deselect() { self = MessageBrowser(scope: scope) }
 
     /// Scrolls the diagram to a message that the user has delayed, and keeps it there, so that the

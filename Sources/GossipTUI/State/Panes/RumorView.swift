@@ -54,7 +54,6 @@ struct RumorView {
         }.sorted { $0.at < $1.at }
     }
 
-    /// The number of live nodes other than the subject.
     private var otherLiveCount: Int { snapshot.liveCount - (isSubjectDown ? 0 : 1) }
 
     /// Returns the sentence below the map. With `hasTime`, it states the `detectionTime` once that

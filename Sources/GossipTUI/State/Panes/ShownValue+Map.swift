@@ -80,7 +80,6 @@ extension ShownValue {
         else { return nil }
 
         var tree = FollowedValue(arrivals, nodeStates: snapshot.nodeStates)
-        // Hop counts are shown only if the user has selected the value.
         if !isSelectedByUser { tree.hops = tree.hops.map { _ in nil } }
         return tree
     }
@@ -122,7 +121,6 @@ extension ClusterSnapshot {
 
     private static let eccentricities = Cache<Search, Int>()
 
-    /// Returns the number of hops from `origin` to the farthest node, by breadth-first search.
     private func eccentricity(of origin: NodeID) -> Int {
         Self.eccentricities.value(for: Search(origin: origin, neighbors: neighbors)) {
             var search = BreadthFirstSearch(neighbors)

@@ -16,7 +16,6 @@ struct ShownValue {
 
     var snapshot: ClusterSnapshot { cluster.snapshot }
     var value: ValueID? { selection.value }
-    /// True if the user has chosen the shown value, and false if the dashboard has.
     var isSelectedByUser: Bool { selection.followedValue != nil }
 
     /// The time of the last change of topology, protocol, network or rate.

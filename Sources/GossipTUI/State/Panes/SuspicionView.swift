@@ -18,7 +18,6 @@ struct SuspicionView {
     let rumor: RumorView?
     let selectedNode: NodeID
 
-    /// True if the cluster has split into groups that have declared each other dead.
     private var isSplitBrain: Bool { !matrix.splitBrainSides.isEmpty }
     private var hasCut: Bool { !snapshot.blockedLinks.isEmpty }
 
@@ -78,7 +77,6 @@ struct SuspicionView {
         if pane.caption != nil { pane.caption = caption(givesResult: givesResult) }
     }
 
-    /// Returns the sentence below the picture.
     private func caption(givesResult: Bool) -> StyledText {
         // A probe is failing, but no node suspects its target yet.
         if let probe, matrix.unionOfRows.status(of: probe.target) == .alive {

@@ -6,7 +6,6 @@ import Engine
 /// `HopTimes` divides the time of each hop into parts, such as waiting and flight. `PathPane` draws
 /// the hops, and `PathCause` explains why the value took so long.
 struct ValuePath: Hashable {
-    /// The transfer of the value from one node to the next.
     struct Hop: Hashable {
         let source: NodeID
         let destination: NodeID
@@ -59,13 +58,11 @@ struct ValuePath: Hashable {
 
     var destination: NodeID { hops[hops.count - 1].destination }
 
-    /// The sums over all hops.
     var times: HopTimes { HopTimes(sumOf: hops.map(\.times)) }
 
     /// The part with the largest sum; the first of equal parts.
     var largestPart: HopTimes.Part { times.parts.max { $0.span < $1.span }?.part ?? .flight }
 
-    /// Returns the index of the hop that spent most time on `part`.
     func worstHop(for part: HopTimes.Part) -> Int {
         hops.indices.max { hops[$0].times[part] < hops[$1].times[part] } ?? 0
     }

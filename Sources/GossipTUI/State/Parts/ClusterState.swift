@@ -4,8 +4,7 @@ import Formats
 
 /// The cluster at the moment shown, as the model last reported it, and facts derived from that.
 ///
-/// This is a part of `RunState`, and has only snapshots: `DashboardModel` owns the running
-/// clusters.
+/// It has only snapshots: `DashboardModel` owns the running clusters.
 struct ClusterState: Hashable {
     /// The memory limit for a run's measurements, in bytes.
     private static let maxBytes = 600_000_000
@@ -23,7 +22,6 @@ struct ClusterState: Hashable {
     @Indirect var demonstration: Demonstration?
     /// The run as a whole, not just the moment on the screen.
     var timeline = Timeline()
-    /// True if there is a previous run to return to.
     var hasPreviousRun = false
 
     /// Returns the state for a new run. The old snapshot stands in for the new cluster and its
@@ -39,7 +37,6 @@ struct ClusterState: Hashable {
             fileStatus: fileStatus, timeline: timeline)
     }
 
-    /// The latest snapshots of all clusters.
     var snapshots: [ClusterSnapshot] { [snapshot] + rivals }
 
     // MARK: Progress
@@ -53,7 +50,6 @@ struct ClusterState: Hashable {
         return rivals.first { $0.phase != .finished }?.phase ?? .finished
     }
 
-    /// True if the screen shows an earlier moment than the latest one.
     var isRewound: Bool { !timeline.isLive }
 
     /// The number of values at which the run stops: 1.9 million with 25 nodes.
@@ -64,10 +60,8 @@ struct ClusterState: Hashable {
         Self.maxBytes / WatchedRun.bytesPerValue(nodeCount: snapshot.neighbors.count)
     }
 
-    /// True if the run has as many values as memory allows.
     var hasReachedValueLimit: Bool { snapshot.valueCount >= maxValues }
 
-    /// True if the run cannot continue.
     var isOver: Bool { phase == .finished || hasReachedValueLimit || fileStatus.failure != nil }
 
     /// A stand-in for the value of the `demonstration`, from the request until its origin accepts
@@ -110,14 +104,12 @@ struct ClusterState: Hashable {
 
     private var isSimulated: Bool { realNodes == nil }
 
-    /// True if the screen has one cluster, whose nodes are simulated.
     var isSingleSimulation: Bool { isSimulated && rivals.isEmpty }
 
     /// True if clients read values back. Those of real nodes always do, and simulated clients do if
     /// they send their requests at random times.
     var hasReads: Bool { !isSimulated || snapshot.scenario.workload.sendsAtRandomTimes }
 
-    /// True if simulated nodes keep member lists and detect failures.
     var hasMembership: Bool { isSimulated && snapshot.scenario.usesMemberlist }
 
     /// True if the messages of simulated nodes queue in uplinks, because of a bandwidth limit.
@@ -144,7 +136,6 @@ struct ClusterState: Hashable {
         return showsHopTimes || hasTimeToWatchEachValue || repairsLikeGossipSub
     }
 
-    /// True if the cluster and its load are those of the Maelstrom challenges that have limits.
     private var hasChallengeSetup: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
 
     /// True if the protocol fetches recent values that a node has missed, as GossipSub does.

@@ -2,15 +2,14 @@ import Engine
 import Formats
 
 /// The user's choices that last through one *experiment*: a run and its variations, such as a new
-/// seed or a race. This is a part of `RunState`.
+/// seed or a race.
 ///
 /// The dashboard changes two settings by itself, until the user makes a choice about them:
 ///
 /// - Anti-entropy may be *deferred*: it is off at first, and the first fault that loses values
 ///   switches it on. If it were on from the start, its short cuts between random nodes would hide
 ///   how the topologies differ.
-/// - The *pace* is the timing with which clients send values. A new batch interval may switch the
-///   clients to a `SteadyLoad`.
+/// - A new batch interval may switch the clients' pace to a `SteadyLoad`.
 struct Exploration: Hashable {
     @Indirect var topologies = TopologyTable()
     /// True if anti-entropy is deferred; false once the user has made a choice about it.
@@ -69,7 +68,6 @@ struct AntiEntropyActivation {
     /// The announcement without its reason.
     static let shortClause = "anti-entropy is now on"
 
-    /// The scenario with anti-entropy.
     @Indirect private(set) var scenario: Scenario
 
     /// Adds anti-entropy to `base` if a command requires it, as a cut does, or if the settings need
@@ -108,7 +106,6 @@ extension Setting {
     static let antiEntropyNames =
         ["preset"] + all.filter { $0.group == .repair && $0.name != "gossip-peers" }.map(\.name)
 
-    /// Returns true if the `words` of a typed command make a choice about anti-entropy.
     fileprivate static func isChoiceOfAntiEntropy(_ words: [String]) -> Bool {
         // A flag is switched off by its name with the prefix `no-`.
         words.contains { antiEntropyNames.contains(String($0.trimmingPrefix("no-"))) }

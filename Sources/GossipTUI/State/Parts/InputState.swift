@@ -1,8 +1,7 @@
 /// The popup that takes the keys, and the commands that the user has typed so far.
 ///
-/// This is a part of `DashboardState`. A typed command goes through `openCommandLine`,
-/// `editCommand` and `takeCommand`. If it has a mistake, `reject` keeps it, and the next command
-/// line offers it for correction.
+/// A typed command goes through `openCommandLine`, `editCommand` and `takeCommand`. If it has a
+/// mistake, `reject` keeps it, and the next command line offers it for correction.
 struct InputState: Hashable {
     private static let maxHistoryCount = 100
 

@@ -2,12 +2,9 @@ import Engine
 
 /// The way in which simulated time passes: playing, paused or jumping, and at which speed.
 ///
-/// This part of `RunState` applies the keys for time. It does not hold the time itself: the model
-/// advances the clusters as `playback` and `speed` say, and performs the seeks and steps that the
-/// methods return as effects.
-///
-/// Effects that simulate further go through `context.performUnlessOver`, which refuses them with a
-/// notice once the run is over.
+/// It applies the keys for time, but does not hold the time itself: the model advances the clusters
+/// as `playback` and `speed` say, and performs the seeks and steps that the methods return as
+/// effects.
 struct PlaybackClock: Hashable {
     enum Playback: Hashable {
         case playing
@@ -30,7 +27,6 @@ struct PlaybackClock: Hashable {
     /// The time at which the saved session that is being replayed ended. Playback pauses there
     /// once. Nil if no session is being replayed.
     var sessionEnd: Instant?
-    /// True if real nodes stop at their next mistake.
     var stopsAtMistake = false
 
     /// Returns the clock for a new run, which plays at the same speed.
@@ -42,7 +38,7 @@ struct PlaybackClock: Hashable {
         return next
     }
 
-    /// Applies `action`. A speed that the user chooses switches the automatic speed off.
+    /// A speed that the user chooses switches the automatic speed off.
     mutating func apply(
         _ action: TimeAction, in context: ActionContext, _ preferences: inout Preferences
     ) -> ActionResult {
@@ -110,9 +106,8 @@ struct PlaybackClock: Hashable {
 
     // MARK: Steps through an uplink
 
-    // Under a bandwidth limit, a node's *uplink* sends the *copies* of a value to its neighbours
-    // one after another. It is often busy too briefly to be caught by pausing, so the steps go from
-    // copy to copy:
+    // An uplink sends the *copies* of a value to the node's neighbours one after another. It is
+    // often busy too briefly to be caught by pausing, so the steps go from copy to copy:
     //
     //     ── idle ──┤ copy │ copy │ copy ├── idle ──▶ time
     //         uplink.start           uplink.end

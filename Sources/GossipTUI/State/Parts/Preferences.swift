@@ -16,7 +16,6 @@ struct Preferences: Hashable {
     @Indirect var challenge: BroadcastChallenge?
     /// True if the dashboard may choose the speed, because the user has not.
     var hasAutomaticSpeed = false
-    /// The cluster to which `:reset` returns.
     var openingCluster = OpeningCluster()
     var latencyScale = LatencyScale.linear
     /// The kind of latency that the user has chosen for the histogram; nil if there is no choice.
@@ -30,7 +29,6 @@ struct Preferences: Hashable {
     @Indirect var catalog = LessonCatalog()
     /// The playback speed for all chapters of lessons; nil to use each chapter's own speed.
     var lessonSpeed: Speed?
-    /// True if all chapters open with the spread.
     var opensChaptersInSpreadView = false
 
     /// Applies `action`, unless the terminal, `display`, cannot show the result. An action that
@@ -83,7 +81,7 @@ struct Preferences: Hashable {
     /// Returns the measure that the histogram shows: that of a lesson's question, or else the
     /// user's choice, or else the default for the run. A measure that is unavailable is replaced.
     func measure(of cluster: ClusterState, in mode: Mode) -> LatencyMeasure {
-        // The answer to a fault is about deliveries to single nodes, so they are its default.
+        // The summary of a fault is about deliveries to single nodes, so they are its default.
         let isAboutFaults =
             cluster.comparison?.change.faults != nil && cluster.comparison?.measuredSides != nil
         let measureOfQuestion = mode.traits.latencyMeasure
@@ -109,7 +107,6 @@ struct Preferences: Hashable {
 struct Display: Hashable {
     var columns: Int
     var rows: Int
-    /// True if the terminal can show more than ASCII.
     var hasUnicode: Bool
     var hasColor = true
     /// True if the terminal has colours, but too few for the scale of arrival times.

@@ -34,7 +34,6 @@ struct RunState: Hashable {
     // MARK: Facts that need several parts
 
     var shownValue: ShownValue { ShownValue(cluster: cluster, selection: selection) }
-    /// The failure detector's picture: which nodes are suspected or declared dead. Nil for none.
     var suspicionView: SuspicionView? { SuspicionView(cluster, selection, in: mode) }
 
     /// True if time passes by itself: playback is on, the run is not over, and the mode does not
@@ -67,7 +66,6 @@ struct RunState: Hashable {
         return isClockRunning ? clock.speed.thousandths : 0
     }
 
-    /// True if the pane of the selected node's uplink stands beside the map.
     var hasUplinkBesideMap: Bool {
         let isAskedFor = views.mainPane == .uplink
         if isAskedFor { return true }
@@ -81,7 +79,6 @@ struct RunState: Hashable {
 
     // MARK: The sequence diagram of messages
 
-    /// The filter that chooses the messages of the diagram.
     var messageFilter: MessageFilter {
         switch views.messages.scope {
         case .followedValue:
@@ -95,7 +92,6 @@ struct RunState: Hashable {
 
     /// The value to whose messages the diagram is limited; nil to show all messages.
     private var diagramValue: ValueID? {
-        // After the user has delayed a message, the diagram stays with that message's value.
         if let delayed = views.messages.delayedValue { return delayed }
 
         // Usually the diagram shows the value on the map. But a protocol that works towards a goal

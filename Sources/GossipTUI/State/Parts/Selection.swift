@@ -1,8 +1,7 @@
 import Drawing
 import Engine
 
-/// The node and the value that the user looks at, and the link that is being drawn. It is a part
-/// of `RunState`.
+/// The node and the value that the user looks at, and the link that is being drawn.
 ///
 /// The map shows one broadcast value at a time, `value`. It is the `followedValue` if the user has
 /// asked to follow a value, and otherwise the `focus`, which the dashboard chooses by itself:
@@ -85,7 +84,6 @@ struct Selection: Hashable {
 
     // MARK: Nodes
 
-    /// The node that pictures highlight; nil for none.
     var highlightedNode: NodeID? { isNodeHighlighted ? node : nil }
 
     mutating func highlight(_ node: NodeID) {
@@ -93,7 +91,6 @@ struct Selection: Hashable {
         isNodeHighlighted = true
     }
 
-    /// Highlights `node`, and makes the spread view follow it.
     private mutating func select(_ node: NodeID, _ views: inout ViewState) {
         highlight(node)
         views.spread.followsSelection = true
@@ -209,7 +206,6 @@ struct Selection: Hashable {
         return age < Demonstration.timeout
     }
 
-    /// Moves the focus on to a newer value once the present one has been shown for long enough.
     private mutating func moveOnIfDue(in cluster: ClusterState, at speed: Speed) {
         // The cluster's demonstration and arrivals count only if they are about the value in focus.
         let demonstration = cluster.demonstration?.value == focus ? cluster.demonstration : nil

@@ -1,5 +1,4 @@
-/// The notice above the footer, and the time at which it goes away. It is a part of
-/// `DashboardState`.
+/// The notice above the footer, and the time at which it goes away.
 struct ShownNotice: Hashable {
     private var notice: Notice?
     /// The time at which the notice goes away; nil if no timer runs, because there is no notice,
@@ -8,7 +7,6 @@ struct ShownNotice: Hashable {
 
     var text: String? { notice?.text }
     var paragraphs: [String] { notice?.paragraphs ?? [] }
-    /// The keys that have another meaning while the notice is shown.
     var offeredKeys: [KeyBinding] { notice?.offeredKeys ?? [] }
 
     /// Replaces the notice. An empty `notice` clears it.
@@ -23,7 +21,6 @@ struct ShownNotice: Hashable {
 
     mutating func clear() { self = ShownNotice() }
 
-    /// Keeps the notice on the screen for `Notice.longDuration`, counted from `now`.
     mutating func prolong(at now: ContinuousClock.Instant) {
         notice?.leastDuration = Notice.longDuration
         restartTimer(at: now)
@@ -36,7 +33,6 @@ struct ShownNotice: Hashable {
         if hasAdvice { deadline = nil } else { clear() }
     }
 
-    /// Clears a notice whose time is over.
     mutating func expire(at now: ContinuousClock.Instant) {
         if let deadline, now >= deadline { clear() }
     }
@@ -49,7 +45,6 @@ struct ShownNotice: Hashable {
 ///     └───────── facts ─────────┘  └────────── advice ───────────┘
 struct Notice: Hashable {
     fileprivate static let longDuration = Duration.seconds(12)
-    /// The time that the user is given to read one character.
     private static let timePerCharacter = Duration.milliseconds(40)
 
     /// The clauses that say what has happened, separated by semicolons.
@@ -70,7 +65,6 @@ struct Notice: Hashable {
     static func medium(_ text: String) -> Notice { Notice(text, for: .seconds(6)) }
     static func long(_ text: String) -> Notice { Notice(text, for: longDuration) }
 
-    /// The facts, and the advice if there is any.
     var paragraphs: [String] { advice.map { ["\(facts);", $0] } ?? [facts] }
     var text: String { paragraphs.joined(separator: " ") }
 
@@ -83,7 +77,6 @@ struct Notice: Hashable {
         return max(leastDuration, min(readingTime, Self.longDuration))
     }
 
-    /// Appends `clause` to the facts, unless it is nil.
     mutating func add(_ clause: String?) {
         if let clause { facts += facts.isEmpty ? clause : "; \(clause)" }
     }

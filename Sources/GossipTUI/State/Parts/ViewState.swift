@@ -3,7 +3,7 @@ import Engine
 
 /// The open view, and the user's place in each view: filters, scroll positions and zoom.
 ///
-/// This is a part of `RunState`. Only the `mainPane` is stored, and the open view follows from it.
+/// Only the `mainPane` is stored, and the open view follows from it.
 ///
 /// The user sees the spread as a view of its own, but it is stored as a variant of the map view:
 ///
@@ -15,7 +15,6 @@ struct ViewState: Hashable {
     var mainPane = PaneKind.cluster
     /// True if the main pane has the whole screen.
     var isZoomed = false
-    /// The selected row of the menu.
     var menuRow = Parameter.topology
     var spread = SpreadState()
     @Indirect var log = LogBrowser()
@@ -45,10 +44,8 @@ struct ViewState: Hashable {
         }
     }
 
-    /// True if the screen shows the spread.
     var showsSpread: Bool { current == .map && spread.isShown }
 
-    /// The open view as the user calls it: `current`, except that it is `.spread` for the spread.
     var namedView: ViewKind { showsSpread ? .spread : current }
 
     /// Opens `view` with all its panes. Unlike setting `current`, this also chooses between the map
@@ -59,7 +56,6 @@ struct ViewState: Hashable {
         current = view == .spread ? .map : view
     }
 
-    /// Applies `action`. `showsLog` is true if the log is on the screen.
     mutating func apply(_ action: ViewAction, in context: ActionContext, showsLog: Bool)
         -> ActionResult
     {

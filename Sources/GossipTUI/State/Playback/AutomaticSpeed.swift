@@ -50,7 +50,6 @@ struct AutomaticSpeed {
         return next - cluster.now <= Self.leadTime
     }
 
-    /// True if a command of the user has broadcast a value, which its node has yet to accept.
     private var isUserValueUnaccepted: Bool { cluster.awaitedValue != nil }
 
     private var isClientValueUnaccepted: Bool {

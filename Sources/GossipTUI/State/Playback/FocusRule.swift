@@ -1,10 +1,10 @@
 import Drawing
 import Engine
 
-/// The rule that chooses which broadcast value the map shows. That value is *in focus*.
+/// The rule that chooses the value in focus.
 ///
-/// A value stays in focus while it spreads. Once it is *complete* (all live nodes have it) or
-/// *stuck* (there is nothing more to watch), the focus moves on to a newer value.
+/// A value stays in focus while it spreads. Once it is complete or *stuck* (there is nothing more
+/// to watch), the focus moves on to a newer value.
 ///
 /// The properties describe the value that is now in focus. All times are simulated times.
 struct FocusRule {

@@ -37,7 +37,6 @@ struct LargeFlood {
         return spreading.map(Self.fittedSpeed).min { $0.thousandths < $1.thousandths }
     }
 
-    /// Returns true if the eye can follow a value through the first cluster at `speed`.
     func isWatchable(at speed: Speed) -> Bool {
         let fitted = Self.fittedSpeed(in: cluster.snapshot)
         return speed.thousandths <= Self.maxWatchableFactor * fitted.thousandths

@@ -18,7 +18,6 @@ struct Pacing {
         case fastForward
     }
 
-    /// Twice real time.
     static let fastForwardSpeed = Speed(thousandths: 2_000)
 
     /// The next pause for reading; nil if there is none ahead.
@@ -32,7 +31,6 @@ struct Pacing {
     /// The newest value that a repair has yet to deliver; nil if no repair is under way.
     private var newestUnrepairedValue: ValueID?
 
-    /// Plans the next pause and the next fast-forward for what `state` shows.
     mutating func plan(for state: DashboardState) {
         mayFastForward =
             state.preferences.hasAutomaticSpeed && !state.run.clock.speed.isAtLeastRealTime
@@ -44,13 +42,11 @@ struct Pacing {
 
     mutating func cancelReadingPause() { readingPauseEnd = nil }
 
-    /// Returns true if playback pauses for reading at the wall time `now`.
     func isAutoPaused(at now: ContinuousClock.Instant) -> Bool {
         guard let readingPauseEnd else { return false }
         return now < readingPauseEnd
     }
 
-    /// Returns the exception that the screen names at the wall time `now`.
     func status(of run: RunState, at now: ContinuousClock.Instant) -> Status {
         guard case .playground = run.mode, run.clock.playback == .playing else { return .usual }
         if isAutoPaused(at: now) { return .autoPaused }

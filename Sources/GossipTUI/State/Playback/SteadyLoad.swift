@@ -13,7 +13,6 @@ import Text
 /// the steady load, by a recorded command. The opening load returns when batches are off, or when
 /// the cluster no longer `suits` the steady load. A pace that the user has chosen is left alone.
 enum SteadyLoad {
-    /// The load with which the dashboard opens.
     private static let opening = Scenario.interactiveDefault.workload
     private static let steady: Workload = {
         var workload = opening
@@ -28,16 +27,13 @@ enum SteadyLoad {
     /// Returns the pace that the clients should take up when the settings change from `previous` to
     /// `next`; nil if they should go on as they are.
     static func pace(for next: Scenario, after previous: Scenario) -> Workload.Pace? {
-        // Stop the steady load once the cluster no longer suits it.
         if next.workload == steady { return suits(next) ? nil : opening.pace }
 
-        // Start it with a new batch interval, but only in place of the opening load.
         let hasNewInterval =
             next.broadcastProtocol.batching.interval != previous.broadcastProtocol.batching.interval
         return next.workload == opening && hasNewInterval && suits(next) ? steady.pace : nil
     }
 
-    /// Returns the clause that announces a change of the clients' `pace`.
     static func clause(announcing pace: Workload.Pace) -> String {
         pace == steady.pace
             ? "clients now send \(steady.valueRateText) values a second"

@@ -16,7 +16,6 @@ struct Race: Hashable {
     var loadTests: [ClusterSnapshot] = []
     /// The time at which the race started its latest value; nil before the first value.
     var latestValueRequestTime: Instant?
-    /// The time that the slowest cluster is expected to need for a value.
     var expectedTime = TimeSpan.zero
     /// The number of laps that were finished when the previous value was due to start. If `course`
     /// has finished more by now, a lap has just ended.
@@ -44,12 +43,10 @@ struct Race: Hashable {
     /// gossip, where the maps explain little. With three clusters, it fills a fourth map's place.
     var hasChart: Bool { hasGossip || names.count == 3 }
 
-    /// The word for all clusters together: `both` or `all`.
     var bothOrAll: String { names.count == 2 ? "both" : "all" }
 
     // MARK: Naming the clusters
 
-    /// The most characters in the name of a cluster.
     private static let maxNameLength = 32
 
     /// Returns the names after a change of the scenarios. If the names were derived from the

@@ -27,7 +27,6 @@ extension RaceCourse {
 
         var isInterrupted: Bool { interruption != nil }
 
-        /// True if the heat counts: every run has finished or stopped, without an interruption.
         var isScored: Bool { !isInterrupted && runs.allSatisfy { $0.isFinished || $0.hasStopped } }
 
         /// The time of the latest arrival in any cluster.
@@ -50,12 +49,10 @@ extension RaceCourse.Heat {
     /// The times at which the race went on after a heat. Each is `distantFuture` until then.
     struct LaterEvents {
         let nextHeatStart: Instant
-        /// The end of the heat's lap.
         let lapEnd: Instant
     }
 
     /// Measures the runs again, and looks for an interruption by one of the `faults`.
-    /// `arrivalsOnSide` looks up where and when a value has arrived in one cluster.
     mutating func update(
         from clusters: [ClusterSnapshot], faults: [FaultLog.Period], _ later: LaterEvents,
         _ arrivalsOnSide: (_ side: Int, _ value: ValueID) -> ValueArrivals?
@@ -71,7 +68,6 @@ extension RaceCourse.Heat {
             .min()
     }
 
-    /// Updates the run in each cluster that knows the arrivals of the value.
     private mutating func measureRuns(
         in clusters: [ClusterSnapshot],
         _ arrivalsOnSide: (_ side: Int, _ value: ValueID) -> ValueArrivals?
@@ -115,8 +111,6 @@ extension RaceCourse.Heat {
         return isDuringHeat(fault.start, later) ? fault.start : nil
     }
 
-    /// Returns true if `time` lies in the heat.
-    ///
     /// If all runs have finished, the heat ends with the latest arrival. Otherwise it lasts to the
     /// end of its lap, because even a stopped value may go on.
     private func isDuringHeat(_ time: Instant, _ later: LaterEvents) -> Bool {

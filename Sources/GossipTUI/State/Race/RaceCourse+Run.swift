@@ -30,7 +30,6 @@ extension RaceCourse {
         /// True to give even a short time in seconds, because another cluster needs many.
         var isInSeconds = false
 
-        /// True if all live nodes have the value.
         var isFinished: Bool { time != nil }
 
         /// The time to the last node or, until then, to the latest arrival.
@@ -85,7 +84,6 @@ extension RaceCourse.Run {
         return run
     }
 
-    /// Returns true if `value` is no longer on its way to the nodes that lack it.
     private static func isStopped(
         _ value: ValueID, in cluster: ClusterSnapshot, lastArrival: Instant
     ) -> Bool {

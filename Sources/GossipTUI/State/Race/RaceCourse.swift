@@ -6,7 +6,7 @@ import Formats
 /// the other. A single value would not be a fair test, because the result depends on where it
 /// starts. So each running node is the origin once, which makes a *lap*.
 ///
-/// Each value is a *heat*, which has one *run* in each cluster. A *side* is the index of a cluster.
+/// Each value is a *heat*, which has one *run* in each cluster.
 ///
 ///                           side 0    side 1
 ///     heat 0, from n1       Run       Run
@@ -17,7 +17,6 @@ import Formats
 ///
 /// The heats are measured from the simulations. A rewind drops those that have not started yet.
 struct RaceCourse: Hashable {
-    /// The result of a heat.
     enum Outcome: Hashable {
         /// The cluster with this index was first.
         case first(Int)
@@ -37,7 +36,6 @@ struct RaceCourse: Hashable {
     /// engine cannot tell whether the value is still under way.
     static let stoppedValueTimeout = TimeSpan.seconds(2)
 
-    /// The heats so far, in order.
     private(set) var heats: [Heat] = []
     /// The worst case of this race; nil if no cluster's topology predicts one.
     private(set) var worstCase: WorstCase?
@@ -114,7 +112,6 @@ struct RaceCourse: Hashable {
         }
     }
 
-    /// Returns the times at which the next heat started and the lap ended, after a given heat.
     private func laterEvents(afterHeat index: Int) -> Heat.LaterEvents {
         let start = heats[index].start
         return Heat.LaterEvents(
@@ -132,7 +129,6 @@ struct RaceCourse: Hashable {
         return (longer - shorter) * 20 <= longer
     }
 
-    /// The heats that count in the results.
     var scoredHeats: [Heat] { heats.filter(\.isScored) }
 
     /// Returns the results of the scored heats, except for values that no cluster has delivered.
