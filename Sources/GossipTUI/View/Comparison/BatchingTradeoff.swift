@@ -3,13 +3,11 @@ import Engine
 import Formats
 import Text
 
-/// The sentences of a `ChangeSummary` about a change of the batch interval. Each comes in several
-/// lengths, longest first.
+/// The wordings of a `ChangeSummary` about a change of the batch interval.
 ///
 /// Batching is a trade-off: values that wait for a batch share a message, but arrive later.
 struct BatchingTradeoff {
     private let comparison: Comparison
-    /// The kind of latency that the sentences report.
     private let measure: LatencyMeasure
     @Indirect private var snapshot: ClusterSnapshot
     private let batchings: Pair<Batching>
@@ -66,7 +64,6 @@ struct BatchingTradeoff {
 
     // MARK: Messages
 
-    /// The effect of the change on the number of messages.
     var messageEffectWordings: [String] {
         if interval == .zero {
             return ["Each value needs messages of its own.", "No values share a message."]

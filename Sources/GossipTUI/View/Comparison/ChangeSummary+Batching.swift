@@ -3,7 +3,7 @@ import Engine
 import Formats
 import Text
 
-/// The summary of a change of the batch interval, which trades latency for fewer messages:
+/// The summary of a change of the batch interval:
 ///
 ///     batches: fewer messages, but slower           titles
 ///     (a row for each interval tried)               intervals
@@ -18,7 +18,6 @@ extension ChangeSummary {
         case unknown
     }
 
-    /// Fills in the summary, with the sentences of `BatchingTradeoff`.
     mutating func compareBatches(
         in comparison: Comparison, by measure: LatencyMeasure, with commands: ClusterCommands
     ) {
@@ -49,7 +48,6 @@ extension ChangeSummary {
             reasonWordings = tradeoff.messageEffectWordings
         }
 
-        // Any advice takes the place of the last sentence: "Broadcast a value … to compare."
         let advice = comparison.nextStepAdvice(
             to: ["see the effect of batches", "compare"], with: commands)
         if !advice.isEmpty {

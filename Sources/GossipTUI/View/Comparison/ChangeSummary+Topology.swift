@@ -6,7 +6,7 @@ import Text
 /// topology, and the title names the winner by those bars.
 ///
 /// Usually, the first sentence gives the distances in the two graphs, and the second a consequence
-/// of their shapes. `TopologyExplanation` words them.
+/// of their shapes.
 extension ChangeSummary {
     /// The largest difference between two times that is put down to the jitter of messages.
     private static let jitterAllowance = TimeSpan.milliseconds(2)
@@ -29,7 +29,6 @@ extension ChangeSummary {
                 return
             }
 
-            // There are no bars yet. Tell the user how to get them, if there is a way.
             let purposes = ["compare \(names.changed) and \(names.baseline)", "compare them"]
             let advice = comparison.nextStepAdvice(to: purposes, with: commands)
             reasonWordings = explanation.distanceWordings
@@ -45,7 +44,6 @@ extension ChangeSummary {
         sideBars.baseline.style = .faint
 
         // A side *misses* a node if the node still lacks a value, and will get it late or never.
-        // The sentences then say on which topology that happens, and why.
         let sidesWithMisses = measured.sides(where: \.backlog.hasMissing)
         guard sidesWithMisses.isEmpty else {
             reportMisses(on: sidesWithMisses, measured: measured, bars: sideBars)
@@ -107,7 +105,7 @@ extension ChangeSummary {
     }
 
     /// Sets the two sentences. `gossipRemark` says that gossip has shortened or lengthened a
-    /// measured time; it is usually empty. Otherwise it comes first, and the distances second.
+    /// measured time; it is usually empty.
     private mutating func setSentences(
         from explanation: TopologyExplanation, gossipRemark: [String]
     ) {

@@ -13,9 +13,9 @@ import Engine
 /// The heap's reach can double …     consequenceWordings
 /// ```
 ///
-/// Each `[String]` holds one text in several lengths, longest first, from which the pane picks what
-/// fits. The summary is a plain record, which an extension for each kind of change fills in from a
-/// `Comparison`: `+Topology`, `+Batching`, and `+Faults` with `+Partition`.
+/// Each `[String]` holds the wordings of one text. The summary is a plain record, which an
+/// extension for each kind of change fills in from a `Comparison`: `+Topology`, `+Batching` and
+/// `+Faults`.
 ///
 /// A student must understand each sentence on its own. The sentences therefore explain the result,
 /// and leave the method of measuring to the manual. If a figure would mislead, as when batches were
@@ -32,7 +32,6 @@ struct ChangeSummary {
         /// True if the figure comes from the graph, and not from a simulation.
         var isComputed = false
 
-        /// The words that follow the label of a computed bar; empty for a measured bar.
         var note: String { isComputed ? " (computed)" : "" }
         var text: String { unit.isEmpty ? number : "\(number) \(unit)" }
     }
@@ -77,10 +76,9 @@ extension ChangeSummary {
 }
 
 extension Comparison {
-    /// Returns the wordings, longest first, of the advice on how to get a comparison, such as "End
-    /// the pause with :resume to compare them." Empty if nothing is needed, or nothing helps.
-    ///
-    /// - Parameter purposeWordings: The words after "to", in several lengths, longest first.
+    /// Returns the wordings of the advice on how to get a comparison, such as "End the pause with
+    /// :resume to compare them." Empty if nothing is needed, or nothing helps. `purposeWordings`
+    /// are the words after "to".
     func nextStepAdvice(to purposeWordings: [String], with commands: ClusterCommands) -> [String] {
         let isComparedAlready = measuredSides != nil
         guard !isComparedAlready else { return [] }
@@ -111,7 +109,6 @@ extension ClusterCommands {
         if snapshot.isHealable { return "End the fault with \(context.typedCommand("heal"))" }
         if snapshot.faults.contains(where: \.isOfLinks) { return "Wait for the fault to end" }
 
-        // Faults of nodes.
         if snapshot.nodeStates.contains(.paused) {
             return "End the pause with \(context.typedCommand("resume"))"
         }
@@ -120,7 +117,6 @@ extension ClusterCommands {
             return "End the crash with \(context.typedCommand("restart"))"
         }
 
-        // Nothing blocks a value any more.
         guard !snapshot.hasActiveClients else { return nil }
         return "Broadcast a value with \(context.keys.label(for: .cluster(.broadcast(at: nil))))"
     }

@@ -3,10 +3,9 @@ import Engine
 import Formats
 import Text
 
-/// The pane beside the map that draws a `ChangeSummary`: what the latest change has done. A high
-/// pane adds the main figure in large digits and, for two topologies, an `OriginPlot`. Batch
-/// intervals get an `IntervalTable` and a `LinkCloseUp` instead, and a fault under load gets a
-/// `MissingValuesChart`.
+/// The pane beside the map that draws a `ChangeSummary`. A high pane adds the main figure in large
+/// digits and, for two topologies, an `OriginPlot`. Batch intervals get an `IntervalTable` and a
+/// `LinkCloseUp` instead, and a fault under load gets a `MissingValuesChart`.
 ///
 /// ```
 /// ╭ heap beats grid ───────────────╮
@@ -96,17 +95,14 @@ struct ChangeSummaryPane: Pane {
         var budget = RowBudget(freeRows: area.rows - bars.count)
         let blankLine: [StyledText] = [.empty]
 
-        // 1. The large digits, if they are preferred. They leave a row for a sentence.
+        // The large digits leave a row for a sentence.
         let largeFigure = largeDigits(columns: area.columns)
         var digits = prefersLargeDigits ? budget.take(firstOf: [largeFigure], leaving: 1) : []
 
-        // 2. The two sentences.
         let sentences = sentenceLines(columns: area.columns, from: &budget)
 
-        // 3. A blank line between the bars and the sentences.
         let gap = bars.isEmpty ? [] : budget.take(firstOf: [blankLine])
 
-        // 4. The extras: the plot, and the large digits unless they have their rows already.
         var plot: [StyledText] = []
         if area.rows >= Self.minRowsForExtras {
             plot = budget.take(firstOf: originPlots(columns: area.columns))
@@ -116,7 +112,6 @@ struct ChangeSummaryPane: Pane {
         canvas.write(Array([bars, gap, sentences, plot, digits].joined()), in: area)
     }
 
-    /// Draws the batch intervals, and gives the spare rows to the other parts in the same way.
     private func draw(_ table: IntervalTable, on canvas: inout Canvas, in area: Rect) {
         let rows = table.lines(within: area.columns)
         let headings = table.headings(within: area.columns)
@@ -216,7 +211,6 @@ struct ChangeSummaryPane: Pane {
 
         let depths = [3, 1]
         return depths.map { depth in
-            // A star marks an origin from which the topology that loses overall is the faster one.
             let heading = StyledText("\(plot.unit) to the last node", .title)
             let dotLegend = StyledText.label("each \(plot.dot) is one starting node")
             let starLegend = plot.star(depth: depth).map {
@@ -229,6 +223,5 @@ struct ChangeSummaryPane: Pane {
 }
 
 extension PaneKind {
-    /// The summary of the latest change: of the topology, the faults or the batches.
     static let changeSummary = PaneKind("comparison", in: .map)
 }

@@ -7,11 +7,9 @@ import Text
 ///     heap, 3 values              max 400 ms
 ///     └─── name ───┘              └ figures ┘
 ///
-/// The name and the figures each come in several *forms*, longest first. The figures choose their
-/// form first, and the name takes what is left.
+/// The figures choose their wording first, and the name takes what is left.
 struct ComparisonHeading {
     let side: ComparisonSide
-    /// The values of that side.
     let compared: ComparedValues
     let comparison: Comparison
     @Indirect var snapshot: ClusterSnapshot
@@ -19,7 +17,6 @@ struct ComparisonHeading {
     /// The percentiles beside the maximum, as far as there is room.
     let percents: [Int]
 
-    /// Returns the heading: the name on the left, and the figures on the right.
     func line(within columns: Int) -> StyledText {
         let names = names
         let shortestName = names.last ?? ""
@@ -70,7 +67,6 @@ struct ComparisonHeading {
 
     // MARK: Names
 
-    /// The names of the side, longest first.
     var names: [String] {
         if let faults = comparison.change.faults { return names(around: faults) }
 
@@ -193,8 +189,8 @@ struct ComparisonHeading {
         return count > 0 ? .label("\(count.grouped) under way") : .empty
     }
 
-    /// Returns the percentiles and the maximum, longest first. Each form drops the last percentile
-    /// of the form before it, and the final form is the maximum without its unit.
+    /// Returns the percentiles and the maximum. Each form drops the last percentile of the form
+    /// before it, and the final form is the maximum without its unit.
     private func timeForms(of latencies: LatencyHistogram) -> [StyledText] {
         func quantile(_ percent: Int) -> StyledText {
             let measured = latencies.quantile(Double(percent) / 100) ?? .zero

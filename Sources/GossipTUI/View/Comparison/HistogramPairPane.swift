@@ -2,11 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// The two latency histograms after a change: the `baseline` side, without the change, in grey,
-/// above the `changed` side in colour. `ComparisonHeading` words the line above each histogram, and
-/// `HistogramPair` draws them.
-///
-/// For a fault, the sides are the values before and since it.
+/// The two latency histograms after a change: the baseline in grey, above the `changed` side in
+/// colour. For a fault, the sides are the values before and since it.
 ///
 /// The `LatencyMeasure` determines what one sample of a histogram is. The bars count the *timely*
 /// samples, which no fault has delayed. An extra column counts the samples that are late or
@@ -41,7 +38,6 @@ struct HistogramPairPane: Pane {
         percents = Self.percents(for: measure, isBrief: view == .map || isLesson)
     }
 
-    /// Returns the percentiles that the headings show before the maximum.
     private static func percents(for measure: LatencyMeasure, isBrief: Bool) -> [Int] {
         guard isBrief else { return [50, 95, 99] }
 
@@ -58,9 +54,9 @@ struct HistogramPairPane: Pane {
         return measure.title(within: columns - note.displayWidth) + note
     }
 
-    /// True if the title ends in ", with gossip", to warn that gossip (anti-entropy) has affected
-    /// the times. The note is left out if the headings name the gossip as a setting that differs,
-    /// or if the change gets a summary in words elsewhere on the screen.
+    /// True if the title must warn that gossip has affected the times. The note is left out if the
+    /// headings name the gossip as a setting that differs, or if the change gets a summary in words
+    /// elsewhere on the screen.
     private var needsGossipNote: Bool {
         let change = comparison.change
         let differsInGossip = change.difference.scenarios.differs {
@@ -93,7 +89,6 @@ struct HistogramPairPane: Pane {
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        // Without room for the histograms, the headings stand alone.
         guard area.rows >= HistogramPair.minSize.rows,
             area.columns >= HistogramPair.minSize.columns
         else {
@@ -109,14 +104,11 @@ struct HistogramPairPane: Pane {
         chart.draw(on: &canvas, in: area)
     }
 
-    /// True if the chart marks the limits that the challenges set on the stable latency.
     private var marksChallengeLimits: Bool {
         measure == .stable && ChallengeLimits.areMeant(for: snapshot.scenario)
             && !sides.changed.hasDisturbedDeliveries
     }
 
-    /// The initial layout of the latency axis. It reaches to `expectedLatency`, and its bars are
-    /// aligned with the multiples of `hopTime`, the time over one link.
     private var initialAxis: LatencyChart.Expectations {
         // Expect a run without batches, so that the axis starts the same for every batch interval.
         var unbatched = snapshot.scenario
@@ -127,7 +119,6 @@ struct HistogramPairPane: Pane {
         let hasNetworkChanged = sides.baseline.scenario.network != snapshot.scenario.network
         if hasNetworkChanged { expectations.hopTime = .zero }
 
-        // After a change of topology, allow for the larger diameter of the two graphs.
         if let graphs = comparison.change.topologies?.graphs {
             let diameter = graphs.both.compactMap(\.profile.diameter).reduce(0, max)
             let longestPathTime = unbatched.expectedPropagationTime(knownHops: diameter)
@@ -181,7 +172,6 @@ struct HistogramPairPane: Pane {
         return areClientsActive ? "" : "The clients have stopped."
     }
 
-    /// The label of the extra column, longest form first: `late`, `missing`, or both.
     private var extraColumnLabels: [String] {
         let hasLate = sides.both.contains { $0.lateCount(measure) > 0 }
         guard sides.both.contains(where: \.backlog.hasMissing) else { return ["late"] }

@@ -30,7 +30,6 @@ struct IntervalTable {
     private let isPerOperation: Bool
     private let measure: LatencyMeasure
 
-    /// The most columns of a bar.
     private static let maxBarColumns = 16
 
     /// Creates the table; nil unless the comparison has a control run with values.
@@ -74,7 +73,6 @@ struct IntervalTable {
         self.rows = rows.sorted { $0.interval ?? .zero < $1.interval ?? .zero }
     }
 
-    /// Returns a row's cost as the screen shows it.
     func costText(of row: Row) -> String {
         guard let cost = row.cost else { return "–" }
         return isPerOperation ? OperationCost.text(of: cost) : cost.asMessageCount

@@ -2,9 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// A dot plot in `ChangeSummaryPane` that compares two topologies. Each dot is an origin, placed by
-/// the hops that a flood from there needs to reach the last node. If links differ, the axis shows
-/// computed times instead. The `Axis` is divided into *bins*.
+/// A dot plot that compares two topologies. Each dot is an origin, placed by the hops that a flood
+/// from there needs to reach the last node. If links differ, the axis shows computed times instead.
 ///
 /// The winning topology comes first. In the loser's row, a star marks an *exception*: an origin
 /// from which the loser is faster.
@@ -29,14 +28,12 @@ struct OriginPlot {
     private struct Row {
         let name: StyledText
         let bins: [Bin]
-        /// The style of the dots.
         let style: Style
     }
 
     /// The columns that a topology's name may take even in a very narrow plot.
     private static let minNameLimit = 5
 
-    /// The unit of the axis.
     let unit: String
     private let axis: Axis
     private let rows: [Row]
@@ -53,7 +50,6 @@ struct OriginPlot {
         let scale = FloodScale(of: floods, overEqualLinks: scenario.network.hasSingleMeanLatency)
         unit = scale.unit
 
-        // A name may take a third of the width.
         let nameLimit = max(Self.minNameLimit, columns / 3)
         let names = winnerAndLoser.map { $0.overlay.title.shortened(to: nameLimit) }
 
@@ -106,7 +102,6 @@ struct OriginPlot {
     /// The number of marks in one line of a bin. A blank separates them from the next bin.
     private var marksPerLine: Int { axis.binColumns - 1 }
 
-    /// Returns true if `depth` lines have room for every dot of `bin`.
     private func fits(_ bin: Bin, depth: Int) -> Bool { bin.count <= depth * marksPerLine }
 
     /// Returns the axis, and at most `depth` lines for each topology.
@@ -201,15 +196,11 @@ struct OriginPlot {
         let binColumns: Int
         /// The axis as text: the label of each bin, above that bin's first column.
         let line: String
-        /// The width of the column of names, including the blank after it.
         private let nameColumns: Int
         private let binning: Binning
 
         /// Creates an axis for `lengths` in `columns` cells; nil if there are no lengths.
-        ///
-        /// - Parameters:
-        ///   - originCount: The largest number of dots that one bin may have to hold.
-        ///   - longestName: The width of the longest name of a topology.
+        /// `originCount` is the largest number of dots that one bin may have to hold.
         init?(lengths: [Int64], scale: FloodScale, originCount: Int, longestName: Int, columns: Int)
         {
             guard let longest = lengths.max(), let shortest = lengths.min() else { return nil }

@@ -39,7 +39,7 @@ extension ScenarioDifference {
         }
     }
 
-    /// True if the sides differ in several independent choices. Both labels record this alike.
+    /// True if the sides differ in several independent choices.
     var changesSeveralSettings: Bool { sideLabels.changed.differsInSeveralSettings }
 
     private var changesRule: Bool { scenarios.differs { $0.broadcastProtocol.rule.name } }
@@ -49,7 +49,6 @@ extension ScenarioDifference {
     private func isDetail(_ setting: Setting, among differing: [Setting]) -> Bool {
         guard setting.dependsOnProtocol else { return false }
 
-        // A change of rule counts as one choice, which covers all settings of the protocol.
         if changesRule { return true }
         // The setting belongs to a feature, such as gossip, that is on for only one side.
         if scenarios.differs(in: setting.isActive) { return true }
@@ -57,15 +56,11 @@ extension ScenarioDifference {
         return differing.contains { $0.name == setting.leadingSettingName }
     }
 
-    /// Returns the number of independent choices in which the sides differ: one if the rules
-    /// differ, and one for each setting that is not a detail.
     private func choiceCount(among differing: [Setting]) -> Int {
         let settingCount = differing.count { !isDetail($0, among: differing) }
         return settingCount + (changesRule ? 1 : 0)
     }
 
-    /// Returns the parts of the label of `side`: its topology, its rule, and its values of the
-    /// other `differing` settings.
     private func labelParts(for differing: [Setting], on side: ComparisonSide) -> [SideLabel] {
         let scenario = scenarios[side]
         let others = otherSettingsWorthNaming(among: differing, on: side)

@@ -7,7 +7,6 @@ import Text
 /// two sides differ, such as `heap, tcp on`.
 ///
 /// A label is joined from *parts*, here `heap` and `tcp on`, each of which is a `SideLabel` too.
-/// `ScenarioDifference.sideLabels` creates the labels of both sides.
 struct SideLabel: Hashable {
     /// The full form: `50 ms batches`.
     let long: String
@@ -22,7 +21,6 @@ struct SideLabel: Hashable {
 
 extension SideLabel {
     /// Creates a label whose phrase is "with", the `article` and `name`: `with the old links`.
-    /// Without a `short` form, the name serves as that too.
     init(_ name: String, short: String? = nil, article: String = "") {
         self.init(long: name, short: short ?? name, phrase: "with \(article)\(name)")
     }

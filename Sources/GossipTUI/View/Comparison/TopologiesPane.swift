@@ -14,7 +14,6 @@ import Text
 /// The figures are not measured, but computed from each graph for a flood from its worst origin,
 /// the node from which a value takes longest. The *verdict* is the sentence below the table.
 /// `›` marks the present topology, and the bars show the column `worst`, the worst latency.
-/// `TopologyTableText` writes the figures; this pane adds the bars and the verdict.
 struct TopologiesPane: Pane {
     let table: TopologyTable
     let snapshot: ClusterSnapshot
@@ -32,8 +31,8 @@ struct TopologiesPane: Pane {
 
     var title: String { title(within: .max) }
 
-    /// Returns the longest title that fits. It names the worst case for which the times are
-    /// computed, because the times that other panes measure are often shorter.
+    /// The title names the worst case for which the times are computed, because the times that
+    /// other panes measure are often shorter.
     func title(within columns: Int) -> String {
         var titles = ["topologies ── a flood from the worst origin", "topologies ── worst origin"]
         if let wait = broadcastProtocol.batching.interval?.spaced {
@@ -72,7 +71,6 @@ struct TopologiesPane: Pane {
     }
 
     private static let headingRows = 1
-    /// The rows that are reserved for the verdict.
     private static let verdictRows = 3
     /// The rows of the heading and of the two compared topologies.
     private static let minTableRows = 3
@@ -84,7 +82,6 @@ struct TopologiesPane: Pane {
             return canvas.write("The topologies that you try are compared here.", wrappedIn: area)
         }
 
-        // The table gets the rows that the verdict leaves.
         let verdict = verdictLines(in: area)
         let tableHeight = area.rows - verdict.count
         let shown = shownTopologies(count: max(1, tableHeight - Self.headingRows))

@@ -10,8 +10,7 @@ import Text
 ///     luck     gossip finds a *shortcut*: it reaches a node before the usual forwarding does
 ///     a wait   after a fault, a node has to wait until gossip brings it the value
 extension TopologyExplanation {
-    /// Returns the wordings of a remark on a wait or else on luck, longest first; empty if there
-    /// is neither. `measure` is the kind of latency in `maxima`.
+    /// Returns the wordings of a remark on a wait or else on luck; empty if there is neither.
     func gossipRemark(on maxima: Pair<TimeSpan>, _ measure: LatencyMeasure) -> [String] {
         let luckySides = sidesWithShortcut.filter { side in
             winsOrTiesDespiteLongerFlood(side, maxima: maxima)
@@ -41,7 +40,6 @@ extension TopologyExplanation {
         return ["\(fact), because \(faultClause).", "\(fact)."]
     }
 
-    /// Returns the remark on the `luckySides`; empty if there are none.
     private func luckRemark(on luckySides: [ComparisonSide], maxima: Pair<TimeSpan>) -> [String] {
         guard let side = luckySides.first else { return [] }
         let times = maxima.map { "\($0.wholeMilliseconds) ms" }
@@ -64,7 +62,6 @@ extension TopologyExplanation {
         results?.sides(where: \.hasAntiEntropyShortcut) ?? []
     }
 
-    /// The sides on which the slowest value reached its last node by gossip.
     private var sidesFinishedByGossip: [ComparisonSide] {
         results?.sides(where: \.isSlowestByAntiEntropy) ?? []
     }

@@ -10,8 +10,7 @@ import Text
 /// The heap's reach can double with each hop.           second sentence: a consequence
 /// ```
 ///
-/// Each sentence is a list of wordings, longest first, which is empty if the sentence does not
-/// apply. Faults and gossip may call for other sentences.
+/// A sentence has no wordings if it does not apply. Faults and gossip may call for other sentences.
 struct TopologyExplanation {
     /// The theory: the two graphs, ranked by floods that are computed and not simulated. Its
     /// `winner` has the shorter paths, whatever the bars show.
@@ -28,9 +27,7 @@ struct TopologyExplanation {
     }
 
     var scenario: Scenario { snapshot.scenario }
-    /// The previous topology and the present one, each with the `profile` of its computed floods.
     var graphs: Pair<TopologyTable.Row> { prediction.graphs }
-    /// The sentences that say which graph is the `winner` of the prediction.
     private var verdict: TopologyVerdict {
         TopologyVerdict(ranking: prediction, snapshot: snapshot)
     }
@@ -44,7 +41,6 @@ struct TopologyExplanation {
     /// The bare names, for short wordings: `grid`.
     private var titles: Pair<String> { graphs.map(\.overlay.title) }
 
-    /// True if the sides differ in more than their links.
     private var hasOtherSettings: Bool { measurement.change.difference.changesSeveralSettings }
 
     /// True if both sides flood and differ only in their links. The graphs then usually predict
@@ -91,14 +87,12 @@ struct TopologyExplanation {
 
     // MARK: The first sentence
 
-    /// The first sentence: the hops from the measured values' origin, or else the longest distance
-    /// in each graph.
+    /// The hops from the measured values' origin, or else the longest distance in each graph.
     var distanceWordings: [String] {
         guard let (origin, hops) = hopsFromOrigin else { return longestDistances }
         return distances(from: origin, hops: hops)
     }
 
-    /// Returns the sentence that gives the `hops` from `origin` to the last node in each graph.
     private func distances(from origin: String, hops: Pair<Int>) -> [String] {
         let start =
             "From \(origin), \(names.baseline) needs \(hops.baseline.groupedWithNoun("hop"))"
@@ -146,7 +140,6 @@ struct TopologyExplanation {
         ]
     }
 
-    /// Returns the sentence that compares the diameters of the graphs, which are `hops`.
     private func farthestNodes(hops: Pair<Int>) -> [String] {
         // An inexact profile covers only some origins, so the true diameter may be larger.
         let bound = graphs.both.allSatisfy(\.profile.isExact) ? "" : "at least "
@@ -171,7 +164,7 @@ struct TopologyExplanation {
 
     // MARK: The second sentence
 
-    /// The second sentence, which adds one fact to the distances: the first of these that applies.
+    /// The one fact to add to the distances: the first of these that applies.
     var consequenceWordings: [String] {
         let facts = [
             verdict.linkHintWordings, detourWarning, otherSettingsWarning,
@@ -249,7 +242,6 @@ struct TopologyExplanation {
     //
     // The control run replays the same values with the same nodes down.
 
-    /// True if a node was down while the values spread, or if the network loses messages.
     var hasFault: Bool { faultClause != nil }
 
     /// The fault as a clause that can follow "because"; nil if there is none.
@@ -310,9 +302,7 @@ struct TopologyExplanation {
 }
 
 extension ComparedValues {
-    /// True if some node still lacks one of the values, and will get it late or never.
     fileprivate var hasMisses: Bool { backlog.hasMissing }
 
-    /// The number of values that reach their last node late or never.
     fileprivate var lateOrMissingValueCount: Int { lateOrMissingCount(.lastNode) }
 }

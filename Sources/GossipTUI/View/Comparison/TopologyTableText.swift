@@ -2,7 +2,7 @@ import Drawing
 import Engine
 import Text
 
-/// The figures of a `TopologyTable` as aligned text, for `TopologiesPane`.
+/// The figures of a `TopologyTable` as aligned text.
 ///
 /// ```
 ///   topology  links  diameter   worst  messages
@@ -13,7 +13,6 @@ struct TopologyTableText {
     let table: TopologyTable
     /// The indices in `table.rows` of the topologies to list.
     let shown: [Int]
-    /// True if the nodes send batches even when they have no values to send.
     let sendsEmptyBatches: Bool
 
     private static let currentMarker = "› "
@@ -81,7 +80,6 @@ struct TopologyTableText {
             draft = makeDraft(in: form)
         }
 
-        // If the table is still too wide, the names are shortened.
         let roomForNames = room - draft.widthOfAllFigures
         let nameColumns = max(Self.minNameColumns, min(draft.nameWidth, roomForNames))
         func text(of entry: Entry) -> String {

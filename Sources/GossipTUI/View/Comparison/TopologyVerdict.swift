@@ -4,8 +4,8 @@ import Formats
 import Text
 
 /// The verdict on the present topology and the previous one, from their graphs alone: `heap beats
-/// grid: no node is more than 5 hops from another, against 8.` `TopologiesPane` shows it. Each text
-/// is a list of wordings, longest first, and is empty if it does not apply.
+/// grid: no node is more than 5 hops from another, against 8.` A text has no wordings if it does
+/// not apply.
 ///
 /// The `winner` is the topology in which a flood from the worst origin is faster. If those floods
 /// are equally fast, the verdict is a *tie*. The ranking still has a `winner` then: the topology
@@ -36,7 +36,6 @@ struct TopologyVerdict: Equatable {
     /// slowest path at mean latencies takes their place.
     private var hasEqualLinks: Bool { scenario.network.hasSingleMeanLatency }
 
-    /// True if the protocol is the flood that the figures are computed for.
     private var protocolFloods: Bool { scenario.broadcastProtocol.rule.floods }
 
     /// The usual start of the main sentence. If the protocol is not a flood, the topology with the
@@ -134,8 +133,6 @@ struct TopologyVerdict: Equatable {
 
     // MARK: The second sentence
 
-    /// The hint about the next link if it applies, or else the loser's advantage; empty unless the
-    /// protocol floods.
     private var secondSentenceWordings: [String] {
         guard protocolFloods else { return [] }
         let hint = linkHintWordings

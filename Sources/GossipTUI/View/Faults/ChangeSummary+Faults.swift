@@ -5,8 +5,8 @@ import Text
 
 /// The answer to a fault: who is missing what, since when, and what has repaired it.
 ///
-/// The title names the faults and their time, and `FaultStory` has the two sentences. The picture
-/// between them depends on the load:
+/// The title names the faults and their time. The picture between it and the sentences depends on
+/// the load:
 ///
 ///     many values or faults        the curve of the missing values
 ///     one value, in a partition    the nodes on each side that have the value

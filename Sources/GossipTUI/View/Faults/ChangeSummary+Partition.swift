@@ -7,7 +7,6 @@ import Text
 /// each side of the cut have the value that the map follows, so the first sentence is free to say
 /// what the cut does.
 extension ChangeSummary {
-    /// Shows how far a value has got on each side.
     mutating func explainPartition(
         _ faults: FaultProgress, of shown: ShownValue, map: Rect?, story: FaultStory
     ) {
@@ -28,13 +27,11 @@ extension ChangeSummary {
         headings = ["nodes that have \(name)"]
         addHolderBars(of: spread, on: sides, in: snapshot)
 
-        // If the bars would surprise the user, the first sentence explains them instead of the cut.
         let cutTime = faults.episode.changedAt
         let surprise = Self.explainSurprise(in: spread, on: sides, cutAt: cutTime, of: shown)
         if let surprise { reasonWordings = surprise }
     }
 
-    /// Adds a bar for each side: the share of its live nodes that have the value of `spread`.
     private mutating func addHolderBars(
         of spread: ValueSpread, on sides: PartitionSides, in snapshot: ClusterSnapshot
     ) {
@@ -48,7 +45,6 @@ extension ChangeSummary {
         }
     }
 
-    /// Returns the sentence that says which messages the cut drops.
     private static func effectOfCut(between sides: PartitionSides, in snapshot: ClusterSnapshot)
         -> [String]
     {
@@ -84,7 +80,6 @@ extension ChangeSummary {
         let isOneWayCut = snapshot.openDirectionOfCut != nil
         guard !isOneWayCut else { return nil }
 
-        // A node counts as reached if it has the value, or if a message is bringing it.
         let progress = snapshot.valueStates.incomplete.first { $0.value == spread.value }
         let reached = spread.holders.union(progress?.receiversOfMessagesInFlight ?? NodeSet())
 
@@ -104,7 +99,6 @@ extension ChangeSummary {
         return explainMisses(of: spread, on: sides.originSide, of: shown)
     }
 
-    /// Returns the sentence on how a `value` from before the cut has reached the `farSide`.
     private static func explainCrossing(
         of value: ValueID, to farSide: PartitionSides.Side, cutAt cutTime: Instant,
         of shown: ShownValue

@@ -2,8 +2,7 @@ import Drawing
 import Engine
 import Text
 
-/// The two sentences of the answer to a fault: its `effect`, and the `repair`. Each is a list of
-/// wordings, longest first.
+/// The two sentences of the answer to a fault: its `effect`, and the `repair`.
 ///
 ///     while values are missing   who misses them     what will bring them, or that nothing will
 ///     once none is missing       who got them late   what has brought them
@@ -80,7 +79,6 @@ struct FaultStory {
         RepairProspect.isHopeless(for: missing, after: faults, in: context.cluster)
     }
 
-    /// The second sentence without the cause.
     var repairAlone: [String] {
         repairClauses { _, count in count.valuePronoun }.map(\.asSentence)
     }
@@ -147,7 +145,6 @@ struct FaultStory {
 }
 
 extension FaultSpan.Kind {
-    /// The word for the end of such a fault.
     fileprivate var endNoun: String {
         switch self {
         case .partition, .cut: "healing"

@@ -18,7 +18,6 @@ struct FaultTitle {
         restartsEmpty = cluster.forgetsValuesInCrash
     }
 
-    /// The title in several lengths, longest first.
     var wordings: [String] {
         // A cut is named during a partition too, because it has begun earlier.
         let active = faults.spans.filter(\.isActive)

@@ -68,10 +68,8 @@ struct PartitionSides {
 
     var areCalledLeftAndRight: Bool { placeOfFirst != nil }
 
-    /// Both groups in the order in which one reads the map.
     var inReadingOrder: [Side] { placeOfFirst == .right ? both.reversed() : both }
 
-    /// The side of the origin, and the other group.
     var originSide: Side { both[originGroupIndex] }
     var farSide: Side { both[1 - originGroupIndex] }
 
@@ -80,7 +78,6 @@ struct PartitionSides {
         return Side(name: name(of: members, snapshot.names), nodes: NodeSet(live))
     }
 
-    /// Returns the list of the `members` if it is short, and otherwise a name such as `n0's side`.
     private static func name(of members: [NodeID], _ names: NodeNames) -> String {
         guard let first = members.first else { return "" }
         let list = names.naming("\(NodeGroup.nodes(NodeSet(members)))")

@@ -44,7 +44,7 @@ struct RepairProspect {
         return faults.isActive(.partition) || missing.contains { $0.state == .blocked(by: .cut) }
     }
 
-    /// The clause in several lengths, longest first; empty if the prospect is not known.
+    /// The wordings of the clause; empty if the prospect is not known.
     var clauses: [String] {
         if faults.isProtocolToBlame, !faults.isActive(.partition) {
             let isAll = faults.missingCountWithoutFault == faults.missingCount
@@ -227,6 +227,5 @@ extension ClusterState {
 }
 
 extension Int {
-    /// The pronoun for this many values.
     var valuePronoun: String { self == 1 ? "it" : "them" }
 }

@@ -53,7 +53,6 @@ struct Shortfall {
         countsByNode = late.countsByNode
     }
 
-    /// The sentence in several lengths, longest first.
     var wordings: [String] {
         let shortest = "\(state.rawValue.withCapitalInitial) \(place)."
         guard valueCount > 1, nodes.count > 1 else {

@@ -42,8 +42,6 @@ struct ChapterText {
         }
     }
 
-    /// Returns the text of a chapter that asks nothing: the introduction, and at the end of the run
-    /// the explanation if there is one.
     private func linesWithoutQuestion(at stage: ChapterState.Stage, width: Int) -> [StyledText] {
         // `PuzzleBoard` normally writes a puzzle's text. A puzzle gets here if it has no results,
         // for example after an interrupted run. Its explanation would give away the solution.
@@ -60,12 +58,10 @@ struct ChapterText {
         guard chapterState.stage(at: now) == .asking, !chapterState.showsMore,
             let question = chapterState.chapter.question
         else { return nil }
-        // The choices follow the question, one in each row.
         let index = row - wrapped(question.text, to: width).count
         return question.choices.indices.contains(index) ? index : nil
     }
 
-    /// Returns the text for the stage `answered`.
     private func answerLines(of question: Chapter.Question, width: Int) -> [StyledText] {
         let texts = choiceTexts(of: question)
 

@@ -10,9 +10,6 @@ import Text
 ///  Gossip in eleven chapters  2/11   ✓  1  A hub: one node tells all the others
 ///  The article                 0/7   ·  2  Flooding: everyone tells everyone
 /// ```
-///
-/// The list at the right has the course's `LessonStep`s. `LessonScreen` draws this screen in place
-/// of the chapter while it is open.
 struct ContentsScreen {
     let catalog: LessonCatalog
     let display: Display
@@ -77,13 +74,11 @@ struct ContentsScreen {
         let firstStep = firstVisibleIndex(selected: selection.step, of: steps.count)
         canvas.write(Array(steps[firstStep...]), in: lists.steps)
 
-        // The summary follows the longer list after an empty row.
         let listRows = min(max(courses.count, steps.count, Self.minListRows), lists.courses.rows)
         canvas.write(
             selectedCourse.summary, wrappedIn: area.droppingRows(listRows + 1), style: .label)
     }
 
-    /// Returns the title of a course, and at the right the number of its chapters that are done.
     private func line(of lesson: Lesson, isSelected: Bool, columns: Int) -> StyledText {
         let doneCount = lesson.chapters.count { catalog.isDone($0, of: lesson) }
         let progress = "\(doneCount)/\(lesson.chapters.count)".rightAligned(to: 6)
@@ -97,7 +92,6 @@ struct ContentsScreen {
         return title.padded(to: titleColumns) + .label(progress)
     }
 
-    /// Returns the line of a step: the user's mark, the number, and the title.
     private func line(of step: LessonStep, isSelected: Bool) -> StyledText {
         // A puzzle after a chapter is borrowed from the course `puzzles`, and has no number here.
         let (lesson, index) = step.source
@@ -108,8 +102,6 @@ struct ContentsScreen {
             + StyledText(chapter.title, isSelected ? .selected : .plain)
     }
 
-    /// Returns `✓` for a solved puzzle or a correct answer, `·` for any other chapter that is done,
-    /// and otherwise a blank.
     private func mark(for chapter: Chapter, of lesson: Lesson) -> StyledText {
         let record = catalog.progress[chapter, of: lesson]
         let isPassed = chapter.puzzle != nil ? record.isDone : record.isCorrect

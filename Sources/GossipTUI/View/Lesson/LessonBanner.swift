@@ -4,8 +4,6 @@ import Lessons
 
 /// The large letters above a chapter's picture, which the option `--projector` turns on. They show
 /// the chapter's title, and at the end its *outcome*: the right answer, or `SOLVED` for a puzzle.
-///
-/// `LessonLayout` reserves the banner's `rows`, and `LessonScreen` draws it.
 struct LessonBanner {
     @Indirect var chapterState: ChapterState
     let columns: Int

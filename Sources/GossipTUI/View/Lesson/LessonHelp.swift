@@ -3,10 +3,8 @@ import Engine
 import Lessons
 import Text
 
-/// The keys of a chapter or a puzzle, in a box over the picture. `LessonScreen` draws it after the
-/// user has pressed `?`.
+/// The keys of a chapter or a puzzle, in a box over the picture. The key `?` opens it.
 struct LessonHelp {
-    /// A line of the help: one or more keys, and their meaning.
     private typealias Entry = (keys: String, words: String)
 
     /// The user's bindings of the dashboard's keys. The lesson's own keys are fixed.

@@ -1,7 +1,7 @@
 import Drawing
 import Lessons
 
-/// The areas of a lesson's screen, in which `LessonScreen` draws.
+/// The areas of a `LessonScreen`.
 ///
 /// ```
 ///      title                           row 0
@@ -30,9 +30,7 @@ struct LessonLayout: Hashable {
     private static let maxTextColumns = 96
     /// The least number of blank columns at each side of the text.
     private static let textMargin = 2
-    /// The rows of the title and the remark.
     private static let topRows = 2
-    /// The rows of the gap and of an ordinary text.
     private static let gapAndTextRows = 1 + Chapter.textRows
 
     init(_ state: DashboardState, _ chapterState: ChapterState) {
@@ -60,7 +58,6 @@ struct LessonLayout: Hashable {
             column: (columns - textColumns) / 2, row: textRow, columns: textColumns,
             rows: max(0, footerRow - textRow))
 
-        // The banner, the picture and the goal share the body: the remaining rows below the remark.
         let body = Rect(
             row: Self.topRows, columns: columns, rows: max(0, bodyEndRow - Self.topRows))
         banner =
@@ -124,11 +121,9 @@ extension ScreenLayout {
 extension LessonLayout {
     /// The smallest area that is divided between the map and a side pane.
     private static let minDividedArea = (columns: 60, rows: 6)
-    /// The side pane's share of the width, and its least width.
     private static let sidePercent = 42
     private static let minSideColumns = 36
 
-    /// Divides `area` between the map and a pane beside it, if there is one and there is room.
     static func divide(_ area: Rect, hasSidePane: Bool) -> (map: Rect, sidePane: Rect?) {
         let hasRoom = area.columns >= minDividedArea.columns && area.rows >= minDividedArea.rows
         guard hasSidePane, hasRoom else { return (area, nil) }

@@ -45,11 +45,10 @@ struct LogLine {
         }
     }
 
-    /// The description of the event. The `usualText` assumes that nodes broadcast values, so the
-    /// two wordings for other workloads come first.
+    /// The `usualText` assumes that nodes broadcast values, so the texts for other workloads come
+    /// first.
     var text: StyledText { textWithSummary ?? textWithoutValues ?? usualText }
 
-    /// The description by the `summary`; nil if the event has none.
     private var textWithSummary: StyledText? {
         guard let summary else { return nil }
         return switch entry.event {
@@ -90,7 +89,6 @@ struct LogLine {
         }
     }
 
-    /// The style of the verb.
     private var style: Style {
         switch entry.event {
         case .sent(let message) where message.content.purpose() == .repair: .repair
@@ -153,7 +151,6 @@ extension KeyedAnswer {
 }
 
 extension NodeChange {
-    /// The style of the change wherever it is shown.
     var style: Style {
         switch self {
         case .killed: .crashed

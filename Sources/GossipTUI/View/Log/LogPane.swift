@@ -3,8 +3,8 @@ import Engine
 import Formats
 import Text
 
-/// The pane of the log: the latest events, newest last. `LogLine` formats each event. Lines that a
-/// protocol file has printed stand between the events.
+/// The pane of the log: the latest events, newest last. Lines that a protocol file has printed
+/// stand between the events.
 ///
 /// ```
 ///  0:12.34  n3→n8    sends {1240}
@@ -16,7 +16,7 @@ struct LogPane: Pane {
     /// The events that pass the `filter`, oldest first.
     let entries: [NumberedEvent]
     let filter: LogFilter
-    /// The number of events by which the user has scrolled back, which the title shows.
+    /// The number of events by which the user has scrolled back.
     let offset: Int
     let glyphs: GlyphSet
     var keys = KeyMap.standard
@@ -27,7 +27,6 @@ struct LogPane: Pane {
     var answers: [Int: KeyedAnswer] = [:]
     /// Summaries of messages and requests that carry no values, by event number.
     var messageSummaries: [Int: String] = [:]
-    /// The lines that a protocol file has printed.
     var printed: [ProtocolFileStatus.PrintedEntry] = []
 
     private typealias Row = (time: String, location: StyledText, text: StyledText)
@@ -59,7 +58,6 @@ struct LogPane: Pane {
         canvas.write(texts, in: area)
     }
 
-    /// Returns the newest `count` events and printed lines, in their order.
     private func newestRows(_ count: Int) -> [Row] {
         var events = entries[...]
         var printedLines = printed[...]

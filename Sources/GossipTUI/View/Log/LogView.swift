@@ -12,7 +12,6 @@ enum LogView: DashboardView {
         }
     ]
 
-    /// The width of the narrowest screen that shows the map beside the log.
     private static let minColumnsWithMap = 116
 
     static func layOut(_ layout: inout ScreenLayout) {

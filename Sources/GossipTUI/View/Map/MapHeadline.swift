@@ -2,8 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// The one result that the map view shows in large digits, such as `time to the last node, value 4:
-/// 600 ms`. This type chooses the result and its words; `MetricsPane` draws it.
+/// The one result that `MetricsPane` shows in large digits, such as `time to the last node, value
+/// 4: 600 ms`.
 ///
 /// Most of its times are *nominal*: they leave out the jitter, so that 603 ms shows as 600 ms.
 /// Values are *hidden* if a real node passes them on in an unrecognizable form.
@@ -17,14 +17,7 @@ struct MapHeadline {
 
     private var snapshot: ClusterSnapshot { cluster.snapshot }
 
-    /// Returns the first of these headlines that exists:
-    ///
-    /// 1. The protocol's own.
-    /// 2. That of the `suspicion`, a failure detector's rumor that a node is suspected or dead.
-    /// 3. The number of the values that a fault has kept from some node.
-    /// 4. The time that a single value took to reach its last node.
-    /// 5. In a challenge, the latency that the challenge limits.
-    /// 6. The maximum over all values.
+    /// `suspicion` is a failure detector's rumor that a node is suspected or dead.
     func content(suspicion: RumorView?) -> ProtocolState.Headline {
         if let own = snapshot.protocolState.headline { return own }
         if let suspicion { return suspicion.headline }

@@ -3,9 +3,6 @@ import Engine
 
 /// The view `map`, with which the dashboard opens: the picture of the cluster, with the most
 /// important panes of the other views beside it.
-///
-/// This file lists the view's own panes and its footer, and creates the pictures of the clusters.
-/// `ScreenLayout.layOutMap` decides which panes are shown, and where.
 enum MapView: DashboardView {
     static let kind = ViewKind.map
 
@@ -55,7 +52,6 @@ enum MapView: DashboardView {
 
     static func layOut(_ layout: inout ScreenLayout) { layout.layOutMap() }
 
-    /// Returns the keys of the footer, most important first: a narrow screen keeps the first ones.
     static func footer(in state: DashboardState) -> FooterKeys {
         let run = state.run
         let hasSelectedMessage = run.selectedMessage != nil
@@ -77,8 +73,7 @@ enum MapView: DashboardView {
 
     // MARK: Maps
     //
-    // A map (`ClusterPane`), or a `SpreadPane` in its place, shows how the `ShownValue` travels.
-    // Races and lessons show these pictures too, perhaps of several clusters: *side* 0 is the first
+    // Races and lessons show these pictures too, perhaps of several clusters: side 0 is the first
     // cluster, and the sides from 1 are its rivals.
 
     /// Returns the map of a single cluster, with the selection and the marks for faults. Only a
@@ -97,7 +92,6 @@ enum MapView: DashboardView {
         pane.transition = run.views.transition  // The animation after a change of topology.
 
         if let layout {
-            // The map shows the number of messages in flight only if the counter does not.
             pane.showsMessageCount = layout.trafficCounterArea == nil
             pane.caption = caption(of: pane, state, in: layout)
         }
@@ -113,7 +107,6 @@ enum MapView: DashboardView {
         return pane
     }
 
-    /// Returns the map of one side, without the selection and the marks for faults.
     static func plainMap(of state: DashboardState, side: Int = 0) -> ClusterPane {
         var pane = basicMap(of: state, side: side)
         // The snapshot itself carries one mark for faults, on the nodes that a value has failed to
@@ -122,7 +115,6 @@ enum MapView: DashboardView {
         return pane
     }
 
-    /// Returns the part that `mainMap` and `plainMap` have in common.
     private static func basicMap(of state: DashboardState, side: Int) -> ClusterPane {
         let cluster = state.run.cluster
         let snapshot = side == 0 ? cluster.snapshot : cluster.rivals[side - 1]
@@ -161,7 +153,6 @@ enum MapView: DashboardView {
         return pane
     }
 
-    /// Colours each node by the time at which the shown value arrived there.
     private static func colorNodesByArrival(
         of state: DashboardState, side: Int, in pane: inout ClusterPane
     ) {
@@ -188,7 +179,6 @@ enum MapView: DashboardView {
         pane.nodesWithMistakes = run.cluster.realNodes?.misbehaving ?? NodeSet()
     }
 
-    /// Marks the selected node and message, and the link that the user is drawing.
     private static func addSelection(of run: RunState, to pane: inout ClusterPane) {
         // If nodes choose their own peers, a dense map draws only the links of the selected node.
         // It then needs that node even while it is not highlighted.
@@ -201,7 +191,6 @@ enum MapView: DashboardView {
 
     // MARK: Beside a map, or in its place
 
-    /// Returns the result that the pane of statistics shows beside the map.
     static func headline(of state: DashboardState) -> MapHeadline {
         MapHeadline(
             cluster: state.run.cluster, selection: state.run.selection,
@@ -236,14 +225,6 @@ enum MapView: DashboardView {
     // latencies that would seem to contradict the histogram beside the map, which has those of many
     // values.
 
-    /// Returns the caption of `pane`, by the first rule that applies:
-    ///
-    /// 1. The protocol's own caption.
-    /// 2. Nothing, in a lesson (`isNarrated`) whose cluster has no values.
-    /// 3. A sentence about a repair on the map, unless a lesson's question is open
-    /// (`withholdsAnswer`).
-    /// 4. Under load, the meaning of the picture, or the numbers of the selected node.
-    /// 5. The progress of the value in focus.
     private static func caption(
         of pane: ClusterPane, _ state: DashboardState, in layout: ScreenLayout
     )
@@ -269,7 +250,6 @@ enum MapView: DashboardView {
         return valueCaption(of: pane, state, in: layout).text(within: columns)
     }
 
-    /// Returns the caption about the progress of the value in focus.
     private static func valueCaption(
         of pane: ClusterPane, _ state: DashboardState, in layout: ScreenLayout
     ) -> ClusterCaption {
@@ -292,7 +272,6 @@ enum MapView: DashboardView {
         caption.explainsObstacle = !traits.withholdsAnswer
         caption.isNumberKnown = pane.focus.map(state.run.cluster.isNumberKnown) ?? true
 
-        // Outside a lesson, count down to the next value once this value has stopped moving.
         let isMoving = pane.focus.map { snapshot.valueStates.state(of: $0.value).isMoving } ?? false
         if !traits.isNarrated, !isMoving {
             caption.nextValueTime = state.run.cluster.details.nextValueTime
@@ -300,7 +279,6 @@ enum MapView: DashboardView {
         return caption
     }
 
-    /// Returns true if the caption should show the latency of the value in focus.
     private static func shouldShowLatency(
         of pane: ClusterPane, _ state: DashboardState, in layout: ScreenLayout
     ) -> Bool {
@@ -332,8 +310,7 @@ enum MapView: DashboardView {
         return path.value == value && leadsToLastNode
     }
 
-    /// Returns the latency of the value in focus, less its jitter where possible: 603 ms becomes
-    /// 600 ms.
+    /// Returns the nominal latency of the value in focus.
     ///
     /// Returns nil if the last arrival was a *recovery*, at a node that had lost the value in a
     /// crash. The histogram leaves recoveries out, so this time could exceed its maximum.
@@ -368,10 +345,7 @@ extension ViewKind {
 }
 
 extension PaneKind {
-    /// The map itself.
     static let cluster = PaneKind("cluster", in: .map)
-    /// The main result in large digits, and the cost of a value in messages.
     static let statistics = PaneKind("statistics", in: .map)
-    /// The events of a `MinimalRun`.
     static let minimalRun = PaneKind("minimal run", in: .map)
 }

@@ -16,7 +16,6 @@ struct MessageCostText {
     /// The line with the cost, and the candidates for the line of detail, in order of preference.
     private typealias Wording = (line: StyledText, details: [String])
 
-    /// The line with the cost, without a detail.
     var mainLine: StyledText { wording.line }
 
     /// True if the cost is hard to judge without its detail, which relates it to the limits of the
@@ -25,7 +24,6 @@ struct MessageCostText {
         ChallengeLimits.areMeant(for: snapshot.scenario) && snapshot.phase != .finished
     }
 
-    /// Returns the line with the cost, and a second line with a detail if one fits.
     func lines(within columns: Int) -> [StyledText] {
         let (line, details) = wording
         guard let detail = details.first(where: { $0.displayWidth <= columns }) else {
@@ -42,7 +40,6 @@ struct MessageCostText {
         return showsCostAsDuplicates ? duplicateCost : valueCost
     }
 
-    /// The messages per operation, with the limits of the challenges.
     private var operationCost: Wording {
         let bounds = ChallengeLimits.all.map {
             "\($0.messagesPerOperation.withNoDecimals) in \($0.shortName)"
@@ -84,13 +81,11 @@ struct MessageCostText {
     /// The mean number of messages per value; nil until the first value has finished spreading.
     private var messagesPerValue: Double? { snapshot.valueOnceSpread(.messagesPerValue) }
 
-    /// The duplicates per node, with the messages per value.
     private var duplicateCost: Wording {
         guard let messagesPerValue else { return (snapshot.duplicatesText, []) }
         return (snapshot.duplicatesText, ["\(messagesPerValue.asMessageCount) messages per value"])
     }
 
-    /// The messages per value, with the size of a batch or with the outcomes of the messages.
     private var valueCost: Wording {
         guard let cost = snapshot.statistics.valueCost, let mean = messagesPerValue,
             let outcomes = snapshot.outcomesPerValue(scale: outcomeScale)
@@ -136,15 +131,13 @@ struct MessageCostText {
         (Double(outcomeCount) / Double(outcomeScale)).grouped
     }
 
-    /// Returns wordings for the messages among `total` that are not useful, longest first. They
-    /// name every outcome, then the first (`30 redundant, 2 other`), and then none (`32 not
-    /// useful`).
+    /// Returns wordings for the messages among `total` that are not useful. They name every
+    /// outcome, then the first (`30 redundant, 2 other`), and then none (`32 not useful`).
     private func otherOutcomes(of counts: OutcomeCounts, among total: Int) -> [String] {
         func words(_ outcome: MessageOutcome) -> String {
             "\(text(of: counts[outcome])) \(outcome.rawValue)"
         }
         let rest = total - counts[.useful]
-        // If all messages are useful, the line says `0 redundant`.
         guard rest > 0 else { return [words(.redundant)] }
 
         let shortest = "\(text(of: rest)) not useful"

@@ -2,8 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// The pane `statistics` beside the map: one result in large digits (see `MapHeadline`) with its
-/// notes, and the message cost of a value (see `MessageCostText`).
+/// The pane `statistics` beside the map: a `MapHeadline` in large digits with its notes, and a
+/// `MessageCostText`.
 ///
 /// ```
 ///  time to the last node, value 7
@@ -19,7 +19,6 @@ struct MetricsPane: Pane {
     let snapshot: ClusterSnapshot
     let headline: ProtocolState.Headline
     let glyphs: GlyphSet
-    /// True to give the cost as the duplicates that a node receives, and not in messages.
     var showsCostAsDuplicates = false
 
     private static let headingRows = 1
@@ -29,7 +28,6 @@ struct MetricsPane: Pane {
     /// The fewest rows that show every part, as in the example above.
     static let rows = height(noteRows: 1, costRows: fullCostRows)
 
-    /// Returns the rows for the heading, the large digits, and these rows of notes and cost.
     private static func height(noteRows: Int, costRows: Int) -> Int {
         headingRows + LargeNumber.rows + noteRows + costRows
     }
@@ -44,7 +42,6 @@ struct MetricsPane: Pane {
         MessageCostText(snapshot: snapshot, showsCostAsDuplicates: showsCostAsDuplicates)
     }
 
-    /// The headline's number with its unit.
     private var result: String? {
         headline.number.map { headline.unit.isEmpty ? $0 : "\($0) \(headline.unit)" }
     }

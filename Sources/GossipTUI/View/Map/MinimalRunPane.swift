@@ -21,18 +21,15 @@ import Text
 struct MinimalRunPane: Pane {
     let run: MinimalRun
     let now: Instant
-    /// True at the end of the run.
     let isOver: Bool
 
     /// The narrowest column in which the text of an event is wrapped.
     private static let minTextColumns = 12
 
-    /// The events, in order. Each is wrapped into one or more lines of the pane.
     private var events: [TimelineEntry] { run.timelineEntries }
     /// The number of events that have happened. The last of them is the current event.
     private var pastEventCount: Int { run.reachedEntryCount(at: now) }
 
-    /// The title, such as `minimal run ── fails in 3 of 5 runs`.
     var title: String { "minimal run ── \(run.reproducibilityText)" }
 
     func summary(within columns: Int) -> StyledText {
@@ -101,13 +98,11 @@ struct MinimalRunPane: Pane {
         return (lines, pastLineCount)
     }
 
-    /// Returns a blank line, the result, the evidence, the advice and the command.
     private func conclusionLines(within columns: Int) -> [StyledText] {
         func paragraph(_ text: String, _ style: Style) -> [StyledText] {
             text.isEmpty ? [.empty] : text.wrapped(to: columns, style: style)
         }
 
-        // Some runs have a verdict in one word, such as `INVALID`.
         let verdictPrefix = run.verdictWord.map { "\($0): " } ?? ""
         let result = verdictPrefix + run.verdictReason
         var lines: [StyledText] = [.empty]

@@ -21,7 +21,6 @@ extension PaneKind {
 extension ScreenLayout {
     /// The rows, or the columns, of a frame's two opposite edges.
     private static let frameSize = 2
-    /// The smallest useful map.
     private static let smallestMap = (columns: 28, rows: 6)
     /// The height at which a pane with a chart, such as the latency histogram, is legible.
     static let minLegibleChartRows = 7
@@ -101,7 +100,6 @@ extension ScreenLayout {
         let verdictFits = body.rows - content.verdictRows >= Self.minRowsAboveVerdict
         let hasVerdictPane = isJudged && verdictFits
 
-        // Without a frame for the verdict, its advice gets a line below both columns.
         let hasAdviceLine = content.hasAdvice && !hasVerdictPane
         let area = body.topRows(body.rows - (hasAdviceLine ? 1 : 0))
         let height = area.rows - Self.frameSize
@@ -128,7 +126,6 @@ extension ScreenLayout {
 
     // MARK: One column
 
-    /// Places the map over as many panes as fit, and gives the others a line each.
     private mutating func layOutOneColumn() {
         var asLines: [PaneKind] = [.values, .latency, .traffic, explainingPane]
         let rowsInsideFrame = body.rows - Self.frameSize

@@ -85,8 +85,6 @@ extension ScreenLayout {
         return [(keys, keyRows), (replies, replyRows), (.log, logRows)]
     }
 
-    /// Returns the statistics, the values and the latency. The latency takes the rows that the
-    /// other two leave.
     private func usualPanes(height: Int) -> [PaneHeight] {
         // Two edges separate the three panes.
         let rows = height - 2
@@ -103,7 +101,6 @@ extension ScreenLayout {
         ]
     }
 
-    /// Returns the share of the values in `rows`: a fifth, but from 4 to 8, and 2 in a low column.
     private static func valueRows(among rows: Int) -> Int {
         let isLow = rows < 15
         return isLow ? 2 : min(max(4, rows / 5), 8)
@@ -129,7 +126,6 @@ extension ScreenLayout {
     /// The height to which the latency grows before the statistics get a pane.
     private static let preferredLatencyRows = minLegibleChartRows + 1
 
-    /// Returns the statistics, the path, the values and the latency, as far as they fit.
     private func panesWithPath(height: Int) -> [PaneHeight] {
         var budget = RowBudget(height: height)
         var latencyRows = budget.openPane(rows: 4...4)
@@ -226,7 +222,6 @@ extension ScreenLayout {
         }
         budget.grow(&latencyRows, to: 18)
 
-        // The rest goes to the values or, if they were left out, to the latency.
         budget.grow(&valueRows, to: valueRows + budget.spare)
         budget.grow(&latencyRows, to: latencyRows + budget.spare)
     }

@@ -19,7 +19,6 @@ struct ArrowLook {
     /// True if the message was lost or cut, so that the arrow ends in a sign for that fate.
     private var isDropped = false
 
-    /// The style in which the chart marks a slow message. It is the style of anything that is late.
     static let slowStyle = Style.lagging
 
     /// The kinds of arrows. The raw values are the words of the legend.

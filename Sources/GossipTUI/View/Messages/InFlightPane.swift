@@ -58,12 +58,10 @@ struct InFlightPane: Pane {
     /// ```
     private func line(for message: InFlightMessage, columns: Int) -> StyledText {
         let signs = ClusterGlyphs(glyphs)
-        // A message that will not arrive, or is blocked, has a sign and a word for the reason.
         let obstacle = message.fate.dropReason(in: signs)
         let sign = obstacle?.sign ?? message.sign(in: signs)
         let head = StyledText.sign(sign.glyph, sign.style) + .label(" \(route(of: message))  ")
 
-        // A blocked message waits, or will wait, for a paused receiver, and has a blank bar.
         let isBlocked = message.fate == .waits
         let cellCount = Self.barColumns(inLineOf: columns)
         let filledCount = Int(message.progress(at: snapshot.now) * Double(cellCount))
@@ -138,7 +136,6 @@ struct InFlightPane: Pane {
         return isOnlyVerb ? verb.shortened(to: columns) : phrase(verb, content.payload)
     }
 
-    /// Returns the carried values in at most `columns`.
     static func payloadText(_ payload: Message.Payload, columns: Int) -> String {
         payload.text(within: columns).shortened(to: columns)
     }

@@ -1,8 +1,8 @@
 import Drawing
 import Engine
 
-/// A box with the `MessageDetails` of the selected message, for screens that show the map but no
-/// sequence diagram. `Screen` draws the box on top of the panes.
+/// A box on top of the panes with the `MessageDetails` of the selected message, for screens that
+/// show the map but no sequence diagram.
 ///
 /// The box must hide no node of the map, so it takes the first of these places that has room:
 ///
@@ -24,7 +24,6 @@ struct MessageBox {
     private static let borderColumns = 4
     /// The fewest rows below the map's frame that count as room for the box.
     private static let minRowsBelowFrame = 8
-    /// The least height of a place below the map in which the box has a border.
     private static let minRowsForBorder = 6
 
     /// Creates the box; nil if no message is selected, if the diagram shows it, or if the map is

@@ -4,8 +4,8 @@ import Engine
 import JSON
 import Text
 
-/// The text about the selected message: its times, its *fate* (in flight, delivered or lost), its
-/// new values and its JSON. It is shown below the sequence diagram, or in a box beside the map.
+/// The text about the selected message: its times, its fate, its new values and its JSON. It is
+/// shown below the sequence diagram, or in a box beside the map.
 ///
 /// ```
 /// message 17  n1 → n4  sent at 0.100 s, arrived after 100 ms
@@ -132,7 +132,6 @@ struct MessageDetails {
         return facts + alterationFacts
     }
 
-    /// The clauses that say whether the message was delayed or duplicated.
     private var alterationFacts: [String] {
         var facts: [String] = []
         if record.commandedDelay > .zero {
@@ -156,7 +155,6 @@ struct MessageDetails {
             : factsOfUndeliveredValues(setColumns: setColumns)
     }
 
-    /// Returns the carried values and, if there is a forecast, whether the receiver has them now.
     private func factsOfUndeliveredValues(setColumns: Int) -> [String] {
         let values = record.content.values
         let count = values.count > 1 ? "\(values.count.grouped) values, " : ""
@@ -172,7 +170,6 @@ struct MessageDetails {
         return [carried, "\(receiverName) \(use)"]
     }
 
-    /// Returns the values that were new to the receiver, and those that it already had.
     private func factsOfDeliveredValues(setColumns: Int) -> [String] {
         let new = record.newValues
         let newSet = Set(new)
@@ -317,7 +314,6 @@ struct MessageDetails {
 }
 
 extension MessageDetails {
-    /// Creates the details of the selected message; nil if there is none.
     init?(of record: MessageRecord?, in cluster: ClusterState, glyphs: GlyphSet) {
         guard let record else { return nil }
         self.init(

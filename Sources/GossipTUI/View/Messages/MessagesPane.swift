@@ -12,9 +12,6 @@ import Text
 ///         │     │       ├──{1}──✗   n1→n2 {1} lost
 /// 0.100   │     ├······{1}······▷   n0→n2 {1} in 31 ms       ▰▰▱
 /// ```
-///
-/// `SequenceChart` draws the diagram. The messages that fit in the pane have already been fetched,
-/// as a `MessageWindow`.
 struct MessagesPane: Pane {
     /// The areas of the pane, from top to bottom.
     struct Parts {
@@ -36,7 +33,6 @@ struct MessagesPane: Pane {
 
     private var window: MessageWindow { cluster.details.messageWindow }
 
-    /// True if the diagram illustrates the text of a lesson.
     private var isInLesson: Bool { mode.traits.isNarrated }
 
     var title: String { "messages ── " + window.filter.words(cluster.snapshot.names) }
@@ -52,8 +48,7 @@ struct MessagesPane: Pane {
             within: columns)
     }
 
-    /// Returns the parts of the pane. They do not depend on the messages, so that rows stay in
-    /// place.
+    /// The parts do not depend on the messages, so that rows stay in place.
     static func parts(of area: Rect, in mode: Mode) -> Parts {
         let detailRowsIfShown =
             switch area.rows {
@@ -82,7 +77,6 @@ struct MessagesPane: Pane {
         let parts = Self.parts(of: area, in: mode)
         drawDetails(on: &canvas, in: parts.details)
 
-        // A sentence replaces an empty diagram, except in a lesson, which keeps the lifelines.
         let maxArrowCount = parts.arrows.rows
         let records = Array(window.rows.prefix(maxArrowCount))
         if records.isEmpty, !isInLesson {
@@ -135,7 +129,6 @@ struct MessagesPane: Pane {
 
         let nodeCount = cluster.snapshot.scenario.nodeCount
         guard nodeCount <= Self.maxIdleLifelines else { return [] }
-        // A lesson leaves out the clients if they have nothing to do.
         let areClientsActive =
             cluster.snapshot.scenario.workload.rate > 0 || cluster.snapshot.valueCount > 0
         let showsClients = areClientsActive || !isInLesson
@@ -170,7 +163,6 @@ struct MessagesPane: Pane {
             more, column: area.endColumn - more.displayWidth - 1, row: area.row, style: .label)
     }
 
-    /// Returns the legend of the arrows, with as many entries in each line as fit.
     private func legendLines(within columns: Int) -> [StyledText] {
         var lines = [StyledText.empty]
         for entry in ArrowLook.legend(in: preferences.glyphs) {

@@ -10,10 +10,8 @@ enum MessagesView: DashboardView {
     static let kind = ViewKind.messages
 
     private static let rowsPerWheelStep = 3
-    /// The narrowest screen that has the small map beside the diagram.
     private static let minColumnsWithMap = 140
 
-    /// The recipe for the view's only pane, which other views can show as well.
     static let panes = [
         PaneFactory(.messages) { state, _ in
             let run = state.run
@@ -31,8 +29,7 @@ enum MessagesView: DashboardView {
         layout.layOutBesideMap(.messages, from: minColumnsWithMap)
     }
 
-    /// Returns the keys that the footer offers, most important first. An action that is listed
-    /// twice has the priority of its first mention.
+    /// An action that is listed twice has the priority of its first mention.
     static func footer(in state: DashboardState) -> FooterKeys {
         let pauseAndFilter: [Action] = [.time(.togglePause), .view(.filterLog(nil))]
         var actions: [Action] = [.view(.next), .message(.move(1))]
@@ -67,7 +64,6 @@ enum MessagesView: DashboardView {
         return apply(messageAction, in: &state)
     }
 
-    /// Returns the action of a click or of the wheel in the diagram; nil if there is none.
     private static func messageAction(for mouse: Mouse, in state: DashboardState) -> MessageAction?
     {
         guard let area = area(in: state), area.contains(mouse.point) else { return nil }
@@ -76,7 +72,6 @@ enum MessagesView: DashboardView {
         case .wheelDown: return .move(rowsPerWheelStep)
         case .drag, .release: return nil
         case .press:
-            // A click selects the message in its row.
             let arrowArea = MessagesPane.parts(of: area, in: state.run.mode).arrows
             let records = state.run.cluster.details.messageWindow.rows
             let index = mouse.row - arrowArea.row
@@ -100,7 +95,6 @@ enum MessagesView: DashboardView {
         area(in: state).map { MessagesPane.parts(of: $0, in: state.run.mode).arrows.rows } ?? 0
     }
 
-    /// Applies `action` to `state`, and returns the effect or the notice that follows from it.
     static func apply(_ action: MessageAction, in state: inout DashboardState) -> ActionResult {
         switch action {
         case .filter(let scope):
@@ -122,7 +116,6 @@ enum MessagesView: DashboardView {
         }
     }
 
-    /// Opens the diagram with the messages of `scope`, which is the user's choice of a filter.
     private static func showMessages(
         of scope: MessageBrowser.Scope, in state: inout DashboardState
     ) -> ActionResult {
@@ -135,8 +128,6 @@ enum MessagesView: DashboardView {
             notice: lacksValue ? "no value is followed, so all messages are shown" : nil)
     }
 
-    /// Returns the effect that alters the selected message, such as by a drop or a delay, or else
-    /// a notice that says why it cannot be altered.
     private static func alterSelectedMessage(
         by alteration: MessageCommand.Effect, in state: DashboardState
     ) -> ActionResult {
@@ -203,7 +194,6 @@ extension PaneKind {
     static let messages = PaneKind("in flight", in: .messages)
 }
 
-/// Fetches the messages that the screen shows.
 extension WatchedRun {
     /// Returns the rows of the diagram, if it is open, and the selected message.
     func messageWindow(for state: DashboardState) -> MessageWindow {

@@ -40,7 +40,6 @@ extension SequenceChart {
 
         func cellCount(_ span: TimeSpan) -> Int {
             // To hide small jitter, a time within about 5 % of the median is drawn as the median.
-            // The length is rounded to the nearest cell.
             let isNearMedian = RaceCourse.areTied(span, latencies.median)
             let drawnSpan = isNearMedian ? latencies.median : span
             return Int((drawnSpan.microseconds + cellMicroseconds / 2) / cellMicroseconds)
@@ -71,7 +70,6 @@ extension SequenceChart {
         let cell = StyledText.bar(1, of: 1, .label, isThin: true)
         let scale = cell + .label(" \(cellTime.spaced)")
         for (row, line) in [(area.row - 2, StyledText.label("latency")), (area.row - 1, scale)] {
-            // A line that is wider than the bars extends to the left.
             let column = min(area.column, area.endColumn - line.columns)
             canvas.write(line, column: column, row: row, width: line.columns)
         }

@@ -17,7 +17,6 @@ extension SequenceChart {
     static func abbreviations(of names: [String], to columns: Int) -> [String: String] {
         let candidatesOfNames = names.map { shortForms(of: $0, within: columns) }
 
-        // A candidate is unambiguous if only one name has it.
         var nameCounts: [String: Int] = [:]
         for candidates in candidatesOfNames {
             for candidate in Set(candidates) { nameCounts[candidate, default: 0] += 1 }
@@ -40,7 +39,6 @@ extension SequenceChart {
         return (initials + parts.map { String($0) }).filter { $0.displayWidth <= columns }
     }
 
-    /// Returns the abbreviation of the participant's name, or else the name itself.
     func shortName(of participant: SequenceDiagram.Participant) -> String {
         let name = diagram.name(of: participant)
         return abbreviations[name] ?? name
@@ -99,7 +97,6 @@ extension SequenceChart {
         return max(start, startToEndAtLifeline, 0)
     }
 
-    /// Returns the style that shows the state of a node. Clients and services have no state.
     private func style(of participant: SequenceDiagram.Participant) -> Style {
         guard case .node(let node) = participant, node.index < snapshot.nodeStates.count else {
             return .label

@@ -81,7 +81,6 @@ extension SequenceChart {
         }
     }
 
-    /// Returns true if the label tells nothing new.
     private func isObvious(_ label: String, of record: MessageRecord) -> Bool {
         let rule = snapshot.scenario.broadcastProtocol.rule
         // The messages of a computation, such as that of an average, are all alike.

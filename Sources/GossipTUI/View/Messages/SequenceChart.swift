@@ -13,9 +13,6 @@ import Text
 /// 0.100   │     ├······{1}······▷   n0→n2 {1} in 31 ms       ▰▰▱
 /// times   lifelines and arrows      notes                    bars
 /// ```
-///
-/// This file places the lifelines and draws the rows. The names above the lifelines, the notes and
-/// the latencies each have an extension.
 struct SequenceChart {
     /// The messages and the participants: the clients, the nodes and any services.
     let diagram: SequenceDiagram
@@ -42,7 +39,6 @@ struct SequenceChart {
     /// The least `spacing` beside wide notes. To reach it, the notes become narrower.
     private static let preferredSpacing = 4
     private static let maxSpacing = 24
-    /// The greatest width of the label on an arrow.
     private static let maxLabelColumns = 40
 
     /// Creates the chart of `records`. The `idleCandidates` get lifelines even if they are *idle*
@@ -92,7 +88,6 @@ struct SequenceChart {
         return max(1, min(preferredSpacing, roomWithNarrowNotes / gapCount))
     }
 
-    /// Returns the column of the lifeline with this index in `diagram.participants`.
     func column(ofLifeline index: Int) -> Int { firstLifelineColumn + spacing * index }
 
     // MARK: Drawing
@@ -104,7 +99,6 @@ struct SequenceChart {
         let selected = diagram.records.first { $0.eventNumber == selection }
         drawNames(on: &canvas, rows: nameRows, selected: selected)
 
-        // A forecast says when a message in flight will arrive, and of what use it will be.
         let forecasts = Forecasts(for: diagram.records, in: snapshot)
         let latencies = latencies(with: forecasts)
         let noteColumn = column(ofLifeline: diagram.participants.count - 1) + Self.margin
@@ -112,7 +106,7 @@ struct SequenceChart {
         drawBars(of: latencies, in: barArea, on: &canvas)
         drawTimes(on: &canvas, firstRow: nameRows)
 
-        // Draw each row's arrow and note. Every sender and receiver has a lifeline.
+        // Every sender and receiver has a lifeline.
         let lifelineIndices = diagram.lifelineIndices
         for (offset, record) in diagram.records.enumerated() {
             let row = nameRows + offset
@@ -172,7 +166,6 @@ struct SequenceChart {
         }
     }
 
-    /// Draws an arrow between two columns, with the message's label in its middle if that fits.
     private func drawArrow(
         of record: MessageRecord, _ look: ArrowLook, from: Int, to: Int, row: Int,
         on canvas: inout Canvas

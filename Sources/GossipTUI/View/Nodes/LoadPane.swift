@@ -3,7 +3,7 @@ import Engine
 import Text
 
 /// A bar chart of the messages that each node sends and receives, which shows how evenly the
-/// protocol spreads its load. It is a pane of `NodesView`.
+/// protocol spreads its load.
 ///
 /// ```
 ///  n0 412 · mean 231 · max/mean 1.78      █ sent ░ received
@@ -21,11 +21,9 @@ struct LoadPane: Pane {
 
     /// The least height for the bars. A shorter pane has only its headline.
     private static let minRowsForBars = 4
-    /// The least height at which the legend may take a row of its own.
     private static let minRowsForLegendRow = 6
     /// The greatest width of a bar, with the gap after it.
     private static let maxBarColumns = 4
-    /// The style of received messages.
     private static let receivedStyle = Style.redundant
 
     /// If a change has reset the statistics, the title ends in a note such as `, since 1:12`.
@@ -44,10 +42,8 @@ struct LoadPane: Pane {
         canvas.writeLine(headline, in: area)
         guard area.rows >= Self.minRowsForBars else { return }
 
-        // A bar needs a column, so this is the number of nodes per column, rounded up.
         let nodesPerBar = (loads.count + area.columns - 1) / area.columns
 
-        // The legend is right-aligned: beside the headline, or else below it if a row is spare.
         let legend = legend(nodesPerBar: nodesPerBar)
         let isLegendBeside = headline.columns + 2 + legend.columns <= area.columns
         let isLegendBelow = !isLegendBeside && area.rows >= Self.minRowsForLegendRow

@@ -16,7 +16,7 @@ import Text
 ///
 /// A cell shows the *fate* of the message at that offset: polled (`■`), not polled yet (`□`),
 /// skipped although later messages were polled (`·`), or contested, which means that two messages
-/// got this offset (`✗`). `NodesView` shows this pane in place of the value sets.
+/// got this offset (`✗`).
 struct LogsPane: Pane {
     /// An entry in the table of last offsets at the right.
     private struct TableEntry {
@@ -29,9 +29,7 @@ struct LogsPane: Pane {
     let logs: [KeyLogs.Log]
     let glyphs: GlyphSet
 
-    /// The largest number of nodes that each get their own column.
     private static let maxNodeColumns = 5
-    /// The least height of a pane that has a legend.
     private static let minRowsForLegend = 7
     /// The blanks between two columns of the table.
     private static let gap = 2
@@ -63,7 +61,6 @@ struct LogsPane: Pane {
         let (lines, offsetsStart) = keysAndLastOffsets(of: shown, columns: area.columns)
         canvas.write(lines, in: area)
 
-        // The cells of the logs fill the room between the keys and the last offsets.
         let longestKey = logs.map { "\($0.key)".count }.max() ?? 0
         let keyColumns = max("key".count, longestKey) + Self.gap
         let betweenTexts = area.leftColumns(offsetsStart).droppingColumns(keyColumns)
@@ -107,7 +104,6 @@ struct LogsPane: Pane {
         return (lines, offsetsStart)
     }
 
-    /// Returns a legend for the symbols that these logs use.
     private func legend(for logs: [KeyLogs.Log], within columns: Int) -> StyledText {
         let fates = Set(logs.flatMap { $0.fates(from: 0) })
         let signs: [(fate: KeyLogs.Place.Fate, words: String)] = [
@@ -155,7 +151,6 @@ struct LogsPane: Pane {
         }
     }
 
-    /// Returns the last offsets in one line, each after its heading.
     private func lastOffsetsText(of log: KeyLogs.Log) -> StyledText {
         .joining(
             zip(headings, lastOffsets(of: log)).map { heading, entry in

@@ -10,9 +10,6 @@ import Text
 ///  n0 ■ ■ ■ ✗ ✗
 ///  n1 ■ ■ ? ✗ ✗
 /// ```
-///
-/// `MembershipChart` draws this matrix. The pane orders the nodes, and adds a legend and a sentence
-/// about the matrix.
 struct MembershipPane: Pane {
     let matrix: MembershipMatrix
     let snapshot: ClusterSnapshot
@@ -44,8 +41,8 @@ struct MembershipPane: Pane {
 
     private var sentenceAboutMatrix: (text: String, style: Style) { matrix.finding(in: snapshot) }
 
-    /// The nodes, grouped by *side*: the part of a divided cluster to which they belong. Each side
-    /// is then a block of the matrix. The groups are in the order of their first nodes.
+    /// The nodes, grouped by side, so that each side is a block of the matrix. The groups are in
+    /// the order of their first nodes.
     private var nodesBySide: [[NodeID]] {
         // Start from the sides of the network's partition. The groups of a split brain override
         // those under new numbers.

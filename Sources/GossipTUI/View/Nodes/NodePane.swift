@@ -53,7 +53,6 @@ struct NodePane: Pane {
         canvas.append(
             membershipLines(within: columns) + realNodeLines(within: columns) + [.empty], to: &rest)
 
-        // The remaining rows list the messages in flight from and to this node.
         var withOwnMessages = snapshot
         withOwnMessages.messages.removeAll { $0.source != node && $0.destination != node }
         InFlightPane(snapshot: withOwnMessages, glyphs: glyphs).draw(on: &canvas, in: rest)
@@ -122,7 +121,6 @@ struct NodePane: Pane {
         if mesh.isEmpty {
             lines = [.label("empty mesh")]
         } else {
-            // Further lines are indented to the end of the heading.
             let heading = StyledText.label("mesh of \(mesh.count): ")
             let listColumns = max(Self.minTextColumns, columns - heading.columns)
             let rows = list(mesh).wrapped(to: listColumns, style: .metric)
@@ -139,7 +137,6 @@ struct NodePane: Pane {
         return lines
     }
 
-    /// Returns the nodes to which the node sends, such as `sends to n7, n11`.
     private func neighborLine(within columns: Int) -> StyledText {
         // Peers that the node has chosen itself take priority over the topology.
         let chosenPeers = report?.links
@@ -168,7 +165,6 @@ struct NodePane: Pane {
 
     // MARK: The protocol's state
 
-    /// Returns the protocol's fields, as many in each line as fit.
     private func fieldLines(within columns: Int) -> [StyledText] {
         // A list of nodes is left out if `neighborLine` already shows the node's chosen peers.
         let omitsNodeLists = snapshot.protocolFileReportsLinks
@@ -228,7 +224,6 @@ struct NodePane: Pane {
 
     // MARK: A real node
 
-    /// Returns a real node's mistakes and its last lines on standard error.
     private func realNodeLines(within columns: Int) -> [StyledText] {
         guard let realNodes else { return [] }
         var mistakes: [StyledText] = []
@@ -243,7 +238,6 @@ struct NodePane: Pane {
 }
 
 extension NodePane {
-    /// Creates the pane of the selected node.
     init(_ cluster: ClusterState, _ selection: Selection, glyphs: GlyphSet) {
         self.init(
             snapshot: cluster.snapshot, glyphs: glyphs, node: selection.node,

@@ -6,11 +6,9 @@ enum NodesView: DashboardView {
     /// The data that the nodes store, which decides what the pane `.values` shows. Simulated nodes
     /// always store values; real nodes may run other workloads.
     private enum StoredData {
-        /// Values that clients broadcast.
         case values
         /// Registers or lists under keys, shown by the operations on them.
         case registers(NewestOperations)
-        /// Logs under keys.
         case logs([KeyLogs.Log])
         /// Neither values nor keys, as in the workload of a counter.
         case nothing
@@ -36,7 +34,6 @@ enum NodesView: DashboardView {
 
     static let kind = ViewKind.nodes
 
-    /// The recipe for each pane. If there is no membership matrix, the selected node replaces it.
     static let panes = [
         PaneFactory(.values, smallScreenLabel: valuesPaneLabel) { valuesPane(of: $0, in: $1) },
         PaneFactory(.node) { state, _ in nodePane(of: state) },
@@ -57,8 +54,6 @@ enum NodesView: DashboardView {
             .uplink, rows: content.hasUplinks ? UplinkPane.usualRows : 0, weight: 2)
         let smallMap = PaneClaim.map
 
-        // The left column has the most important pane, and the next column has the others. The
-        // small map gets a third column on a wide screen.
         let leftColumn: [PaneClaim]
         let others: [PaneClaim]
         if content.hasMembership {
@@ -123,7 +118,6 @@ enum NodesView: DashboardView {
             automaticValue: selection.valueOnMap,
             area: layout.frame(of: .values).map(PaneFrame.contentArea))
         if !snapshot.blockedLinks.isEmpty {
-            // In a partition, the pane groups the values by the side that holds them.
             pane.sides = PartitionSides(snapshot, map: layout.mapFrame)
         }
         return pane
@@ -151,10 +145,7 @@ extension ViewKind {
 extension PaneKind {
     /// The values that each node holds, or the pane that replaces them in other workloads.
     static let values = PaneKind("values", in: .nodes)
-    /// The selected node.
     static let node = PaneKind("node", in: .nodes)
-    /// The matrix of who considers whom alive.
     static let membership = PaneKind("members", in: .nodes)
-    /// Messages per node.
     static let load = PaneKind("load", in: .nodes)
 }

@@ -13,8 +13,7 @@ import Text
 /// ```
 ///
 /// An operation is headed by the node that carried it out, and has one or more *steps*, each of
-/// which reads (`r3`) or writes (`w3`) a key. `NodesView` shows this pane in place of the value
-/// sets.
+/// which reads (`r3`) or writes (`w3`) a key.
 struct RegistersPane: Pane {
     private typealias Operation = NewestOperations.Operation
 
@@ -30,11 +29,9 @@ struct RegistersPane: Pane {
     /// True if the run is playing. The pane then updates only once a second, to stay readable.
     let isMoving: Bool
 
-    /// The least height of a pane that has a legend.
     private static let minRowsForLegend = 7
     /// The blanks between two columns.
     private static let gap = 2
-    /// The style of writes and appends.
     private static let writeStyle = Style.useful
 
     /// The operations to show, oldest first. `atLatestSecond` is a copy of `latest` that is
@@ -71,7 +68,6 @@ struct RegistersPane: Pane {
         let highestKey = shown.flatMap(\.steps).map(\.key).max() ?? 0
         let keyWidth = max("key".count, "\(highestKey)".count) + Self.gap
 
-        // The rows are the highest keys that the visible operations use.
         let visible = newestColumns(within: area.columns - keyWidth)
         let usedKeys = Set(visible.flatMap { $0.operation.steps.map(\.key) })
         let keys = Array(usedKeys.sorted(by: >).prefix(keyRows))

@@ -4,11 +4,9 @@ import Engine
 import Formats
 import Text
 
-/// The list of copies in `UplinkPane`. A copy stays listed after it has left, until a new busy
-/// period begins.
-///
-/// A line has the receiver, the share of the bytes that have left, and the copy's use to the
-/// receiver.
+/// The list of copies in `UplinkPane`. A line has the receiver, the share of the bytes that have
+/// left, and the copy's use to the receiver. A copy stays listed after it has left, until a new
+/// busy period begins.
 ///
 /// ```
 ///  n1  ▰▰▰▰▰▰▰▰ in flight, new
@@ -41,7 +39,6 @@ struct UplinkCopyList {
     func lines(in area: Rect) -> [StyledText] {
         let first = firstShownIndex(rows: area.rows)
 
-        // If the copies from `first` on do not fit, the last row counts the hidden ones.
         let remainingCount = copyCount - first
         let needsCountRow = remainingCount > area.rows
         let copyRows = needsCountRow ? max(0, area.rows - 1) : area.rows
@@ -65,7 +62,6 @@ struct UplinkCopyList {
         return max(0, min(lastSentIndex, lastPageIndex))
     }
 
-    /// Returns the line of each copy, with the bars aligned.
     private func lines(of shown: ArraySlice<Uplink.Copy>, in area: Rect) -> [StyledText] {
         // The values follow the receiver's name only if they tell the copies apart.
         let copies = uplink.copies
@@ -87,7 +83,6 @@ struct UplinkCopyList {
         }
     }
 
-    /// Returns a bar with the share of the copy that has left.
     private func bar(of copy: Uplink.Copy, cellCount: Int) -> StyledText {
         let filled = filledCells(of: copy, cellCount: cellCount)
         let style = copy.isUseless ? UplinkPane.uselessStyle : .bar
@@ -114,7 +109,7 @@ struct UplinkCopyList {
 
     // MARK: The status
 
-    /// Returns the status of a copy in ever shorter forms.
+    /// Returns the wordings of a copy's status.
     private func statusForms(of copy: Uplink.Copy) -> [String] {
         let phase = phase(of: copy).rawValue
         switch copy.status {
@@ -148,7 +143,7 @@ struct UplinkCopyList {
         ]
     }
 
-    /// Returns the style of the status. A useful copy stands out only until it has arrived.
+    /// A useful copy stands out only until it has arrived.
     private func style(of copy: Uplink.Copy) -> Style {
         switch copy.status {
         case .stillNeeded: .useful

@@ -11,7 +11,7 @@ import Text
 /// but in the picture, that of n19 came too late to stop the copy.
 ///
 /// The pane lists the copies of the present *busy period*, a time without a break in sending. An
-/// idle uplink keeps showing its latest period. `UplinkCopyList` writes the line of each copy.
+/// idle uplink keeps showing its latest period.
 ///
 /// ```
 ///  busy: 82 ms queued
@@ -34,7 +34,6 @@ struct UplinkPane: Pane {
     static let usualRows = 11
     /// The height if the user has asked for this pane: room for twelve copies and the `hint`.
     static let rowsAsMainPane = 15
-    /// The least height at which the `hint` gets a row.
     private static let minRowsForHint = 7
 
     var title: String { title(within: .max) }
@@ -106,10 +105,8 @@ struct UplinkPane: Pane {
         return [.label("\(copies)\(time), ") + useless, .label("\(copies), ") + useless]
     }
 
-    /// The style of useless copies, and of their number.
     static let uselessStyle = Style.lagging
 
-    /// Returns a duration as the pane writes it.
     static func durationText(_ span: TimeSpan) -> String {
         span < .milliseconds(1) ? "<1 ms" : span.textWithUnit
     }
@@ -122,7 +119,6 @@ extension UplinkPane {
         self.init(uplink: cluster.details.uplink, node: selection.node, snapshot: cluster.snapshot)
         guard let stepKeys else { return }
 
-        // An action without a key has no entry in the hint.
         let key = { (action: Action, words: String) -> StyledText in
             let label = stepKeys.label(for: action)
             return label.isEmpty ? .empty : .key(label, words)
@@ -136,11 +132,9 @@ extension UplinkPane {
 }
 
 extension PaneKind {
-    /// The queue of the selected node. It belongs to the map view, where it stands beside the map.
     static let uplink = PaneKind("uplink", in: .map)
 }
 
 extension Uplink.Copy {
-    /// True if the receiver has the values without this copy.
     var isUseless: Bool { status == .noLongerNeeded || status == .redundant }
 }

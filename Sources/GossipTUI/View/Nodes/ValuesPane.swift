@@ -11,9 +11,8 @@ import Text
 ///  n12 has {0-31}
 /// ```
 ///
-/// `ValueSets` prepares the data, and `ValueSetChart` draws it or, while values overlap,
-/// `ValueRaster`. This pane adds the title, which explains the symbols, and the set of the selected
-/// node.
+/// `ValueSetChart` draws the chart or, while values overlap, `ValueRaster`. The title explains the
+/// symbols.
 struct ValuesPane: Pane {
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet
@@ -51,7 +50,6 @@ struct ValuesPane: Pane {
         return titles.first { $0.displayWidth <= columns } ?? "value sets"
     }
 
-    /// Returns the titles of a raster, fullest first.
     private func titles(of raster: ValueRaster) -> [String] {
         // The remarks, the most important first.
         var remarks: [String] = []
@@ -104,7 +102,7 @@ struct ValuesPane: Pane {
         return ["■ read, \(presumed) inferred", "\(presumed) inferred"]
     }
 
-    /// The forms of the note after the pane's name, longest first.
+    /// The wordings of the note after the pane's name.
     private var titleNotes: [String] {
         if let scrollEnd {
             return ["up to \(scrollEnd - 1), PgDn for newer", "up to \(scrollEnd - 1)"]
@@ -119,8 +117,8 @@ struct ValuesPane: Pane {
         return matrixLegends(hasPartialCells: chart.hasMixedRanges)
     }
 
-    /// Returns the legends, fullest first, for a chart with a cell per node and value. A *partial*
-    /// cell stands for a range of values, of which its node has only some.
+    /// Returns the legends for a chart with a cell per node and value. A *partial* cell stands for
+    /// a range of values, of which its node has only some.
     private func matrixLegends(hasPartialCells: Bool) -> [String] {
         let lacking = ClusterGlyphs(glyphs).missingValue
         let wideAndNarrow =
@@ -141,7 +139,6 @@ struct ValuesPane: Pane {
             ], within: columns)
     }
 
-    /// The number of newest values that have not reached every node.
     private var spreadText: StyledText {
         let liveCount = snapshot.liveCount
         guard liveCount > 0 else { return StyledText("all nodes are down", .crashed) }
@@ -189,7 +186,6 @@ struct ValuesPane: Pane {
         sets.automaticValue = automaticValue
 
         if let sides, sides.sideCount == 2 {
-            // The sides are named by their places on the map (left, right), or by their nodes.
             let firstSide = sides.both[0].nodes
             sets.setPartition(
                 by: firstSide, names: sides.both.map(\.name), arePlaces: sides.areCalledLeftAndRight
@@ -229,7 +225,6 @@ struct ValuesPane: Pane {
         return hasColumnPerNode ? 1 : max(1, area.rows / 4)
     }
 
-    /// Returns the raster that replaces the chart while values overlap; otherwise nil.
     private func raster(of sets: ValueSets, in area: Rect) -> ValueRaster? {
         guard snapshot.hasOverlappingValues else { return nil }
         var raster = ValueRaster(
@@ -238,7 +233,6 @@ struct ValuesPane: Pane {
         return raster
     }
 
-    /// Returns the chart, which gets the rows of `area` above the selected node's set.
     private func chart(of sets: ValueSets, in area: Rect) -> ValueSetChart {
         ValueSetChart(
             sets, in: snapshot, glyphs: glyphs, selectedNode: node,

@@ -2,7 +2,6 @@ import Drawing
 import Engine
 import Text
 
-/// The parts of the cost of a value, for the panes that explain it.
 extension ClusterSnapshot {
     /// Estimates the messages per value by their outcomes; nil before a value has spread. A flood
     /// in the grid of 25 nodes has 24 useful and 32 redundant messages. The counts are multiplied
@@ -41,7 +40,6 @@ extension ClusterSnapshot {
         return disturbances.hasFaults && isGossipAdded && count >= 0.5 ? count.asMessageCount : nil
     }
 
-    /// The number of undelivered messages that are not lost.
     private var inFlightCount: Int {
         statistics.traffic.outcomes[.undelivered] - endedCount(of: .undelivered)
     }
@@ -58,7 +56,6 @@ extension ClusterSnapshot {
     /// metric leaves out values that are still spreading, which would pull the mean down.
     var duplicatesText: StyledText { duplicatesText(by: .settledDuplicates) }
 
-    /// Returns the value of `metric`, a measure of duplicates, followed by the metric's title.
     func duplicatesText(by metric: Metric) -> StyledText {
         guard let count = self[metric] else { return .label("\(metric.title): –") }
         return .metric(count.withTwoDecimals) + .label(" \(metric.title)")

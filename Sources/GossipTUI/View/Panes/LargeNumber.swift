@@ -20,7 +20,6 @@ struct LargeNumber {
 
     static let rows = 4
 
-    /// The four rows of each character, from top to bottom.
     private static let font: [Character: [String]] = [
         "0": ["▄▀▀▀▄", "█   █", "█   █", " ▀▀▀ "], "1": [" ▄█  ", "  █  ", "  █  ", " ▀▀▀ "],
         "2": ["▄▀▀▀▄", "   ▄▀", " ▄▀  ", "▀▀▀▀▀"], "3": ["▄▀▀▀▄", "  ▄▄▀", "▄   █", " ▀▀▀ "],
@@ -30,7 +29,6 @@ struct LargeNumber {
         ".": [" ", " ", " ", "▀"], ",": ["  ", "  ", "  ", "▄▀"],
     ]
 
-    /// The same for a terminal without block characters.
     private static let asciiFont: [Character: [String]] = [
         "0": [" __ ", #"/  \"#, "|  |", #"\__/"#], "1": ["    ", " /| ", "  | ", " _|_"],
         "2": [" __ ", #"/  \"#, " __/", "/___"], "3": ["___ ", " __)", #"   \"#, #"\__/"#],

@@ -16,7 +16,6 @@ import Drawing
 struct LargeText {
     static let rows = 3
     private static let pixelRows = 5
-    /// The smallest terminal window in which the dashboard uses large text.
     static let minWindow = (columns: 110, rows: 36)
 
     /// The text to draw. The font has capitals, digits, `a` to `e` and some punctuation; other
@@ -56,7 +55,6 @@ struct LargeText {
         "e": [" ##", "# #", "###", "#  ", " ##"],
     ]
 
-    /// The width, with a gap after each character but the last.
     var columns: Int {
         let widths = text.compactMap { Self.font[$0]?.first?.count }
         let gapCount = widths.count - 1
@@ -82,7 +80,6 @@ struct LargeText {
         return lines
     }
 
-    /// Draws the text in the middle of the top rows of `area`.
     func drawCentered(on canvas: inout Canvas, in area: Rect, style: Style) {
         let margin = max(0, area.columns - columns) / 2
         draw(on: &canvas, in: area.droppingColumns(margin), style: style)
@@ -108,7 +105,6 @@ struct LargeText {
         }
     }
 
-    /// Returns the block character for two vertically stacked pixels; nil if both are empty.
     private static func block(upper: Bool, lower: Bool) -> Unicode.Scalar? {
         switch (upper, lower) {
         case (true, true): "█"
@@ -118,12 +114,10 @@ struct LargeText {
         }
     }
 
-    /// Returns true if the window is large enough, and can show the font's blocks.
     static func fits(_ state: DashboardState) -> Bool {
         state.columns >= minWindow.columns && state.rows >= minWindow.rows && state.glyphs != .ascii
     }
 
-    /// Returns true if the user has asked for large letters, and they can be shown.
     static func isOn(in state: DashboardState) -> Bool {
         state.preferences.isForProjector && fits(state)
     }

@@ -2,8 +2,7 @@ import Drawing
 import Engine
 import Text
 
-/// The msgs/op of a run, once there are enough samples to show the number. Panes that show the cost
-/// create it, and show none while it is nil.
+/// The msgs/op of a run, once there are enough samples to show the number.
 ///
 /// A run's statistics restart when a setting is changed, so the cost is usually that since the
 /// latest change. `init(ofWhole:)` gives that of the whole run.

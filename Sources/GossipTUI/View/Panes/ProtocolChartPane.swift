@@ -2,8 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// A chart that the protocol supplies about its own state, with a line of notes below it. `Screen`
-/// shows it in the place of one of the usual panes, such as the value sets.
+/// A chart that the protocol supplies about its own state, with a line of notes below it. It takes
+/// the place of one of the usual panes, such as the value sets.
 struct ProtocolChartPane: Pane {
     let chart: ProtocolChart
 

@@ -9,7 +9,6 @@ import Text
 /// heap, 6 hops in grid.` The value's spread through all clusters is a `RaceCourse.Heat`.
 struct RaceCommentary {
     private let names: [String]
-    /// The word for the clusters together.
     private let bothOrAll: String
     private let clusters: [ClusterSnapshot]
     private let course: RaceCourse
@@ -17,7 +16,6 @@ struct RaceCommentary {
 
     /// The short advice for a race in which values have stopped spreading.
     static let repairAdvice = "Try --gossip-mode push."
-    /// The smallest cluster for which the commentary says that an origin is in its middle.
     private static let minNodesWithMiddle = 5
 
     init(race: Race, in state: ClusterState) {
@@ -58,10 +56,8 @@ struct RaceCommentary {
 
     // MARK: The sentence
 
-    /// The wordings of the commentary, longest first.
     var wordings: [String] {
         guard let heat = heats.last else {
-            // `abridgments` gives both sentences, and then the first alone.
             return ["it is about to start in \(bothOrAll).", "Which will finish first?"].abridgments
         }
 
@@ -75,7 +71,7 @@ struct RaceCommentary {
         }
         if let stranded = wordingsIfStranded(heat) { return stranded }
 
-        // The ways to name the origin, longest first: `n12, in the middle of the grid`, and `n12`.
+        // Such as `n12, in the middle of the grid`, and `n12`.
         var places = [origin]
         if let role = role(of: heat.origin) { places.insert("\(origin), \(role)", at: 0) }
 
@@ -92,8 +88,7 @@ struct RaceCommentary {
             + ["\(verdict) From \(origin): \(comparison).", verdict]
     }
 
-    /// Returns the wordings for a stranded value; nil unless it is stranded in all the unfinished
-    /// clusters.
+    /// Nil unless the value is stranded in all the unfinished clusters.
     private func wordingsIfStranded(_ heat: RaceCourse.Heat) -> [String]? {
         // A run has a `time` only once the value has reached all its nodes.
         let unfinished = clusters.indices.filter { heat.runs[$0].time == nil }

@@ -3,7 +3,7 @@ import Engine
 import Text
 
 /// The progress of the current value in each cluster of a race, in one chart: the share of the live
-/// nodes that have it, over time. `RaceScreen` and lessons show it.
+/// nodes that have it, over time.
 ///
 /// The axis counts rounds if all clusters gossip in the same rounds, and milliseconds otherwise.
 struct RaceCurves {
@@ -17,7 +17,6 @@ struct RaceCurves {
     /// The columns of the frame's upper edge that are not available for the title.
     private static let titleMargin = 6
 
-    /// The curve of each cluster.
     var curves: [CurveChart.Curve] {
         let roundLength = clusters.commonRoundLength
         return zip(names, zip(clusters, arrivalsByCluster)).map { name, clusterAndArrivals in
@@ -35,7 +34,6 @@ struct RaceCurves {
         let chart = CurveChart(
             curves: curves, measure: measure, reaching: leastAxis, glyphs: glyphs)
         var area = PaneFrame.contentArea(of: frame)
-        // A single curve needs no legend.
         guard names.count > 1 else { return chart.draw(on: &canvas, in: area) }
 
         // The legend follows the title in the upper edge if it fits, and otherwise takes a row.

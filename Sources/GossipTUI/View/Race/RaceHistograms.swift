@@ -12,9 +12,8 @@ import Text
 /// ╰ 0      200      400      600      800            ms ╯
 /// ```
 ///
-/// A histogram is drawn in its cluster's `RaceLayout.Lane`. A lane with few rows has no divider,
-/// and shows the word `all` to the left of the bars instead. A `RaceCourse.Heat` counts once it is
-/// scored.
+/// A `RaceLayout.Lane` with few rows has no divider, and shows the word `all` to the left of the
+/// bars instead. A `RaceCourse.Heat` counts once it is scored.
 struct RaceHistograms {
     let race: Race
     /// The length of the rounds that the axis counts; nil for milliseconds.
@@ -34,7 +33,6 @@ struct RaceHistograms {
                 heats.compactMap { sample(of: $0.runs[cluster]) }
             },
             timeAxis: axis, columns: columns)
-        // The chart highlights the latest heat, once that is scored.
         var highlightedHeat: RaceCourse.Heat?
         if let current = race.course.heats.last, current.isScored { highlightedHeat = current }
 
@@ -86,7 +84,6 @@ struct RaceHistograms {
 
     // MARK: The title and the summary
 
-    /// The summary of one cluster's histogram.
     private enum Summary {
         /// The longest time, or the most rounds, that a value took.
         case slowest(String)
@@ -132,8 +129,6 @@ struct RaceHistograms {
         canvas.writeLine(text, in: area.bottomRows(1))
     }
 
-    /// Draws the line across the frame: the longest title that fits, and the `summary` at the
-    /// right.
     private func drawDivider(
         valueCount: Int, summary: StyledText, on canvas: inout Canvas, in line: Rect
     ) {
@@ -144,7 +139,6 @@ struct RaceHistograms {
 
         let all = valueCount > 1 ? "all \(valueCount.grouped)" : "all"
         let name = StyledText(" \(all) values ", .title)
-        // The titles from the longest: with a description of the measure, and then without.
         var titles = LatencyMeasure.lastNode.descriptions.map {
             name + StyledText("── ", .frame) + .label("\($0) ")
         }

@@ -2,8 +2,7 @@ import Drawing
 import Engine
 import Text
 
-/// The frame and the texts of one cluster in a race. `RaceScreen` draws the picture and the
-/// histogram between them.
+/// The frame and the texts of one cluster in a race.
 ///
 /// ```
 /// ╭ heap ── first! ────────────────╮   the name and the status
@@ -12,7 +11,6 @@ import Text
 /// ```
 struct RaceLane {
     let race: Race
-    /// The index of the cluster in the race.
     let side: Int
     let now: Instant
 
@@ -26,10 +24,8 @@ struct RaceLane {
     /// The spread of the current value through this cluster; nil before the first value.
     private var run: RaceCourse.Run? { race.course.heats.last?.runs[side] }
 
-    /// True if the cluster was first with the current value, alone or in a tie.
     private var hasWon: Bool { race.course.heats.last?.leaders(at: now).contains(side) ?? false }
 
-    /// Draws the frame, with the name and the `commentary`'s status in its upper edge.
     func drawFrame(_ commentary: RaceCommentary, on canvas: inout Canvas, in lane: RaceLayout.Lane)
     {
         let area = lane.frame
@@ -68,7 +64,6 @@ struct RaceLane {
         return nameText(within: nameRoomBesideStatus) + (status.isEmpty ? .empty : note)
     }
 
-    /// Returns the name, shortened to `columns`, between two blanks.
     private func nameText(within columns: Int) -> StyledText {
         StyledText(" \(name.shortened(to: max(1, columns))) ", .title)
     }

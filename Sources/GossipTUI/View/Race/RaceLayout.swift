@@ -17,7 +17,6 @@ import Engine
 /// ```
 struct RaceLayout {
     let lanes: [Lane]
-    /// The frame of the chart of the nodes reached; nil if there is none.
     let chart: Rect?
     /// The sentences about the current value and about all values.
     let sentences: Rect
@@ -27,7 +26,6 @@ struct RaceLayout {
     /// The least height for maps: in a *duel* (two clusters and no chart), and in any other race.
     private static let minRowsForDuel = 14
     private static let minRowsForOthers = 17
-    /// The least height at which the sentences get three rows instead of two.
     private static let minRowsForLongSentences = 30
     /// The least width of a lane for spreads side by side.
     private static let minSpreadColumns = 26
@@ -118,9 +116,7 @@ struct RaceLayout {
         let frame: Rect
         /// The part of the upper edge for the cluster's name and status.
         let title: Rect
-        /// The cluster's map or spread.
         let picture: Rect
-        /// The place of the picture's legend.
         let legend: LegendPlace
         /// The line about the current value.
         let progress: Rect
@@ -163,7 +159,6 @@ struct RaceLayout {
             }
         }
 
-        /// The width of the progress in the upper edge.
         private static let progressColumnsInEdge = 17
 
         /// Divides `frame` from the bottom up.
@@ -237,10 +232,8 @@ extension Rect {
         return topRows(upperRows).halves + droppingRows(upperRows).halves
     }
 
-    /// Returns the rectangle with `margin` more columns at the left and at the right.
     func widened(by margin: Int) -> Rect { inset(columns: -margin) }
 
-    /// Returns the rectangle in `count` parts, side by side.
     func parts(count: Int) -> [Rect] {
         (0..<count).map { index in
             leftColumns(columns * (index + 1) / count).droppingColumns(columns * index / count)

@@ -49,7 +49,6 @@ struct RaceLegends {
         return entries.first { $0.columns > 0 } ?? .empty
     }
 
-    /// Returns the area for the legend in the lane of the cluster called `name`.
     private static func area(in lane: RaceLayout.Lane, name: String) -> Rect {
         switch lane.legend {
         case .belowPicture(let area): area
@@ -67,7 +66,6 @@ struct RaceLegends {
         }
     }
 
-    /// Writes a legend: right-aligned in the upper edge, and left-aligned on a line of its own.
     private func draw(_ text: StyledText, of side: Int, on canvas: inout Canvas, in area: Rect) {
         guard text.columns > 0 else { return }
 

@@ -25,7 +25,6 @@ struct RaceMetrics {
     /// The most and the fewest rows for a table that has histograms below it.
     private static let maxTableRows = 10
     private static let minTableRows = 6
-    /// The rows of a frame's upper and lower edges.
     private static let edgeRows = 2
     /// The columns of a frame's upper edge that are not available for the title.
     private static let titleMargin = 6
@@ -43,8 +42,6 @@ struct RaceMetrics {
         let histogramFrameRows = LatencyChart.minSize.rows + Self.edgeRows
         let tableRoom = area.rows - histogramFrameRows - Self.edgeRows
 
-        // If the histograms would be too narrow, or would leave the table too few rows, the screen
-        // has only the table, without a frame.
         let isWideEnough = area.columns >= Self.minHistogramColumns * clusterCount
         guard isWideEnough, tableRoom >= Self.minTableRows else {
             return table.draw(on: &canvas, in: area)
@@ -87,7 +84,6 @@ struct RaceMetrics {
         }
     }
 
-    /// Returns the longest title of the table that fits.
     private func title(within columns: Int) -> String {
         let valueCount = race.loadTests.map(\.valueCount).max() ?? 0
         let rate = race.loadTestScenarios.first?.workload.rate.grouped ?? "0"
@@ -104,7 +100,6 @@ struct RaceMetrics {
         return titles.first { $0.displayWidth <= columns } ?? name
     }
 
-    /// Draws the latency histogram of the cluster with the index `side`.
     private func drawLatencies(_ side: Int, on canvas: inout Canvas, in area: Rect) {
         let latencies = race.loadTests.map(\.statistics.propagation)
         guard latencies[side].count > 0 else {

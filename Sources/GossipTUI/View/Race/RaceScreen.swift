@@ -17,17 +17,13 @@ import Text
 ///  All values: heap was first once, with 1 tie.
 /// ```
 ///
-/// A cluster is identified by its *side*, its index in the race, and its frame is a *lane*.
-/// `RaceLayout` divides the screen, `RaceLane` draws each frame, and `RaceCommentary` and
-/// `RaceStandings` supply the two sentences. In the statistics view, the screen shows `RaceMetrics`
-/// instead.
+/// In the statistics view, the screen shows `RaceMetrics` instead.
 struct RaceScreen {
     let state: DashboardState
     let race: Race
 
     private var cluster: ClusterState { state.run.cluster }
 
-    /// The most rows for the paragraph about the current value.
     private static let maxCommentaryRows = 4
 
     private var showsStatistics: Bool { state.run.views.current == .statistics }
@@ -93,7 +89,6 @@ struct RaceScreen {
         return true
     }
 
-    /// Writes a paragraph about the current value, and another about all values.
     private func drawSentences(_ commentary: RaceCommentary, on canvas: inout Canvas, in area: Rect)
     {
         let standings = RaceStandings(race: race, in: cluster)
@@ -104,7 +99,6 @@ struct RaceScreen {
             StyledText("All values:", .bar), wordings: standings.wordings, on: &canvas, in: lower)
     }
 
-    /// Writes `heading` with the first of `wordings` that fits, or else with the last.
     private func drawParagraph(
         _ heading: StyledText, wordings: [String], on canvas: inout Canvas, in area: Rect
     ) {
@@ -118,7 +112,6 @@ struct RaceScreen {
 
     // MARK: Clusters
 
-    /// Returns the clusters' maps or, if the user has asked for them, their spreads.
     private func lanePictures(in layout: RaceLayout) -> RaceLegends.Pictures {
         let spreads = MapView.spreadPanes(of: state, in: layout.pictureAreas)
         guard spreads.isEmpty else { return .spreads(spreads) }
@@ -131,7 +124,6 @@ struct RaceScreen {
         return .maps(maps)
     }
 
-    /// Draws each cluster's picture and its line of progress.
     private func drawClusters(
         _ pictures: RaceLegends.Pictures, on canvas: inout Canvas, in layout: RaceLayout
     ) {
@@ -150,7 +142,6 @@ struct RaceScreen {
         }
     }
 
-    /// Returns the map of each cluster, given the area of each.
     func maps(in areas: [Rect]) -> [ClusterPane] {
         ClusterPane.withCommonValueForm(areas.indices.map(clusterPane), in: areas)
     }
@@ -180,7 +171,6 @@ struct RaceScreen {
 
     // MARK: Small screens
 
-    /// Writes a line for each cluster in place of its frame, and then the sentences.
     private func drawWithoutMaps(
         _ commentary: RaceCommentary, on canvas: inout Canvas, in area: Rect
     ) {

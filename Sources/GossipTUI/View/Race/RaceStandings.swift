@@ -43,13 +43,11 @@ struct RaceStandings {
 
     private var unscoredCount: Int { race.course.heats.count(where: \.isInterrupted) }
 
-    /// The wordings of the text, from which the screen takes the first that fits.
     var wordings: [String] {
         // The advice to switch on gossip follows only a sentence about lost or unscored values.
         let reportsTrouble = unscoredCount > 0 || hasLosses
         let advice = needsGossip && reportsTrouble ? RaceCommentary.repairAdvice : ""
 
-        // The abridgments are ever shorter wordings, which drop sentences from the end.
         let sentences = [
             winsSentence, slowestSentence, lossesSentence, unscoredSentence, advice, reasonSentence,
         ]
@@ -74,7 +72,6 @@ struct RaceStandings {
 
     // MARK: Sentences
 
-    /// The wins of each cluster, most first, and the ties.
     private var winsSentence: String {
         let winners = ranking.filter { winCounts[$0] > 0 }
         guard !winners.isEmpty else {

@@ -3,8 +3,7 @@ import Engine
 import Text
 
 /// A table that compares the metrics of a race's clusters, ticks the best value in each row, and
-/// ends with a verdict that names the winner. `RaceMetrics` shows it. A *side* is the index of a
-/// cluster, in `names`, `snapshots` and the values of a row.
+/// ends with a verdict that names the winner.
 ///
 /// ```
 ///                           grid      heap    ratio
@@ -80,7 +79,6 @@ struct RaceTable {
     private func line(for row: Row, titleColumns: Int, valueColumns: Int) -> StyledText {
         var line = StyledText.label(row.title.padded(to: titleColumns))
         let bestSides = row.bestSides
-        // Beside a best value, the other values get the quieter style of labels.
         let usualStyle: Style = bestSides.isEmpty ? .metric : .label
         let tick = glyphs == .ascii ? " *" : " ✓"
 
@@ -113,7 +111,6 @@ struct RaceTable {
     private static let maxLatency = Metric.latency(1)
     private static let stableLatencies: [Metric] = [.stableLatency(0.5), .stableLatency(1)]
 
-    /// The metrics that a small table keeps.
     private static let mainMetrics: [Metric] = [
         medianLatency, maxLatency, .missing, .messagesPerOperation,
     ]
@@ -128,7 +125,6 @@ struct RaceTable {
         /// True if the row is kept in a small table.
         var isMain = false
 
-        /// True if the metric was measured in all clusters.
         var isComparable: Bool { !values.contains(nil) }
 
         /// The sides with the lowest value; empty if all are equal, if a value is missing, or if
@@ -143,7 +139,6 @@ struct RaceTable {
         }
     }
 
-    /// The rows of a table that has room for all of them.
     private var allRows: [Row] {
         let latencies = ([Self.medianLatency, Self.maxLatency] + Self.stableLatencies).map(row)
         let costs = [row(.messagesPerOperation), messagesPerValueRow, row(.redundantShare)]
@@ -205,7 +200,6 @@ struct RaceTable {
         return isMeasuredByReads ? min(milliseconds, rounded) : rounded
     }
 
-    /// The sides of the clusters in which no broadcast value is missing.
     private var sidesWithAllValues: [Int] {
         snapshots.indices.filter { snapshots[$0].missingValues.isEmpty }
     }
@@ -255,7 +249,6 @@ struct RaceTable {
         return comparisonOfTwo(names, wording) + remarkOnRepair(names)
     }
 
-    /// Returns the verdict on two clusters that lack no values.
     private func comparisonOfTwo(_ names: [String], _ wording: Wording) -> String {
         // `RaceVerdict`, which builds the sentence, calls the two sides a and b.
         func side(_ index: Int) -> RaceReport.Side { index == 0 ? .a : .b }
@@ -275,7 +268,6 @@ struct RaceTable {
         return text ?? wording.noWinner
     }
 
-    /// Returns the verdict on more than two clusters. Those that lack values do not compete.
     private func verdictOnMany(_ names: [String], _ wording: Wording) -> String {
         let competitors = sidesWithAllValues
         guard !competitors.isEmpty else { return "\(wording.noWinner): all lack values" }

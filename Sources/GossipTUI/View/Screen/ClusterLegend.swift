@@ -8,7 +8,6 @@ import Engine
 struct ClusterLegend {
     private(set) var entries: [HelpOverlay.Entry] = []
     private let cluster: ClusterState
-    /// True if the terminal has the richest set of characters, the one that includes braille.
     private let hasAllCharacters: Bool
     private let symbols: ClusterGlyphs
 

@@ -30,7 +30,6 @@ extension ClusterSnapshot {
         return moved
     }
 
-    /// Returns the old messages of this snapshot, those of `later`, or a mixture of both.
     private func messagesToDraw(at later: ClusterSnapshot, shownValue: ValueID?)
         -> [InFlightMessage]
     {
@@ -44,7 +43,6 @@ extension ClusterSnapshot {
         // There are too many messages to search in every frame, so keep the old ones.
         if messages.count > Self.maxSearchedMessages { return messages }
 
-        // Take the messages with the shown value from the old list, and all others from the later.
         var mixture = later.messages
         mixture.removeAll { $0.content.carries(shownValue) }
         mixture += messages.filter { $0.content.carries(shownValue) }

@@ -38,7 +38,6 @@ struct CommandLineRow {
         return max(columnAfterText, columnAfterCursor) + Self.gap
     }
 
-    /// The columns from `suggestionColumn` to the end of the row.
     private var roomForSuggestions: Int { max(0, Self.colonColumn + width - suggestionColumn) }
 
     func draw(on canvas: inout Canvas) {
@@ -73,7 +72,6 @@ struct CommandLineRow {
 
     // MARK: Suggestions
 
-    /// The help for the command, and its place relative to the command.
     private enum Suggestions {
         case beside(StyledText)
         case above([StyledText])

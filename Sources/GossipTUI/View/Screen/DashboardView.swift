@@ -23,7 +23,6 @@ protocol DashboardView: Sendable {
     static func respond(to action: Action, in state: inout DashboardState) -> ActionResult?
 }
 
-/// By default, a view shows only its main pane, and treats no key or action specially.
 extension DashboardView {
     static var keys: [KeyBinding] { [] }
 
@@ -37,13 +36,11 @@ extension DashboardView {
     static func respond(to action: Action, in state: inout DashboardState) -> ActionResult? { nil }
 }
 
-/// The recipe for one pane of a view, which creates the pane from the dashboard's state.
 struct PaneFactory: Sendable {
     let kind: PaneKind
     /// Returns the label for a small screen, on which the pane is reduced to one line of summary;
     /// nil to use the name of `kind`.
     let smallScreenLabel: @Sendable (ClusterState) -> String?
-    /// Creates the pane for the current frame.
     let pane: @Sendable (DashboardState, ScreenLayout) -> any Pane
 
     init(

@@ -25,9 +25,7 @@ struct FailureBox {
     private static let minColumnsBesideMap = 44
     /// The columns of the border and the padding, on both sides together.
     private static let borderColumns = 4
-    /// The rows of the upper and the lower border.
     private static let borderRows = 2
-    /// The most rows for the value of one of the node's fields.
     private static let maxRowsPerField = 2
     /// The number of lines that are shown from the end of what the code has printed.
     private static let printedLineCount = 3
@@ -76,14 +74,13 @@ struct FailureBox {
         canvas.write(lines(columns: inside.columns), in: inside)
     }
 
-    /// Returns the file and the line of the mistake, without the folder if space is tight.
     private func title(within columns: Int) -> String {
         if failure.place.displayWidth + 2 <= columns { return " \(failure.place) " }
         let lineSuffix = failure.line > 0 ? ":\(failure.line)" : ""
         return " \(failure.path.pathParts.name)\(lineSuffix) "
     }
 
-    /// The texts for the lower edge, which say what happens next, longest first.
+    /// The wordings for the lower edge, which say what happens next.
     private var hints: [StyledText] {
         guard hasFailedInRun else {
             return [" not loaded: the run keeps the previous code ", " not loaded "].map(
@@ -168,7 +165,6 @@ struct FailureBox {
         return hidesSelectedNode && hasFailedInRun ? body.topRows(rows) : bottom
     }
 
-    /// Returns the first row of the screen below the selected node.
     private func rowBelowSelectedNode(in map: Rect) -> Int {
         let picture = ClusterPane.pictureArea(in: map.insideBorder)
         let nodes = ClusterLayout(cluster.snapshot, columns: picture.columns, rows: picture.rows)

@@ -15,9 +15,7 @@ struct Footer {
     let bindings: [KeyBinding]
     /// The actions to show, most important first.
     let priorities: [Action]
-    /// The line that is being typed; nil for none.
     var commandLine: CommandLine?
-    /// The race that Enter would start, such as `grid against heap`; nil if none is offered.
     var offeredRace: String?
 
     /// The columns between two keys.
@@ -43,7 +41,6 @@ struct Footer {
         return shown[index].action
     }
 
-    /// Returns a key with its word, such as `t topology`.
     private static func entry(for binding: KeyBinding) -> StyledText {
         StyledText(binding.label, .key) + StyledText(" ", .plain) + .label(binding.footerWord ?? "")
     }
@@ -72,7 +69,6 @@ struct Footer {
 }
 
 extension Footer {
-    /// Creates the footer of the open menu, or else of the current mode and view.
     init(_ state: DashboardState) {
         guard state.input.popup != .menu else {
             self.init(bindings: KeyTable.menu, priorities: KeyTable.menu.map(\.action))

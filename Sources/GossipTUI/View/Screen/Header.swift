@@ -20,7 +20,6 @@ struct Header {
     private var cluster: ClusterState { context.cluster }
     private var snapshot: ClusterSnapshot { cluster.snapshot }
 
-    /// The width from which the header adds the word "speed".
     private var minColumnsForSpeedWord: Int {
         // A rapid workload gets a phrase such as `20 values/s`, which needs room too.
         let showsValueRate = snapshot.scenario.workload.isRapidlyPaced
@@ -45,7 +44,6 @@ struct Header {
         canvas.write(right, column: max(0, width - right.columns - margin), row: 0, width: width)
     }
 
-    /// Returns the time, preceded by the `playbackText` and the `endNote` as far as they fit.
     private func rightPart(after left: StyledText, within width: Int) -> StyledText {
         // A mode may have a text of its own in place of the time.
         let time = StyledText.metric(
@@ -61,7 +59,6 @@ struct Header {
         return fits(left + withEndNote, within: width) ? withEndNote : withPlayback
     }
 
-    /// Returns true if `line` fits with a margin of one column on each side.
     private func fits(_ line: StyledText, within width: Int) -> Bool { line.columns + 2 <= width }
 
     /// Returns the state of the playback, after the word "past" if the user has gone back in time.
@@ -71,7 +68,6 @@ struct Header {
         return past + motionText(speedWord: hasSpeedWord ? .label(" speed") : .empty)
     }
 
-    /// The reason why the run cannot continue; nil if it can.
     private var stopReason: StyledText? {
         let hasProtocolFileFailed = cluster.fileStatus.failure != nil
         if hasProtocolFileFailed { return StyledText("error", .fail) }
@@ -114,7 +110,6 @@ struct Header {
         }
     }
 
-    /// The keys that start another run.
     private var restartKeys: StyledText {
         let again = StyledText.key(context.keys.label(for: .run(.again)), "again")
         let allowsNewSeed = context.refusal(of: .run(.newSeed)) == nil

@@ -3,10 +3,8 @@ import Engine
 import Formats
 import Text
 
-/// The description of the scenario in the `Header`, in forms of several lengths.
-///
-/// A description is a list of phrases, each with a topic such as the topology or the latency. The
-/// header shows the first of the `wordings` that fits, for example:
+/// The wordings of the scenario's description in the `Header`. A description is a list of phrases,
+/// each with a topic such as the topology or the latency:
 ///
 /// ```
 /// grid · flood: forward to all neighbours · 100 ms per link · one value at a time
@@ -15,7 +13,6 @@ import Text
 /// ```
 struct HeaderPhrases {
     private let context: ActionContext
-    /// The complete description.
     private let full: [ScenarioPhrase]
 
     private static let defaultSeed = Scenario().seed
@@ -36,7 +33,6 @@ struct HeaderPhrases {
     /// The descriptions in order of preference. In a simple cluster, the word "flood" can get an
     /// explanation, and all forms with it come first.
     var wordings: [String] {
-        // The brief description only counts the faults, instead of naming them.
         let brief = Self.allPhrases(in: context, isBrief: true)
         let plain = [full] + shorterForms(of: brief)
         let explained = plain.compactMap(explainingFlood)
@@ -206,7 +202,6 @@ struct HeaderPhrases {
     /// A description of the scenario, such as `grid · flood`.
     private typealias Form = [ScenarioPhrase]
 
-    /// Returns the abridged forms of `whole`, in order of preference.
     private func shorterForms(of whole: Form) -> [Form] {
         // No abridged form mentions a repair that is built into the protocol.
         let kept = whole.filter { $0.topic != .ownRepair }
@@ -290,7 +285,6 @@ struct HeaderPhrases {
         return forms
     }
 
-    /// The dissemination as its bare name, such as `flood`.
     private var bareDissemination: ScenarioPhrase {
         ScenarioPhrase(.dissemination, broadcastProtocol.rule.name)
     }

@@ -4,27 +4,22 @@ import Text
 /// The text of the `HelpOverlay` in one to three *strips* side by side, like the columns of a
 /// newspaper. The strips may be longer than the screen.
 struct HelpLayout {
-    /// Lines of text that are shown one below the other.
     typealias Strip = [StyledText]
     /// The lines of one section of the help. A block is never divided between two strips.
     private typealias Block = [StyledText]
 
-    /// The strips, from left to right.
     let strips: [Strip]
     let stripWidth: Int
 
     private static let minStripWidth = 12
     private static let maxStripWidth = 52
-    /// The least room inside the frame for two and for three strips.
     private static let minColumnsForTwoStrips = 70
     private static let minColumnsForThreeStrips = 116
     /// The columns between two strips.
     private static let gap = 2
     /// The blank columns inside the frame: one on the left of the strips, and one on the right.
     private static let paddingColumns = 2
-    /// The columns of the frame's left and right edges.
     private static let borderColumns = 2
-    /// The rows of the frame's upper and lower edges.
     private static let borderRows = 2
 
     /// Lays out `sections` for `room`, the inside of the frame; nil if that is too small. Unless
@@ -52,15 +47,12 @@ struct HelpLayout {
             : Self.balanced(blocks, over: stripCount)
     }
 
-    /// The height of the longest strip, with the frame.
     var framedHeight: Int { Self.height(of: strips) + Self.borderRows }
 
-    /// The width of the strips and the gaps between them, with the frame.
     var framedWidth: Int {
         strips.count * stripWidth + Self.blankColumns(stripCount: strips.count) + Self.borderColumns
     }
 
-    /// Returns the columns of the gaps between the strips, and of the padding beside them.
     private static func blankColumns(stripCount: Int) -> Int {
         (stripCount - 1) * gap + paddingColumns
     }
@@ -106,7 +98,6 @@ struct HelpLayout {
         return choices.min { height(of: $0) < height(of: $1) } ?? []
     }
 
-    /// Returns the blocks one below the other, with a blank line between them.
     private static func joined(_ blocks: ArraySlice<Block>) -> Strip {
         Array(blocks.joined(separator: [.empty]))
     }

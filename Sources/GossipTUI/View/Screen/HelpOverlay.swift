@@ -42,7 +42,6 @@ struct HelpOverlay {
     func draw(on canvas: inout Canvas, skipping skipped: Int = 0) {
         guard let layout = makeLayout(in: canvas.bounds) else { return }
 
-        // The box is as wide as its text, or as its title if that is wider.
         let title = title(canScroll: layout.framedHeight > canvas.rows)
         let columnsForTitle = min(canvas.columns, title.displayWidth + Self.titleMargin)
         let columns = max(layout.framedWidth, columnsForTitle)
@@ -76,7 +75,6 @@ struct HelpOverlay {
         return makeLayout(in: screen).map { max(0, $0.framedHeight - screen.rows) } ?? 0
     }
 
-    /// Returns the help as it is laid out inside a frame on `screen`; nil if there is no room.
     private func makeLayout(in screen: Rect) -> HelpLayout? {
         HelpLayout(sections, in: screen.insideBorder, areSearchResults: search != nil)
     }
@@ -148,7 +146,6 @@ struct HelpOverlay {
         return [binding.footerWord, binding.name, command].compactMap(\.self).joined(separator: " ")
     }
 
-    /// The way to try the challenge.
     private var challenge: Section {
         let menuKey = StyledText(keys.label(for: .menu(.open)), .key)
         let summary =
@@ -162,7 +159,6 @@ struct HelpOverlay {
             entries: ClusterLegend(state.run.cluster, glyphs: state.glyphs).entries)
     }
 
-    /// The commands and their arguments.
     private var commands: Section {
         let entries = TypedCommand.all.map { command -> Entry in
             let choices = command.choices.joined(separator: ", ")
@@ -190,7 +186,6 @@ struct HelpOverlay {
         matchesSearch(entry.label.spans.map(\.text).joined())
     }
 
-    /// Returns true if `text` contains the search, ignoring case, or if nothing is searched for.
     private func matchesSearch(_ text: String) -> Bool {
         guard let search, !search.isEmpty else { return true }
         return text.lowercased().contains(search.lowercased())
@@ -246,8 +241,6 @@ struct HelpOverlay {
             heading: heading, entries: rows.map { Entry(label: StyledText($0, .key), summary: $1) })
     }
 
-    /// The help's glossary: the words of the histogram, the statistics and the timeline, each with
-    /// its meaning.
     private static let glossary: [Entry] = [
         ("delivery", "the arrival of one value at one node"),
         ("missing", "a fault has kept the value from the node"),

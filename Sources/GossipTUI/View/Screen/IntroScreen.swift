@@ -14,14 +14,12 @@ struct IntroScreen {
     func draw(on canvas: inout Canvas) {
         let screen = canvas.bounds
 
-        // The text stands at the bottom, with a margin of two columns on each side.
         let caption = Intro.caption(for: state.run.cluster.snapshot).wrapped(
             to: max(1, canvas.columns - 4))
         let hasLegendAndKeys = canvas.rows >= Self.minRowsForLegendAndKeys
         let textRows = caption.count + (hasLegendAndKeys ? Self.legendAndKeyRows : 0)
         let firstTextRow = canvas.rows - textRows
 
-        // The map takes the rest, and shows when the newest value has reached each node.
         let pictureArea = screen.topRows(firstTextRow)
         var pane = MapView.plainMap(of: state)
         pane.focus = state.run.cluster.snapshot.recentValues.last

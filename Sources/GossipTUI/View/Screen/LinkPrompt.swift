@@ -2,7 +2,7 @@ import Drawing
 import Engine
 
 /// The instruction while the user draws a link, with keys or with the mouse, such as `release to
-/// link n1 and n7`. `NoticeLine` shows it.
+/// link n1 and n7`.
 ///
 /// With the mouse, the user drags from one node to another. With keys, the user marks a node as
 /// `Selection.linkStart`, selects the other node, and presses the key again. In some puzzles, the

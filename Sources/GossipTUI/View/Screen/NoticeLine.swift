@@ -44,8 +44,7 @@ struct NoticeLine {
         return max(needed, timeline.labelColumns)
     }
 
-    /// Returns the notice, or else the instruction while the user draws a link; nil if there is
-    /// neither.
+    /// Returns the notice, or else the `LinkPrompt`; nil if there is neither.
     static func text(of state: DashboardState) -> String? {
         if let notice = state.notice.text { return notice }
 

@@ -18,7 +18,6 @@ struct OutcomeBar {
 
     /// The rows of the large letters, and a row for the reasons below them.
     private static let largeRows = LargeText.rows + 1
-    /// The least height of a screen that has the bar.
     private static let minScreenRows = 10
 
     /// Returns the rows that the bar takes; 0 if the run has no outcome, or the screen is too low.
@@ -39,7 +38,6 @@ struct OutcomeBar {
         }
     }
 
-    /// Draws the outcomes side by side in large letters, each above its reason.
     private func drawLarge(on canvas: inout Canvas, in area: Rect) {
         let width = area.columns / outcomes.count
         for (index, outcome) in outcomes.enumerated() {
@@ -73,7 +71,6 @@ struct OutcomeBar {
         return forms.first { $0.columns <= columns } ?? forms.last ?? padded
     }
 
-    /// Returns the words of all outcomes, and the reasons of the first `reasonCount`.
     private func line(reasonCount: Int, padding: String) -> StyledText {
         let parts = outcomes.enumerated().map { index, outcome -> StyledText in
             let word = StyledText(padding + outcome.word + padding, outcome.status.badgeStyle)
@@ -82,7 +79,6 @@ struct OutcomeBar {
         return .joining(parts, by: "  " + padding)
     }
 
-    /// Returns `line` with the hint after it if both fit into `columns`.
     private func withHint(_ line: StyledText, within columns: Int) -> StyledText {
         guard let hint else { return line }
         let longer = StyledText.joining([line, hint], by: "   ")
@@ -90,7 +86,6 @@ struct OutcomeBar {
     }
 }
 
-/// The styles of an outcome's word, by its status: still open, passed or failed.
 extension LimitStatus {
     fileprivate var largeLetterStyle: Style {
         switch self {

@@ -11,7 +11,6 @@ protocol Pane {
     func title(within columns: Int) -> String
     /// Returns a summary in at most `columns`, for screens with only one line for the pane.
     func summary(within columns: Int) -> StyledText
-    /// Draws the content inside the frame.
     func draw(on canvas: inout Canvas, in area: Rect)
 }
 

@@ -17,10 +17,8 @@ struct ParameterMenuBox {
 
     /// The width of the first column, which names the groups, such as `network`.
     private static let groupColumns = 11
-    /// The smallest box that is drawn at all.
     private static let minColumns = 8
     private static let minRows = 3
-    /// The minimum inner width for showing the names of groups.
     private static let minColumnsForGroups = 52
     /// The width of the names, and the narrowest box that has it.
     private static let usualNameColumns = 21
@@ -40,7 +38,6 @@ struct ParameterMenuBox {
         canvas.drawFrame(area, title: "menu ── ↑ ↓ choose  ← → change  Enter: type")
         let visible = visibleParameters
 
-        // Arrows in the border indicate more lines above or below.
         let arrowColumn = area.endColumn - 3
         if visible.first != menu.rows.first {
             canvas[arrowColumn, area.row] = Cell(glyph: "↑", style: .key)
@@ -49,7 +46,6 @@ struct ParameterMenuBox {
             canvas[arrowColumn, area.endRow - 1] = Cell(glyph: "↓", style: .key)
         }
 
-        // A group is named only on the first of its visible lines.
         var lines: [StyledText] = []
         var groupAbove = ""
         for parameter in visible {
@@ -60,7 +56,6 @@ struct ParameterMenuBox {
         canvas.write(lines, in: PaneFrame.contentArea(of: area))
     }
 
-    /// Returns the parameter at `point`; nil if there is none.
     func parameter(at point: Point) -> Parameter? {
         guard area.insideBorder.contains(point) else { return nil }
         return visibleParameters.dropFirst(point.row - area.insideBorder.row).first
@@ -82,8 +77,6 @@ struct ParameterMenuBox {
         return max(Self.minNameColumns, area.columns - Self.borderAndValueColumns)
     }
 
-    /// Returns the line of a parameter: its group, its name, and its value or the reason why it is
-    /// inactive.
     private func line(for parameter: Parameter, groupLabel: String) -> StyledText {
         let isSelected = parameter == menu.selected
         let inactiveReason = menu.inactiveReason(of: parameter)

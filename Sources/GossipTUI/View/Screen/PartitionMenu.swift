@@ -20,7 +20,6 @@ struct PartitionMenu {
 
     /// The columns of the border and the padding, on both sides together.
     private static let borderColumns = 4
-    /// The rows of the upper and the lower border.
     private static let borderRows = 2
     /// The columns between entries on the same line.
     private static let gap = 2
@@ -68,7 +67,6 @@ struct PartitionMenu {
         return (lines, entryColumns)
     }
 
-    /// Returns short entries, as many on a line as fit.
     private static func packed(_ bindings: [KeyBinding], within columns: Int) -> [StyledText] {
         let entries = bindings.map { binding in
             let firstWord = binding.summary.prefix { $0 != ":" && $0 != " " }
@@ -87,7 +85,6 @@ struct PartitionMenu {
         canvas.write(lines, in: PaneFrame.contentArea(of: area))
     }
 
-    /// Returns the action of the entry at `point`; nil if there is none.
     func action(at point: Point) -> Action? {
         let inside = PaneFrame.contentArea(of: area)
         guard case .grid(let entryColumns) = arrangement, inside.contains(point) else { return nil }

@@ -3,7 +3,6 @@ import Engine
 import Lessons
 import Text
 
-/// Draws the whole screen.
 func render(_ state: DashboardState) -> Canvas { Screen(state: state).canvas }
 
 /// The main screen, and the menus and overlays above it.
@@ -31,7 +30,6 @@ struct Screen {
     /// The `unicodeCanvas`, with the characters that the terminal cannot show replaced.
     var canvas: Canvas { unicodeCanvas.shown(with: state.glyphs) }
 
-    /// The whole screen in Unicode.
     var unicodeCanvas: Canvas {
         var canvas = Canvas(columns: state.columns, rows: state.rows)
         switch state.run.mode {
@@ -126,10 +124,8 @@ struct Screen {
     private static let widthsWithKeyInViewBar = 80..<89
     /// The least width that a pane is offered for its summary. A shorter line cuts the summary off.
     private static let minSummaryColumns = 12
-    /// The width from which the hint asks for a "taller" window instead of a "larger" one.
     private static let minColumnsToAskForTaller = 30
 
-    /// Draws the body of the main screen: the panes, their lower edge, and the selected message.
     private func drawPanes(of layout: ScreenLayout, on canvas: inout Canvas) {
         for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
         drawLowerEdge(of: layout, on: &canvas)
@@ -156,13 +152,11 @@ struct Screen {
         let pane = makePane(slot.pane, in: layout)
         let title = pane.title(within: PaneFrame.titleColumns(in: slot.frame))
         canvas.drawFrame(slot.frame, title: title, isFirst: slot.isFirst)
-        // The map uses the whole inside of its frame. Other panes have a column of padding.
         let inside =
             slot.pane == .cluster ? slot.frame.insideBorder : PaneFrame.contentArea(of: slot.frame)
         pane.draw(on: &canvas, in: inside)
     }
 
-    /// Draws the names of the views and the count of messages into the panes' lower edge.
     private func drawLowerEdge(of layout: ScreenLayout, on canvas: inout Canvas) {
         let needsKey =
             state.run.views.current == .map && Self.widthsWithKeyInViewBar.contains(canvas.columns)
@@ -212,7 +206,6 @@ struct Screen {
 
     // MARK: From kinds to panes
 
-    /// Returns the protocol's own chart that takes the place of a pane; nil if there is none.
     private func chart(replacing kind: PaneKind) -> ProtocolChartPane? {
         ProtocolChartPane(
             replacing: kind, from: cluster.snapshot.protocolState, in: state.run.views.current)

@@ -16,7 +16,6 @@ struct ScreenGeometry {
 
     // MARK: Pictures
 
-    /// The area of the cluster's picture; nil if there is none.
     var clusterArea: Rect? {
         ScreenLayout(state).frame(of: .cluster).map { ClusterPane.pictureArea(in: $0.insideBorder) }
     }
@@ -33,7 +32,6 @@ struct ScreenGeometry {
             origin: (run.cluster.awaitedValue ?? shownValue)?.origin)
     }
 
-    /// The pictures of clusters on the screen, with the places of their nodes.
     var pictures: [(area: Rect, layout: ClusterLayout)] {
         let areas = pictureAreas
         guard case .race(let mode) = run.mode else { return areas.map { ($0, clusterLayout) } }
@@ -90,7 +88,6 @@ struct ScreenGeometry {
             .message(atColumn: point.column, row: point.row, in: area)
     }
 
-    /// Returns the value at this cell of the pane of value sets; nil if there is none.
     func value(at point: Point) -> ValueID? {
         // The map view may show which nodes are suspected of having failed, instead of values.
         let showsSuspicion = run.views.current == .map && run.suspicionView != nil
@@ -164,7 +161,6 @@ struct ScreenGeometry {
         return pairs
     }
 
-    /// A straight line between two cells.
     private struct Segment {
         let start: Point
         let end: Point
@@ -173,7 +169,6 @@ struct ScreenGeometry {
             start == other.start || start == other.end || end == other.start || end == other.end
         }
 
-        /// Returns true if the segment intersects the line that joins `points` in their order.
         func crosses(polyline points: [Point]) -> Bool {
             zip(points, points.dropFirst()).contains { intersects(Segment(start: $0, end: $1)) }
         }
@@ -201,7 +196,6 @@ struct ScreenGeometry {
 }
 
 extension Point {
-    /// Returns the same place, counted from the top left corner of `area`.
     func relative(to area: Rect) -> Point {
         Point(column: column - area.column, row: row - area.row)
     }

@@ -2,7 +2,6 @@ import Drawing
 
 /// The rows that a pane asks for in a *stack*: panes one above the other.
 struct PaneClaim {
-    /// A small map.
     static let map = PaneClaim(.cluster, rows: 14, weight: 2)
 
     let pane: PaneKind
@@ -20,7 +19,6 @@ struct PaneClaim {
 
 /// The layouts from which a `DashboardView` chooses: one pane, or up to three stacks side by side.
 extension ScreenLayout {
-    /// The narrowest screens for two and for three stacks.
     private static let minWidthForTwoStacks = 76
     private static let minWidthForThreeStacks = 150
     /// The width of each stack without the main pane, in percent, if there are three stacks.
@@ -30,7 +28,6 @@ extension ScreenLayout {
     /// The width of a small map beside another pane, in percent of the screen.
     private static let smallMapPercent = 36
 
-    /// True if the screen has room for three stacks.
     var isWide: Bool { columns >= Self.minWidthForThreeStacks }
 
     mutating func fillWithMainPane() {
@@ -38,7 +35,6 @@ extension ScreenLayout {
         stack([(content.mainPane, body.rows - 2)], in: body)
     }
 
-    /// Places one pane, beside a small map if the screen is at least `minWidth` wide.
     mutating func layOutBesideMap(_ pane: PaneKind, from minWidth: Int) {
         let paneStack = [PaneClaim(pane, rows: 1, weight: 1)]
         let mapStack = [PaneClaim.map]
@@ -108,7 +104,6 @@ extension ScreenLayout {
         return grants.filter { $0.rows != 0 }
     }
 
-    /// Returns the rows of a claim, and more for a pane that the user has requested by name.
     private func minimumRows(of claim: PaneClaim) -> Int {
         let isRequested = claim.pane == content.mainPane && !isDefaultOfItsView(claim.pane)
         return isRequested ? claim.rows + Self.extraRowsForRequestedPane : claim.rows

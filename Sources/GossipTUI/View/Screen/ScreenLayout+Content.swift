@@ -2,9 +2,7 @@ import Drawing
 import Engine
 import Lessons
 
-/// The input of a layout, and how it is taken from the dashboard's state.
 extension ScreenLayout {
-    /// The parts of the screen around the body.
     enum Surroundings: Hashable {
         /// The header, the outcome, the row of views, the timeline and the footer.
         case main
@@ -12,7 +10,6 @@ extension ScreenLayout {
         case lesson(LessonLayout)
     }
 
-    /// The content of the body.
     enum BodyKind: Hashable {
         /// The panes of the current view.
         case view
@@ -64,12 +61,10 @@ extension ScreenLayout {
         var hasNotableValue = true
         /// True if charts of the protocol take the place of the value sets or the histogram.
         var hasProtocolCharts = false
-        /// True if the nodes keep member lists.
         var hasMembership = false
         /// True if a pane explains the path by which a value reached its last node.
         var hasPathPane = false
         var hasUplinks = false
-        /// True if the map has the pane of an uplink beside it.
         var hasUplinkBesideMap = false
         /// True if the statistics count per delivery, and not per client operation.
         var measuresDeliveries = false
@@ -79,7 +74,6 @@ extension ScreenLayout {
         var surroundings = Surroundings.main
         var bodyKind = BodyKind.view
 
-        /// True if clients broadcast values. Any other run has the pane that counts replies.
         var broadcastsValues: Bool { replyPaneRows == nil }
     }
 
@@ -88,12 +82,10 @@ extension ScreenLayout {
     private static let verdictRowsOfRealNodes = 7
     private static let verdictRowsWithCounterexample = 11
 
-    /// Creates the layout of the dashboard's current screen.
     init(_ state: DashboardState) {
         let cluster = state.run.cluster
         var content = Content(nodeCount: cluster.snapshot.scenario.nodeCount)
 
-        // The user's choices.
         content.mainPane = state.run.views.mainPane
         let hasSearchResult = state.paretoSearch.selectedCombination != nil
         content.hasTradeOff = state.paretoSearch.isSearching || hasSearchResult
@@ -101,7 +93,6 @@ extension ScreenLayout {
         content.isZoomed = state.run.views.isZoomed
         content.showsBroadcastTree = state.run.views.spread.isShown
 
-        // The outcome of the run, and the reasons for it.
         content.outcomeRows = OutcomeBar.rows(for: state)
         content.failureRows = FailureBox(state)?.reservedRows ?? 0
         if let realNodes = cluster.realNodes {
@@ -111,7 +102,6 @@ extension ScreenLayout {
             content.hasAdvice = realNodes.advice != nil
         }
 
-        // The panes that only some runs have.
         if let answers = cluster.snapshot.answers {
             // There is a count for each node. Plan for two nodes in a row, rounding up.
             content.replyPaneRows = (answers.counts.count + 1) / 2

@@ -1,7 +1,6 @@
 import Drawing
 
-/// The places of a view's panes on a screen of a given size. `Screen` draws by it, and
-/// `ScreenGeometry` finds the target of a click by it.
+/// The places of a view's panes on a screen of a given size.
 ///
 /// ```
 ///  header
@@ -27,7 +26,6 @@ struct ScreenLayout: Hashable {
         var pane: PaneKind
         /// Border included; it shares its upper edge with the slot above unless `isFirst`.
         var frame: Rect
-        /// True if the slot is the top of its stack.
         var isFirst: Bool
         /// True if only the inside of the frame is drawn, as for the map of a lesson.
         var hidesFrame = false
@@ -42,14 +40,11 @@ struct ScreenLayout: Hashable {
     /// A pane with its height inside the frame, for `stack`. A height of 0 leaves the pane out.
     typealias PaneHeight = (pane: PaneKind, rows: Int)
 
-    /// The smallest body in which panes get frames.
     private static let minColumnsForFrames = 20
     private static let minRowsForFrames = 4
-    /// The smallest screen that has a timeline.
     private static let minColumnsForTimeline = 40
     private static let minRowsForTimeline = 24
     private static let minRowsForFooter = 4
-    /// The narrowest part of the lower edge that gets the `TrafficCounter`.
     private static let minCounterColumns = 17
 
     let columns: Int
@@ -131,7 +126,6 @@ struct ScreenLayout: Hashable {
         return edge.columns >= Self.minCounterColumns ? edge : nil
     }
 
-    /// The row of the footer; nil if the screen is too short.
     var footerRow: Int? { rows >= Self.minRowsForFooter ? rows - 1 : nil }
 
     /// The row of the timeline; nil in a lesson, or if there is no room.
@@ -143,7 +137,6 @@ struct ScreenLayout: Hashable {
     /// The last row of a notice, the response to a key. It is the row above the footer, if any.
     var noticeRow: Int { (footerRow ?? rows) - 1 }
 
-    /// The area of the `OutcomeBar`, below the header.
     var outcomeArea: Rect { Rect(row: 1, columns: columns, rows: content.outcomeRows) }
 
     // MARK: Finding panes
@@ -159,8 +152,7 @@ struct ScreenLayout: Hashable {
 
     func hasFrame(for pane: PaneKind) -> Bool { frame(of: pane) != nil }
 
-    /// Returns true if the pane is on the screen at all, with a frame or as a summary line. Some
-    /// details, such as the log, are fetched only while their pane is visible.
+    /// Some details, such as the log, are fetched only while their pane is visible.
     func isVisible(_ pane: PaneKind) -> Bool {
         hasFrame(for: pane) || summaryLines.contains { $0.pane == pane }
     }
@@ -178,7 +170,6 @@ struct ScreenLayout: Hashable {
         }
     }
 
-    /// Gives a pane exactly this frame, whose border is not drawn.
     mutating func place(_ pane: PaneKind, inHiddenFrame frame: Rect) {
         slots.append(Slot(pane: pane, frame: frame, isFirst: true, hidesFrame: true))
     }
@@ -192,10 +183,8 @@ struct ScreenLayout: Hashable {
 
     // MARK: Menus
 
-    /// The size that a menu should have at least.
     private static let minMenuRows = 6
     private static let minMenuColumns = 46
-    /// The width of a menu in a lesson.
     private static let lessonMenuColumns = 80
 
     /// The area for menus. To hide little of the cluster, the main screen offers the panes to the
@@ -212,10 +201,8 @@ struct ScreenLayout: Hashable {
         return isBodyHighEnough ? body : wholeScreen
     }
 
-    /// The lower two fifths of the body, or more if a menu needs more.
     private var lowerPart: Rect { body.bottomRows(max(Self.minMenuRows, body.rows * 2 / 5)) }
 
-    /// The body without equal margins on the left and the right, for a menu in a lesson.
     private var middlePart: Rect {
         body.inset(columns: max(0, (body.columns - Self.lessonMenuColumns) / 2))
     }

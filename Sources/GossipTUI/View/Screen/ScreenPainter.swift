@@ -25,7 +25,6 @@ struct ScreenPainter {
     /// The time of the latest full redraw, in seconds.
     private var fullRedrawTime = 0.0
 
-    /// Forces a full redraw of the next frame.
     mutating func invalidate() { latest = nil }
 
     /// Returns the picture of `state`; `time` is in seconds.

@@ -10,14 +10,12 @@ import Text
 /// ```
 ///
 /// `┃` is the moment on the screen, here in the past. `╳` is a cut, `✓` is its end, and a letter is
-/// the key that makes the change marked there: `t` changes the topology. `TimelineMarks` chooses
-/// these marks.
+/// the key that makes the change marked there: `t` changes the topology.
 struct TimelineBar {
     private let cluster: ClusterState
     private let preferences: Preferences
     /// The word before the line; empty on a narrow screen.
     private let label: StyledText
-    /// The first column of the line.
     private let start: Int
     /// The columns of the line, without the arrows at its ends.
     private let length: Int
@@ -38,7 +36,6 @@ struct TimelineBar {
         length = max(0, columns - start - status.columns - 4)
     }
 
-    /// Returns the kind of playback or, in the past, the position and the key that leaves it.
     private static func status(of cluster: ClusterState, _ clock: PlaybackClock, keys: KeyMap)
         -> StyledText
     {

@@ -43,7 +43,6 @@ struct TimelineMarks {
                 batching = next.batching
                 marks.append((mark.instant, keyMark(of: .cluster(.cycleBatchInterval))))
             case .changed(let change):
-                // Unless the topology has changed, the mark is the key that opens the command line.
                 let changesTopology = change.overlay != nil
                 let openCommandLine = Action.input(.openCommandLine(""))
                 let action: Action = changesTopology ? .cluster(.nextTopology) : openCommandLine

@@ -18,7 +18,6 @@ struct TrafficCounter {
     private var cost: (number: String, unit: String, gossipCount: Double)? {
         guard snapshot.hasSpreadingWorkload else { return nil }
 
-        // The challenges limit the messages per operation, so such runs count those.
         let isChallenge = ChallengeLimits.areMeant(for: snapshot.scenario)
         if isChallenge {
             guard let perOperation = OperationCost(snapshot) else { return nil }
@@ -28,7 +27,6 @@ struct TrafficCounter {
         return (perValue.asMessageCount, "value", snapshot.statistics.valueCost?.gossipCount ?? 0)
     }
 
-    /// Draws the first of the `texts` that fits between the corners of `edge`.
     func draw(on canvas: inout Canvas, in edge: Rect) {
         // The text needs a space and a corner on each side.
         guard let text = texts.first(where: { $0.columns + 4 <= edge.columns }) else { return }
@@ -37,8 +35,6 @@ struct TrafficCounter {
         canvas.write(line, column: start, row: edge.row, width: line.columns)
     }
 
-    /// The forms of the counter in order of preference: first those with the cost, then those
-    /// without.
     private var texts: [StyledText] {
         // A snapshot of a busy cluster lists only some of its messages, and counts the others.
         let messageCount = snapshot.messages.count + snapshot.omittedMessageCount

@@ -16,7 +16,6 @@ struct ViewBar {
     /// view `spread`.
     let showsBroadcastTree: Bool
 
-    /// The views of the full row, as in the picture above.
     private static let allViews = ViewKind.allCases
     /// The other name of the map view. It is not one of `allViews`.
     private static let broadcastTreeName = ViewKind.spread.rawValue
@@ -35,14 +34,12 @@ struct ViewBar {
         return entries
     }
 
-    /// Returns all views if their names fit, or else the current view if its name fits, or none.
     private func views(fitting width: Int) -> [ViewKind] {
         let columnsOfAll = Self.allViews.reduce(0) { $0 + columns(of: $1) }
         if columnsOfAll <= width { return Self.allViews }
         return columns(of: current) <= width ? [current] : []
     }
 
-    /// Returns the view at `point`; nil if there is none.
     func view(at point: Point) -> ViewKind? { entries.first { $0.area.contains(point) }?.view }
 
     /// Draws the views, and after them the `key` for the next view if one is given and fits.

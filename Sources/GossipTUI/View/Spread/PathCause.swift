@@ -17,7 +17,6 @@ struct PathCause {
 
     private var broadcastProtocol: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
 
-    /// True if the nodes forward nothing, so that periodic gossip spreads all values.
     private var spreadsByGossipAlone: Bool { broadcastProtocol.rule.sendsNothing }
 
     private var sendsBatches: Bool { broadcastProtocol.batching != .eager }
@@ -70,7 +69,6 @@ struct PathCause {
             + reason(for: runnerUp)
     }
 
-    /// The sentence that follows `mainSentence`; nil if there is nothing to add.
     var secondSentence: String? {
         switch blame {
         case .only(.waiting), .flightAnd(runnerUp: .waiting):
@@ -95,7 +93,6 @@ struct PathCause {
         return "\(causeOfWait(before: repairHop))."
     }
 
-    /// Returns a sentence such as `Queues added 100 ms…`.
     private func sentence(onRunnerUp part: HopTimes.Part) -> String {
         "\(subject(of: part)) added \(millisecondsText(path.times[part])) ms" + reason(for: part)
     }
@@ -115,10 +112,8 @@ struct PathCause {
     /// `: 3 links of 100 ms.` or `. At worst, n7 was still sending earlier messages.`
     private func reason(for part: HopTimes.Part) -> String {
         let hop = path.hops[path.worstHop(for: part)]
-        // The times of the hops that have this part at all.
         let spans = path.hops.map { $0.times[part] }.filter { $0 > .zero }
         let mean = TimeSpan.microseconds(path.times[part].microseconds / Int64(max(1, spans.count)))
-        // If several hops have the part, the reason is that of the worst hop.
         let opening = spans.count > 1 ? ". At worst," : ":"
 
         switch part {

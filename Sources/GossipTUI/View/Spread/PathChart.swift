@@ -13,7 +13,6 @@ import Text
 ///  ▒ queue 184  █ upload 61  ─ flight 150         legend
 /// ```
 struct PathChart {
-    /// The path, and the hop that is blamed for its delay.
     let cause: PathCause
     let glyphs: GlyphSet
     let columns: Int
@@ -21,7 +20,6 @@ struct PathChart {
     /// Consecutive hops that share a row. A slice keeps the indices that its hops have in the path.
     private typealias HopGroup = ArraySlice<ValuePath.Hop>
 
-    /// The width from which a row names its receiver too.
     private static let minColumnsForReceiver = 40
 
     private var path: ValuePath { cause.path }
@@ -67,7 +65,6 @@ struct PathChart {
 
     /// Returns `n3→n7` for one hop, and `n3…n12` for several. A narrow chart omits the receiver.
     private func label(of hops: HopGroup) -> String {
-        // A name may take a fifth of the width.
         func name(_ node: NodeID) -> String {
             cause.snapshot.names[node].shortened(to: columns / 5)
         }
@@ -128,7 +125,7 @@ struct PathChart {
         return StyledText.packing(entries, within: columns)
     }
 
-    /// Returns the symbol of a part. Each has its own glyph, for screens without colours.
+    /// Each part has its own glyph, for screens without colours.
     private func symbol(of part: HopTimes.Part) -> Cell {
         switch part {
         case .validation: Cell(glyph: "✓", style: .pass)

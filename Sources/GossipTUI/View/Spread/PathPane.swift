@@ -13,10 +13,7 @@ import Text
 ///         0                        397 ms
 ///  ▒ queue 184  █ upload 61  ─ flight 150
 /// ```
-///
-/// `PathCause` supplies the sentence, and `PathChart` the bars, the axis and the legend.
 struct PathPane: Pane {
-    /// The path; nil if there is none to show.
     let path: ValuePath?
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet
@@ -58,10 +55,8 @@ struct PathPane: Pane {
         return .label(PathCause(path: path, snapshot: snapshot).mainSentence.abridged(to: columns))
     }
 
-    /// The number of values in the statistics that have reached every node.
     private var completeValueCount: Int { snapshot.statistics.propagation.count }
 
-    /// The text in place of a path.
     private var placeholder: String {
         completeValueCount == 0
             ? "Once a value has reached every node, this pane shows why the last node got it late."
@@ -99,6 +94,5 @@ struct PathPane: Pane {
 }
 
 extension PaneKind {
-    /// The path to the last node, with the parts of each hop.
     static let path = PaneKind("path", in: .map)
 }

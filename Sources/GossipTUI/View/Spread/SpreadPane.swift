@@ -5,8 +5,8 @@ import Text
 /// The tree along which the shown value has spread in one cluster, with each node below the node
 /// that told it. The pane replaces the cluster's map, and keeps the map's caption.
 ///
-/// `SpreadPicture` draws the tree. If the screen shows several clusters, each has a pane. The panes
-/// compute their `HopScale` from the same trees, so that their hops line up.
+/// If the screen shows several clusters, each has a pane. The panes compute their `HopScale` from
+/// the same trees, so that their hops line up.
 struct SpreadPane: Pane {
     /// The picture; nil if there is no tree to show.
     private let picture: SpreadPicture?
@@ -23,7 +23,6 @@ struct SpreadPane: Pane {
 
     /// The most hops that the summary considers. It shows those of them that fit into its line.
     private static let maxHopsInSummary = 200
-    /// The narrowest summary that has the long form of its heading.
     private static let minColumnsForLongHeading = 32
 
     var title: String { title(within: .max) }
@@ -70,7 +69,6 @@ struct SpreadPane: Pane {
         picture?.legend(ofPictureIn: area, scale: scale(in: area), within: columns) ?? .empty
     }
 
-    /// Returns the node at a cell of the picture in `area`; nil if there is none.
     func node(at point: Point, in area: Rect) -> NodeID? {
         picture?.node(at: point, in: area, scale: scale(in: area))
     }
@@ -123,7 +121,6 @@ extension SpreadPane {
         }
     }
 
-    /// Returns the picture of the shown value's `arrivals` in the cluster of `map`.
     private static func makePicture(
         of shown: ShownValue, arrivals: ValueArrivals, forecast: SpreadState.Forecast?,
         on map: ClusterPane
@@ -138,7 +135,6 @@ extension SpreadPane {
 
         var picture = SpreadPicture(arrivals, expected: expected, on: markedMap)
         picture.comparedTopology = previousTopology(floodedFrom: arrivals.origin, in: shown.cluster)
-        // If the dashboard explains the path of this value to a node, highlight that path.
         if let path = shown.cluster.details.path, path.value == arrivals.value {
             picture.highlightedNode = path.destination
         }
@@ -189,7 +185,6 @@ extension SpreadPane {
             + hint(.cluster(.broadcast(at: nil)), "broadcasts a value")
     }
 
-    /// Returns the pane ready to take the place of `map`, whose caption it keeps.
     func replacing(_ map: ClusterPane) -> SpreadPane {
         var pane = self
         pane.caption = map.caption ?? .empty

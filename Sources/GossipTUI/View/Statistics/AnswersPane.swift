@@ -18,7 +18,6 @@ struct AnswersPane: Pane {
         snapshot.answers ?? NodeAnswers(nodeCount: snapshot.neighbors.count)
     }
 
-    /// All nodes; the snapshot has a list of neighbours for each.
     private var nodeIndices: Range<Int> { snapshot.neighbors.indices }
 
     private var replyCount: Int { answers.counts.reduce(0, +) }

@@ -21,7 +21,6 @@ struct ChallengePane: Pane {
 
     let title = "challenge"
 
-    /// The key of `causesInSettings`: the metric that exceeds its limit, and the run's settings.
     private struct CauseKey: Equatable {
         let metric: Metric
         let scenario: Scenario
@@ -48,8 +47,6 @@ struct ChallengePane: Pane {
         canvas.write(text, wrappedIn: area, style: .label)
     }
 
-    /// The first explanation that applies: of missing values, of excesses, of a lack of
-    /// measurements, of gaps, or else that all is well.
     private var text: String {
         if let textOnMissingValues { return textOnMissingValues }
 
@@ -145,7 +142,6 @@ struct ChallengePane: Pane {
         return "The run is not judged: \(firstGapText)."
     }
 
-    /// The text for a run with no missing value, no excess and no gap worth naming.
     private var textWhileAllIsWell: String {
         guard hasLimits else {
             return "This challenge has no limits: every node must have every value in the end."

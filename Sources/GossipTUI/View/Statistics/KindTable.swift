@@ -17,11 +17,9 @@ struct KindTable {
 
     /// The narrowest column, for names and for numbers.
     private static let minCellColumns = 7
-    /// The width at which the name of a kind is cut.
     private static let maxNameColumns = 14
     /// The blanks between two columns.
     private static let gap = 2
-    /// The least room in which the table has bars.
     private static let minBarColumns = 4
     /// The greatest length of a bar, which a kind reaches if it has all the bytes.
     private static let maxBarColumns = 30
@@ -55,7 +53,6 @@ struct KindTable {
             return .label(cells.kind.padded(to: kindColumns)) + StyledText(numbers, style)
         }
 
-        // The bars get the rest of the width.
         let headingLine = line(heading, .label)
         let freeColumns = columns - headingLine.columns - Self.gap
         let hasBars = freeColumns >= Self.minBarColumns
@@ -69,7 +66,6 @@ struct KindTable {
         return [headingLine] + kindLines
     }
 
-    /// The texts of a line.
     private struct Cells {
         let kind: String
         let messages: String

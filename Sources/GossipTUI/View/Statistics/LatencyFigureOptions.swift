@@ -15,7 +15,6 @@ struct LatencyFigureOptions {
     var hasVerdict = false
     /// True for fewer figures, as the pane has them beside the map.
     var isBrief = false
-    /// True if the pane stands beside a lesson's text.
     var isInLesson = false
     /// True to give only the maximum. It is set while a lesson without a steady load waits for an
     /// answer, because the median of its few values could be mistaken for that answer.
@@ -29,7 +28,6 @@ struct LatencyFigureOptions {
 }
 
 extension LatencyFigureOptions {
-    /// Creates the options for a cluster, as the dashboard's mode and view ask for them.
     init(_ cluster: ClusterState, _ mode: Mode, in view: ViewKind) {
         let hasNoSteadyLoad = cluster.snapshot.scenario.workload.rate == 0
         hasVerdict = cluster.realNodes?.verdict != nil

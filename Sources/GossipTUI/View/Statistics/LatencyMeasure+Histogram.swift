@@ -2,7 +2,6 @@ import Drawing
 import Engine
 import Text
 
-/// The title and the axis of a live histogram of latencies, such as that of `LatencyPane`.
 extension LatencyMeasure {
     /// Returns the longest title of a histogram that fits, with `note` if there is room.
     func title(within columns: Int, note: String = "") -> String {

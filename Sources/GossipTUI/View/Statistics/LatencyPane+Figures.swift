@@ -11,7 +11,6 @@ import Text
 ///  true    median 500  max 800 ms            those of a second measure
 /// ```
 extension LatencyPane {
-    /// The narrowest pane in which the first line of figures begins with the name of its measure.
     private static let minColumnsForName = 44
 
     /// Returns the lines, the most important first: the last lines are cut if rows are short.
@@ -180,7 +179,6 @@ extension LatencyPane {
         var isTight = false
     }
 
-    /// True if the line begins with the mean.
     private var showsMean: Bool { figureOptions.measuresDeliveries && measure == .delivery }
 
     /// Returns `start`, followed by as many quantiles as fit into `width`, and at least by the
@@ -236,7 +234,6 @@ extension LatencyPane {
         return isTight ? .joining(parts, by: " ") : .joining(parts) + .label(" ms")
     }
 
-    /// Returns the label of a percentile: `median`, `p95` or `max`.
     static func name(ofPercentile percent: Int) -> String {
         switch percent {
         case 50: "median"

@@ -12,8 +12,6 @@ import Text
 ///  median 300  p95 400  max 400 ms
 ///  ╭╮ earlier  median 400  max 800 ms
 /// ```
-///
-/// The histogram shows one `LatencyMeasure`. `+Figures` has the lines below it, and the summary.
 struct LatencyPane: Pane {
     let snapshot: ClusterSnapshot
     var scale = LatencyScale.linear
@@ -27,7 +25,6 @@ struct LatencyPane: Pane {
 
     var measure: LatencyMeasure { chosenMeasure ?? .standard(for: snapshot.scenario) }
 
-    /// The samples of the histogram.
     var latencies: LatencyHistogram { snapshot.statistics.latencies(measure) }
 
     /// The samples of the outline; nil if there is no earlier run.
@@ -38,7 +35,6 @@ struct LatencyPane: Pane {
     /// only the clients' reads, so it is known even then.
     var areTrueLatenciesKnown: Bool { !snapshot.hasHiddenValues }
 
-    /// True if the run has the cluster and the load of the challenges.
     var isChallengeLoad: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
 
     /// True if the histogram is at most one bar, as after a single value. It is false if more bars
@@ -97,7 +93,6 @@ struct LatencyPane: Pane {
             : "Unknown: one value was not found in the messages. Is a 0 left out?"
     }
 
-    /// The text in place of a chart without samples.
     private var noCompleteValueNotice: String {
         let since = snapshot.statistics.since > .zero ? " since the last change" : ""
         return "No value\(since) has reached every node"
@@ -106,7 +101,6 @@ struct LatencyPane: Pane {
 }
 
 extension LatencyPane {
-    /// Creates the pane for a cluster, as the mode, the preferences and the view ask for it.
     init(_ cluster: ClusterState, _ mode: Mode, _ preferences: Preferences, in view: ViewKind) {
         self.init(
             snapshot: cluster.snapshot, scale: preferences.latencyScale,

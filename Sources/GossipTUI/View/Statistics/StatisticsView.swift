@@ -49,7 +49,6 @@ enum StatisticsView: DashboardView {
             ?? LatencyPane(run.cluster, run.mode, state.preferences, in: run.views.current)
     }
 
-    /// Returns the label of a latency pane that shows replies; nil to keep the usual label.
     private static func repliesLabel(for cluster: ClusterState) -> String? {
         cluster.snapshot.hasSpreadingWorkload ? nil : "replies"
     }
@@ -65,14 +64,12 @@ enum StatisticsView: DashboardView {
         return VerdictPane(nodes: nodes, keys: state.keys)
     }
 
-    /// Returns the label of a challenge pane that shows advice; nil to keep the usual label.
     private static func adviceLabel(for cluster: ClusterState) -> String? {
         cluster.realNodes == nil ? nil : "advice"
     }
 
     // MARK: Keys
 
-    /// The keys for selecting a point of the Pareto front.
     private static let paretoActions: [Key: ParetoAction] = [
         .left: .choose(-1), .right: .choose(1), .enter: .run,
     ]
@@ -102,7 +99,6 @@ enum StatisticsView: DashboardView {
         showsFront(in: state) ? paretoActions[key].map(Action.pareto) : nil
     }
 
-    /// Returns true if the Pareto front is on the screen, so that the arrow keys select from it.
     private static func showsFront(in state: DashboardState) -> Bool {
         guard state.run.views.mainPane == .tradeOff else { return false }
         let hasFront = state.paretoSearch.selectedCombination != nil
@@ -189,7 +185,6 @@ enum StatisticsView: DashboardView {
         }
     }
 
-    /// Returns true if the trade-off chart is one of the panes.
     private static func showsTradeOff(in layout: ScreenLayout) -> Bool {
         let content = layout.content
         guard content.broadcastsValues, layout.columns >= minColumnsForTradeOff else {
@@ -209,11 +204,8 @@ extension ViewKind {
 extension PaneKind {
     static let latency = PaneKind("latency", in: .statistics)
     static let traffic = PaneKind("traffic", in: .statistics)
-    /// The verdict on the challenges, or on real nodes.
     static let challenge = PaneKind("challenge", in: .statistics)
-    /// The table of the topologies tried.
     static let topologies = PaneKind("topologies", in: .statistics)
-    /// The path of the followed value.
     static let value = PaneKind("value", in: .statistics)
     static let tradeOff = PaneKind("trade-off", in: .statistics)
 }

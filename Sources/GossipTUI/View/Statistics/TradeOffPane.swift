@@ -33,7 +33,6 @@ struct TradeOffPane: Pane {
     /// True if the user has asked for this pane. Only then do the arrow keys and Enter act on it.
     let isMainPane: Bool
 
-    /// The smallest size of a readable chart.
     private static let minChartSize = (columns: 24, rows: 7)
 
     var title: String {
@@ -109,7 +108,6 @@ struct TradeOffPane: Pane {
 
     // MARK: The chart
 
-    /// The narrowest chart whose label of the best point also names its settings.
     private static let minColumnsForLongLabel = 60
     /// The columns that the caption leaves free for the vertical axis, its labels, and blanks.
     private static let columnsBesideCaption = 8
@@ -119,15 +117,12 @@ struct TradeOffPane: Pane {
 
     /// The series of points, in drawing order.
     private enum Layer: CaseIterable {
-        /// The combinations that others beat.
         case dominated
         /// The Pareto front, without the best and the selected combination.
         case front
         /// The combination that the search recommends, unless it is selected.
         case best
-        /// The combination under the cursor.
         case selected
-        /// The current run.
         case run
 
         var style: Style {
@@ -226,7 +221,6 @@ struct TradeOffPane: Pane {
         }
     }
 
-    /// Returns a labelled point that is drawn on top of the dominated points.
     private static func foregroundPoint(
         at tradeOff: TradeOff, label: String, priority: TradeOffChart.Point.LabelPriority
     ) -> TradeOffChart.Point {
@@ -242,7 +236,6 @@ struct TradeOffPane: Pane {
     // The row below the chart describes the combination that is selected on the Pareto front.
     // Before there is a front, it shows the progress of the search, or a hint.
 
-    /// The width of the progress bar of a search.
     private static let progressColumns = 8
 
     private func statusLine(within columns: Int) -> StyledText {
@@ -289,16 +282,14 @@ struct TradeOffPane: Pane {
         return .joining([.joining(marks, by: " ")] + provisos)
     }
 
-    /// The hint while there is neither a front nor a search, in ever shorter forms.
+    /// The wordings of the hint while there is neither a front nor a search.
     private var hints: [String] {
         if snapshot.runsProtocolFile { return ["gossip-lab sweep compares settings"] }
         return search.hasFailed && isSearchCurrent ? reasonsForFailure : invitationsToSearch
     }
 
-    /// True if the latest search still applies to the run's cluster and load.
     private var isSearchCurrent: Bool { search.plan.appliesTo(snapshot.scenario) }
 
-    /// The reason why the search found nothing, in ever shorter forms.
     private var reasonsForFailure: [String] {
         guard snapshot.scenario.broadcastProtocol.hasFullLossRepair else {
             return [
@@ -312,7 +303,6 @@ struct TradeOffPane: Pane {
         ]
     }
 
-    /// The key that starts a search, and what it does, in ever shorter forms.
     private var invitationsToSearch: [String] {
         let wouldSearchForChallenge = ParetoPlan.usesChallengePlan(snapshot.scenario)
         let short =
@@ -322,7 +312,6 @@ struct TradeOffPane: Pane {
         return ["\(long), in a few seconds", long, short]
     }
 
-    /// A hint to search again if the front was computed for a different cluster.
     private var searchAgainHint: StyledText {
         if search.isSearching || isSearchCurrent { return .empty }
         return .faint("\(keys.label(for: .pareto(.toggleSearch))) searches for yours")

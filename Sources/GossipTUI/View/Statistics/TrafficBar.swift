@@ -2,8 +2,7 @@ import Drawing
 import Engine
 import Text
 
-/// All messages as one bar that is divided by their `MessageOutcome`, with a legend, for
-/// `TrafficPane`.
+/// All messages as one bar that is divided by their `MessageOutcome`, with a legend.
 ///
 /// ```
 ///  █████████▒▒▒▒░░░░░░░▁▁▁▁▁│▁▁▁▁▁▁▁▁▁▁▁│▁▁
@@ -21,7 +20,6 @@ struct TrafficBar {
     /// The messages per operation to mark on the bar, ascending.
     var limits: [Double] = []
 
-    /// The width beyond which the bar does not grow with its pane.
     private static let maxColumns = 60
 
     /// Returns the bar and its legend; empty before the first message.
@@ -42,7 +40,6 @@ struct TrafficBar {
             Int((amount / fullAmount * Double(cellCount)).rounded())
         }
 
-        // The outcomes divide the filled cells among them.
         let outcomes = counts.occurring
         let filledCount = length(of: amount(counts.total))
         let lengths = outcomes.map { counts[$0] }.apportioning(filledCount)

@@ -39,7 +39,6 @@ struct TrafficPane: Pane {
 
     private var statistics: RunFigures { snapshot.statistics }
 
-    /// True if the pane has the form by kind.
     private var isByKind: Bool {
         switch costUnit {
         case .messagesPerOperation, .messagesPerValue: false
@@ -103,13 +102,11 @@ struct TrafficPane: Pane {
 
     // MARK: Details
 
-    /// The number of dropped messages, in the style of a cut link; empty if there are none.
     private var lostText: StyledText {
         let count = statistics.traffic.droppedCount
         return count == 0 ? .empty : StyledText("\(count.grouped) lost", .cut)
     }
 
-    /// The bytes per operation and per message, and the values per message.
     private var payload: [StyledText] {
         let traffic = statistics.traffic
         let perOperation = traffic.bytesPerOperation.map {
@@ -152,7 +149,6 @@ struct TrafficPane: Pane {
 
     // MARK: The cost
 
-    /// The unit in which the pane states the cost.
     private enum CostUnit {
         /// `27.8 messages per operation`, the usual unit.
         case messagesPerOperation
@@ -207,7 +203,6 @@ struct TrafficPane: Pane {
 
     // MARK: The outcomes
 
-    /// Returns the bar of outcomes and its legend.
     private func outcomeLines(columns: Int) -> [StyledText] {
         guard snapshot.spreadsValues else { return [] }
         guard snapshot.areOutcomesKnown else {

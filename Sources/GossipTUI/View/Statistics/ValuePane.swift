@@ -2,10 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// The spread of one value: the nodes reached at each hop, the nodes that lack it, and the route to
-/// the last node. If there is room, a chart shows its coverage over time.
-///
-/// The value is the one that the user follows.
+/// The spread of the value that the user follows: the nodes reached at each hop, the nodes that
+/// lack it, and the route to the last node. If there is room, a chart shows its coverage over time.
 ///
 /// ```
 ///  18 of 25 nodes after 312 ms, from n7
@@ -19,7 +17,6 @@ import Text
 /// ```
 struct ValuePane: Pane {
     let snapshot: ClusterSnapshot
-    /// The followed value; nil for none.
     let value: ValueID?
     /// The arrivals of the value at nodes; nil if it has not started, or is too old.
     let arrivals: ValueArrivals?
@@ -29,9 +26,7 @@ struct ValuePane: Pane {
     /// there are none.
     var earlierArrivals: ValueArrivals?
 
-    /// The fewest rows in which the route to the last node is followed by its slowest hop.
     private static let minRowsForSlowestHop = 8
-    /// The narrowest pane whose lines have bars.
     private static let minColumnsForBars = 44
     /// The length of a bar for all nodes.
     private static let fullBarColumns = 10
@@ -63,7 +58,6 @@ struct ValuePane: Pane {
         let showsSlowestHop = area.rows >= Self.minRowsForSlowestHop
         let route = showsSlowestHop ? allRouteLines : Array(allRouteLines.prefix(1))
 
-        // The hops get the rows that are left.
         let lackingRows = lacking.isEmpty ? 0 : 1
         let hopRows =
             area.rows - lines.count - lackingRows - route.count - reservedChartRows(in: area)
@@ -129,7 +123,6 @@ struct ValuePane: Pane {
             [progress, rounds, origin], by: ", ", within: max(columns, progress.columns))
     }
 
-    /// Returns the live nodes that lack the value.
     private func lackingNodes(of arrivals: ValueArrivals) -> [NodeID] {
         let arrivalByNode = arrivals.latestAtLiveNodes(by: snapshot.nodeStates)
         return arrivalByNode.indices
@@ -170,7 +163,6 @@ struct ValuePane: Pane {
         let filled = min(barColumns, Int((share * Double(barColumns)).rounded(.up)))
         let bar = String(repeating: haveValue ? "■" : "░", count: filled).padded(to: barColumns)
 
-        // The name, the count and the time are padded, so that the lines usually form a table.
         let time = latency.map { "\($0.wholeMilliseconds) ms" } ?? ""
         let start =
             .label(name.padded(to: 7)) + StyledText(bar, haveValue ? .bar : .faint)
@@ -213,8 +205,6 @@ struct ValuePane: Pane {
         ]
     }
 
-    /// Returns the duration of a hop as the screen shows it. If all links have the same latency,
-    /// such as 100 ms, the network's jitter may be rounded away: 101 ms is then shown as 100 ms.
     private func shownDuration(of times: HopTimes) -> TimeSpan {
         snapshot.roundedToWholeHops(times.total)
     }

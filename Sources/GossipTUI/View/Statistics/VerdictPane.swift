@@ -5,7 +5,6 @@ import Text
 /// The mistakes of real nodes while they run, and then the verdict on them.
 ///
 /// A *counterexample* is a set of client operations whose results break the required consistency.
-/// The *verdict* is the result of the whole run, once it has ended.
 ///
 /// ```
 ///  VALID  every value that was acknowledged is there in the end.
@@ -26,7 +25,6 @@ struct VerdictPane: Pane {
                 "mistakes"
             }
 
-        // The pane shows only the first mistake.
         let count = nodes.mistakes.count
         guard count > 1, nodes.counterexample == nil else { return subject }
         return "\(subject) ── one of \(count) mistakes"
@@ -38,9 +36,7 @@ struct VerdictPane: Pane {
 
     /// The lines of the pane, by their purpose, from top to bottom.
     private struct Report {
-        /// The statement of the result, or of what went wrong.
         var finding: [StyledText] = []
-        /// The details that support the finding.
         var evidence: [StyledText] = []
         var advice: [StyledText] = []
     }
