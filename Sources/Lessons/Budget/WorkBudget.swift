@@ -7,8 +7,7 @@ import Text
 /// budget reads no clock, so a lesson passes or fails alike on every machine.
 ///
 /// There are two levels. A whole lesson has a budget, and `withChapterBudget` gives each chapter a
-/// smaller one, whose work is then added to the lesson's. `spend` counts work, and throws once the
-/// limit is exceeded.
+/// smaller one, whose work is then added to the lesson's.
 ///
 /// Parallel runs share a budget. The outcome does not depend on their order, because only the sum
 /// of their work counts.
@@ -81,7 +80,6 @@ package final class WorkBudget: Sendable {
         try spend(fits ? 0 : work)
     }
 
-    /// Calls `body` with the budget of a chapter, and adds its work to that of the lesson.
     func withChapterBudget<Value>(_ body: (WorkBudget) throws -> Value) rethrows -> Value {
         let chapter = WorkBudget(chapterOf: self)
         defer { spentWork.add(chapter.spent, ordering: .relaxed) }

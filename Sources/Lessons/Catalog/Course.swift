@@ -23,7 +23,6 @@ package struct Course: Sendable {
 
     private static let parsedLessonsByName = Mutex<[String: Lesson]>([:])
 
-    /// The Markdown text.
     var text: String { unsafe String(cString: course_text(index)) }
 
     /// The lesson, which is parsed on first use.

@@ -22,7 +22,6 @@ import Text
 /// The copy is the author's text with lines removed or rewritten, so that it still reads well on
 /// GitHub. `HandoutCheck` then refuses it if the lesson's parser still finds an answer in it.
 package struct Handout {
-    /// The Markdown text.
     package private(set) var text = ""
     /// Sentences about text that stays, and may give an answer away.
     package private(set) var warnings: [String] = []
@@ -49,8 +48,6 @@ package struct Handout {
     /// The characters that need a backslash to be plain text in a lesson.
     private static let specialCharacters = "\\*_`{$<["
 
-    /// Creates the copy.
-    ///
     /// Throws an `InvalidLesson` if `lesson` has mistakes, or the error of reading its file.
     package init(of lesson: Lesson) throws {
         let markdown = try Self.markdown(of: lesson)
@@ -69,7 +66,6 @@ package struct Handout {
         }
     }
 
-    /// Returns the author's text: that of a built-in course, or else that of the lesson's file.
     private static func markdown(of lesson: Lesson) throws -> String {
         let isBuiltIn = lesson.path == nil
         if isBuiltIn, let course = Course.all.first(where: { $0.name == lesson.name }) {
@@ -136,7 +132,6 @@ package struct Handout {
         }
     }
 
-    /// Hides the answers in the `blocks` of a chapter that ends before `endLine`.
     private mutating func hideAnswers(
         of chapter: Chapter, in blocks: [MarkdownBlock], endLine: Int, readings: Readings
     ) throws(LessonError) {
@@ -318,6 +313,5 @@ package struct Handout {
 }
 
 extension Chapter {
-    /// True if the chapter has an answer to hide.
     var hasQuestionOrPuzzle: Bool { question != nil || puzzle != nil }
 }

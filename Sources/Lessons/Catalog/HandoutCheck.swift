@@ -7,7 +7,6 @@ import Text
 /// An answer that the lesson's parser still finds is an error. Text that only looks like an answer,
 /// such as `Answers: B, C`, gets a warning.
 struct HandoutCheck {
-    /// The Markdown of the copy.
     let text: String
     /// The lines of the copy by their numbers in the author's lesson; nil for a removed line. A
     /// rewritten code block is a single entry with line breaks.
@@ -40,7 +39,6 @@ struct HandoutCheck {
         return warnings
     }
 
-    /// A warning for each line that begins like `Answers: B, C`.
     private var answerKeyWarnings: [String] {
         var warnings: [String] = []
         for (number, line) in lines.enumerated() {

@@ -12,14 +12,12 @@ import JSON
 /// A record has the moves of a solution but never its score, which could go stale. Of an answer, it
 /// has only whether it was right, so an author can reorder the choices.
 package struct LearnerProgress: Hashable, Sendable {
-    /// The progress in one chapter.
     package struct Record: Hashable, Sendable {
         /// The `id` of the lesson, and the name of the chapter.
         package let lesson: String
         package let chapter: String
         /// True once the chapter's puzzle is solved or, if it has none, it was watched to its end.
         package var isDone = false
-        /// True once the chapter's question was answered correctly.
         package var isCorrect = false
         /// The moves of the latest attempt at a puzzle, and of the best solution.
         package var latestAttempt: String?
@@ -83,7 +81,6 @@ package struct LearnerProgress: Hashable, Sendable {
         progress.update(chapter, of: lesson, change)
         let newRecord = progress[chapter, of: lesson]
 
-        // The chapter's line moves to the end. All other non-empty lines are copied as they are.
         var newLines: [String] = []
         for (line, record) in zip(oldLines, oldRecords) {
             if let record, record.isOfSameChapter(newRecord) { continue }
@@ -105,8 +102,6 @@ package struct LearnerProgress: Hashable, Sendable {
 
 extension LearnerProgress.Record {
     /// Parses a line of the file; nil if it is not a record, or has another format.
-    ///
-    ///     {"format":1,"lesson":"basics","chapter":"flood","done":true,"attempt":null,"best":null}
     fileprivate init?(line: String) {
         guard let json = try? JSONValue(parsing: Array(line.utf8)[...]),
             json.value(at: "format")?.integer == 1
@@ -124,7 +119,6 @@ extension LearnerProgress.Record {
             latestAttempt: string("attempt"), bestSolution: string("best"))
     }
 
-    /// The record as a line of the file.
     fileprivate var line: String {
         let json: JSONValue = [
             "format": 1,

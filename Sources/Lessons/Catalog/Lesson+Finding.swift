@@ -65,7 +65,6 @@ extension Lesson {
             }
         }
 
-        // Nothing matches. Suggest a similar course, or else list the chapters and the courses.
         let isMisspelledCourse = word.closestMatch(among: Course.all.map(\.name)) != nil
         if isMisspelledCourse { throw notFoundError(for: word) }
         throw ValidationError("\(noSuchChapter); courses are \(Course.listOfNames)")
@@ -81,6 +80,5 @@ extension Lesson {
 }
 
 extension Course {
-    /// The names of all courses for a message, separated by commas.
     fileprivate static var listOfNames: String { all.map(\.name).joined(separator: ", ") }
 }

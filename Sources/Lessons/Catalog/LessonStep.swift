@@ -12,7 +12,6 @@ package struct LessonStep: Hashable, Sendable {
     package let lesson: Lesson
     /// The index of the chapter in `lesson`; for an exercise, the chapter that it follows.
     package let chapterIndex: Int
-    /// True for the exercise after that chapter, and false for the chapter itself.
     package private(set) var isExercise = false
 
     /// The names of the exercises, by the `course/chapter` that prepares them.
@@ -27,7 +26,6 @@ package struct LessonStep: Hashable, Sendable {
         "failure-detection/refutation": "outlast",
     ]
 
-    /// Creates the step for the chapter at `index`.
     package init(_ lesson: Lesson, index: Int) {
         self.lesson = lesson
         self.chapterIndex = index
@@ -73,7 +71,7 @@ package struct LessonStep: Hashable, Sendable {
         return previousChapter.exercise ?? previousChapter
     }
 
-    /// The name of the chapter's exercise; nil if it has none. Only built-in courses have any.
+    /// Nil if the chapter has no exercise. Only built-in courses have any.
     private var exerciseName: String? {
         let isBuiltIn = lesson.path == nil
         guard isBuiltIn else { return nil }

@@ -9,7 +9,6 @@ import Text
 struct CellJoiner {
     typealias Row = SubmissionTable.Row
 
-    /// The meaning of each column.
     let headings: [ColumnHeading]
     let scanner: SolutionScanner
 
@@ -93,7 +92,6 @@ struct CellJoiner {
 
     // MARK: Names
 
-    /// Returns `row` with the cells joined that a comma in the name has split.
     func rejoiningName(in row: Row, column nameColumn: Int) -> Row {
         // The solution belongs below a heading such as `Solution`, or else in the last column.
         let expectedColumn = headings.firstIndex(where: \.isSolution) ?? headings.count - 1

@@ -11,7 +11,6 @@ struct ColumnHeading {
     /// `Full name (required)`.
     let words: [String]
 
-    /// The number of characters of a heading that are read.
     private static var maxLength: Int { 200 }
 
     init(_ text: String) {

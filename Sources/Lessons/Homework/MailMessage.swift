@@ -24,7 +24,6 @@ struct MailMessage {
     /// The media types of the other attachments, such as `application/pdf`.
     private(set) var unreadTypes: [String] = []
 
-    /// The deepest nesting of parts that is read.
     private static let maxDepth = 8
     /// The number of characters of a field that a regular expression searches.
     private static let maxFieldLength = 1_000

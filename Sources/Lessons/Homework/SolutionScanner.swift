@@ -3,8 +3,7 @@ import Text
 
 /// A scanner that finds the solutions of a lesson's puzzles in text that students wrote.
 ///
-/// A solution is a list of *moves*, such as `link n0 n6`, whose first word is its *verb*. A
-/// solution comes in three forms:
+/// A solution is a list of moves, each of which begins with a *verb*. It comes in three forms:
 ///
 /// - a command: `gossip-tui lesson lesson.md shortcut --solution 'link n0 n6'`;
 /// - bare moves: `link n0 n4, link n0 n8`;
@@ -22,7 +21,6 @@ struct SolutionScanner {
     private let chapters: [Chapter]
     private let lessonName: String
     private let lessonTitle: String
-    /// The first words of the moves that the puzzles allow.
     private let verbs: Set<String>
 
     init(for lesson: Lesson) {
@@ -33,7 +31,6 @@ struct SolutionScanner {
         verbs = Set(changes.flatMap(\.verbs))
     }
 
-    /// Returns true if `text` has a command, or begins with a move.
     func hasSolution(_ text: String) -> Bool {
         beginsWithMove(text) || !commands(in: text).isEmpty
     }
@@ -159,7 +156,6 @@ struct SolutionScanner {
 
     /// The number of characters before `--solution` that are searched for the program's name.
     private static var maxCommandLength: Int { 400 }
-    /// The number of scalars that `Match.textAfter` keeps.
     private static var maxLengthAfterMoves: Int { 400 }
 
     /// Returns the solution of each command in `text`, such as `shortcut --solution 'link n0 n6'`.
@@ -277,7 +273,6 @@ struct SolutionScanner {
     /// The number of characters that are examined to decide whether a move begins with them.
     private static var examinedMoveLength: Int { 100 }
 
-    /// Returns the commands in `line`, or else its bare moves.
     func solutions(inLine line: String) -> [Match] {
         let commands = commands(in: line)
         guard commands.isEmpty, let moves = bareMoves(inLine: line) else { return commands }
@@ -297,7 +292,6 @@ struct SolutionScanner {
         // some puzzle must accept them.
         guard moves.contains(where: \.isNumber) || isAttempt(moves) else { return nil }
 
-        // The label serves as the heading that may name the puzzle: `Answer to shortcut`.
         guard let solution = bareSolution(in: moves, below: label) else { return nil }
 
         let startOfMoves = line.firstRange(of: moves)?.lowerBound ?? line.startIndex

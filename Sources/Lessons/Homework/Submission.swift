@@ -5,9 +5,8 @@
 ///
 ///     Ada: gossip-tui lesson lesson.md shortcut --solution 'link n0 n4, link n0 n8'
 ///
-/// Here `shortcut` names the puzzle, and the text in quotes is its two *moves*. A student without a
-/// solution also gets a submission. So does a *remark*, a line with neither a name nor a solution,
-/// such as `Homework 3`.
+/// Here `shortcut` names the puzzle. A student without a solution also gets a submission. So does a
+/// *remark*, a line with neither a name nor a solution, such as `Homework 3`.
 package struct Submission: Hashable, Sendable {
     package struct Solution: Hashable, Sendable {
         /// The name of the puzzle; empty if neither the solution, its heading nor the lesson tells.

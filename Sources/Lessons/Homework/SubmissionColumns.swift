@@ -10,7 +10,6 @@ import Text
 ///     Time,  First name, Last name, Email,   Answer
 ///     10:01, Ada,        Lovelace,  a@x.org, link n0 n6
 struct SubmissionColumns {
-    /// The columns that make up a student's name.
     private(set) var nameColumns: [Int] = []
     /// True if neither the teacher nor a heading says which column has the names.
     private(set) var isNameGuessed = false

@@ -42,7 +42,6 @@ package struct SubmissionFile: Sendable {
 
     init() {}
 
-    /// Creates the file of a table with these `columns`, as yet without submissions.
     init(withColumns columns: SubmissionColumns) {
         columnSummary = columns.summary
         isNameGuessed = columns.isNameGuessed
@@ -127,7 +126,6 @@ package struct SubmissionFile: Sendable {
         let attachment = "an attachment, \(unreadType.excerpt), that is not plain text"
         warn(message.line, "begins a message with \(attachment)")
 
-        // If the sender has no solution, give the attachment as the reason.
         if let index = submissions.firstIndex(where: { $0.solution == nil && $0.id == author.id }) {
             submissions[index].readFailure = "the message has \(attachment)"
         }
@@ -163,7 +161,6 @@ package struct SubmissionFile: Sendable {
         var failures: [String] = []
     }
 
-    /// The most files and folders of one student that are read.
     private static let maxFileCount = 200
 
     /// Reads the folder at `path`, which has a file or a folder for each student, as learning
@@ -332,7 +329,6 @@ package struct SubmissionFile: Sendable {
 }
 
 extension Submission {
-    /// Returns the row with `file` as the place where it was found.
     fileprivate func placed(in file: String) -> Submission {
         var placed = self
         placed.file = file

@@ -26,18 +26,15 @@ struct SubmissionLineReader {
         }
     }
 
-    /// The way in which a line continues the solution above it.
     private enum Continuation {
         /// The line is the next part of a wrapped command.
         case command
-        /// The line has further moves.
         case moves
     }
 
     private let scanner: SolutionScanner
     private var unread: ArraySlice<Line>
 
-    /// The most lines that are joined to the first line of a solution.
     private static let maxContinuationCount = 20
 
     /// Prepares to read `text`. Its lines are numbered from 1, unless all get a `fixedNumber`.
@@ -126,7 +123,6 @@ struct SubmissionLineReader {
         return hasBareMoves ? .moves : nil
     }
 
-    /// Returns the way in which `next` continues the last `command` of `line`; nil if it does not.
     private func continuation(
         ofCommand command: SolutionScanner.Match, endingLine line: Line, in next: Line
     ) -> Continuation? {

@@ -11,8 +11,7 @@ import Text
 ///
 /// The result has a *row*, a `Submission`, for each solution that the `SolutionScanner` finds.
 ///
-/// The parser remembers the `Owner`, to whom the next solution belongs if it has no name of its
-/// own. An owner who gets no solution still gets a row. Doubts about whom a line belongs to become
+/// An `Owner` who gets no solution still gets a row. Doubts about whom a line belongs to become
 /// warnings.
 struct SubmissionListParser {
     private typealias Line = SubmissionLineReader.Line
@@ -337,7 +336,6 @@ struct SubmissionListParser {
 
     private var isInMail: Bool { owner?.isSenderOfMail ?? false }
 
-    /// True if there is an owner, who has no solution yet.
     private var isSolutionAwaited: Bool { owner?.puzzles.isEmpty ?? false }
 
     private func emptyRow(of student: String, in line: Line) -> Submission {

@@ -20,11 +20,9 @@ struct SubmissionTable {
         subscript(column: Int) -> String { column < cells.count ? cells[column] : "" }
     }
 
-    /// The rows above the header.
     private let titles: [Row]
     /// The header. If the table has none, its line is 0 and its cells are empty.
     let header: Row
-    /// The meaning of each cell of the header.
     let headings: [ColumnHeading]
     private(set) var body: [Row] = []
     let scanner: SolutionScanner
@@ -183,7 +181,6 @@ struct SubmissionTable {
 
     // MARK: Submissions
 
-    /// The solutions in the cells of one row.
     private struct Answers {
         var solutions: [Submission.Solution] = []
         /// The first cell in a column of solutions that has other text; empty if there is none.
@@ -292,7 +289,7 @@ struct SubmissionTable {
             }
             answers.solutions += solutions
 
-            // Warn if two columns have solutions of one puzzle. An empty name is an unknown puzzle.
+            // An empty name is an unknown puzzle.
             for puzzle in solutions.map(\.puzzleName) where !puzzle.isEmpty {
                 if let earlier = lastColumnOfPuzzle[puzzle], earlier != column {
                     let both =
@@ -306,12 +303,10 @@ struct SubmissionTable {
     }
 }
 
-/// The kinds of cells.
 extension String {
     /// True for an empty cell, or the word that an export has in its place.
     var isBlankCell: Bool { ["", "-", "anonymous", "n/a"].contains(lowercased()) }
 
-    /// True for an e-mail address, such as `a@x.org`.
     var isEmailAddress: Bool { dropFirst().contains("@") && !contains(where: \.isWhitespace) }
 
     /// True if the text has a date or a time of day in digits, such as `12/20/26` or `10:00`.

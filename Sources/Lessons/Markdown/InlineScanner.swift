@@ -43,7 +43,6 @@ struct InlineScanner {
     /// Returns the index after the run of equal scalars that begins at `start`.
     func end(ofRunAt start: Int) -> Int { end(from: start) { $0 == scalars[start] } }
 
-    /// Returns the first index from `start` on whose scalar is not `isIncluded`.
     func end(from start: Int, while isIncluded: (Unicode.Scalar) -> Bool) -> Int {
         var index = start
         while index < scalars.count, isIncluded(scalars[index]) { index += 1 }
@@ -83,7 +82,6 @@ struct InlineScanner {
         var runLength: Int
         position = codeStart
         repeat {
-            // Move past the next run of backticks.
             codeEnd = end(from: position) { $0 != "`" }
             position = end(ofRunAt: codeEnd)
             runLength = position - codeEnd

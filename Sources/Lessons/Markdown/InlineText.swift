@@ -86,14 +86,12 @@ struct InlineText {
         return String(scalars: output.compactMap(\.self))
     }
 
-    /// Returns the source from `start` up to the current position.
     private func scalarsRead(since start: Int) -> ArraySlice<Unicode.Scalar> { source[start...] }
 
     private mutating func note(_ message: String, at index: Int) {
         notes.append(Note(sourceIndex: index, message: message))
     }
 
-    /// Makes a remark of each note, with the number of its line in the file.
     private mutating func addRemarks(lineNumbers: [Int]) {
         var index = 0
         var lineBreakCount = 0

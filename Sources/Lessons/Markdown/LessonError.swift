@@ -6,7 +6,7 @@ package struct LessonError: Error, Hashable, Sendable {
     /// The mistake, and what would be right.
     package let message: String
 
-    /// Creates a mistake. A very long message is cut off.
+    /// A very long message is cut off.
     init(line: Int, _ message: String) {
         self.line = line
         self.message = message.clipped

@@ -30,7 +30,6 @@ struct MarkdownBlock {
     /// spaces: `swim` for `[SWIM]: https://a.org`.
     var definedLinkLabels: Set<String> = []
 
-    /// The number of the first line.
     var line: Int { lineNumbers[0] }
 
     var headingLevel: Int? { if case .heading(let level) = kind { level } else { nil } }

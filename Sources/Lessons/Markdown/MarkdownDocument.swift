@@ -246,7 +246,6 @@ struct MarkdownDocument {
         return continuesParagraph(next.trimmed) && !ContainerStack.beginsContainer(next[...])
     }
 
-    /// Reads the first line of a paragraph.
     private mutating func readParagraph(_ line: String, in number: Int) {
         var text = line
         if containers.isInQuote, let title = line.alertTitle {

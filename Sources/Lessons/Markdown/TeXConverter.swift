@@ -33,7 +33,6 @@ struct TeXConverter {
 
     private static var maxDepth: Int { 16 }
 
-    /// The formula, and the position in it.
     private var source: InlineScanner
     /// Returns true if a text in braces, such as `nodes`, is a value from the run.
     private let isQuantity: (String) -> Bool

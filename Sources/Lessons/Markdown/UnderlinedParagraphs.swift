@@ -63,7 +63,6 @@ struct UnderlinedParagraphs {
                 }
             }
 
-            // A chapter awaits code from its heading to its first code block.
             if blocks[index].headingLevel == Self.chapterLevel {
                 chapterAwaitsCode = true
             } else if blocks[index].isCode {

@@ -1,14 +1,12 @@
 package import Engine
 
-/// A learner's attempt at a puzzle: some *moves*, each of which is one change to the cluster, as in
-/// `link n0 n24, kill n3`.
+/// A learner's attempt at a puzzle: moves such as `link n0 n24, kill n3`.
 ///
 /// All moves take effect at the start of the run. An attempt therefore has a short spelling, its
 /// *canonical form*, that does not depend on the timing of key presses. Only drops keep the order
 /// in which they were made.
 package struct Attempt: Hashable, Sendable {
-    /// The scenario with the attempt's settings and links. `@Indirect` keeps the large value on the
-    /// heap.
+    /// The scenario with the attempt's settings and links.
     @Indirect package private(set) var scenario: Scenario
     /// The nodes that crash, ascending.
     let crashes: [NodeID]
@@ -17,18 +15,15 @@ package struct Attempt: Hashable, Sendable {
     package let drops: [MessageCommand]
     /// The moves in their canonical form: `link n0 n24`.
     package let moves: [String]
-    /// The number of moves of each kind.
     let counts: MoveCounts
 
     /// The moves in one line, from which the attempt can be repeated.
     package var movesText: String { moves.joined(separator: ", ") }
 
-    /// The crashes and drops as commands.
     var commands: [LiveCommand] { crashes.map(LiveCommand.kill) + drops.map(LiveCommand.message) }
 }
 
 extension LiveCommand {
-    /// Returns the command that crashes `node`.
     package static func kill(_ node: NodeID) -> LiveCommand {
         let group = NodeGroup.nodes(NodeSet([node]))
         return .strike(.kill(.nodes(group)))

@@ -6,10 +6,7 @@ import Formats
 /// A chapter simulates one cluster, or several side by side. Each cluster is a `Scene`: a scenario
 /// with timed commands, its `Cue`s, such as `broadcast n0@0.3`. Playback shows the `introduction`
 /// from `start`, stops at the `question`, and continues to `end`, where the `explanation` appears.
-///
-/// A `Handout` is a copy of a lesson without its answers.
 package struct Chapter: Hashable, Sendable {
-    /// A command that a scene runs at a set time.
     package struct Cue: Hashable, Sendable {
         /// Time since the start of the run.
         package let time: TimeSpan
@@ -78,7 +75,7 @@ package struct Chapter: Hashable, Sendable {
 
         package let text: Prose
         package let choices: [Choice]
-        /// The index of the choice that the author marked as right; nil in a handout.
+        /// The index of the choice that the author marked as right; nil in a `Handout`.
         package let correctChoiceIndex: Int?
         /// The time at which the clock stops.
         package let instant: Instant
@@ -113,12 +110,11 @@ package struct Chapter: Hashable, Sendable {
     package internal(set) var explanation = Prose()
     /// Further reading, or a puzzle's hint.
     package internal(set) var furtherReadingOrHint = Prose()
-    /// The rules, if the chapter is a puzzle. `@Indirect` keeps the large value on the heap.
+    /// The rules, if the chapter is a puzzle.
     @Indirect package internal(set) var puzzle: Puzzle?
 
     package var name: String { names[0] }
 
-    /// All texts of the chapter.
     var texts: [Prose] {
         let sections = [introduction, explanation, furtherReadingOrHint]
         guard let question else { return sections }

@@ -3,7 +3,7 @@ package import Files
 import Formats
 import Text
 
-/// A lesson: the chapters of one Markdown file. A built-in lesson is called a course.
+/// The chapters of one Markdown file. A built-in lesson is a `Course`.
 ///
 /// This is the entry to the module `Lessons`, which reads, runs and grades lessons without a
 /// screen. Markdown goes in, and `Lesson+Parsing.swift` turns it into `Chapter`s. Running a chapter

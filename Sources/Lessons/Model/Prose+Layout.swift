@@ -2,8 +2,7 @@ package import Engine
 import Formats
 import Text
 
-/// Turning the text into lines for the screen: filling in placeholders, wrapping paragraphs and
-/// aligning tables.
+/// Turning the text into lines for the screen.
 extension Prose {
     /// A line of a paragraph, or a row of a table.
     package struct Line {
@@ -52,8 +51,6 @@ extension Prose {
         }
     }
 
-    /// Wraps `text`, with `marker` (such as `- `) before its first line and `indent` before the
-    /// others.
     private static func layout(paragraph text: String, marker: String, indent: String, width: Int)
         -> [Line]
     {
@@ -94,7 +91,6 @@ extension Prose {
         }
     }
 
-    /// Returns one row of a table, with its cells padded up to `maxTableWidth`.
     private static func aligned(
         _ cells: [String], to columnWidths: [Int], _ alignments: [MarkdownBlock.Alignment]
     ) -> String {

@@ -52,12 +52,10 @@ package struct Prose: Hashable, Sendable {
 
     /// The line of the first paragraph with a hard line break; nil if there is none.
     private var firstHardBreakLine: Int?
-    /// True if hard line breaks are read as spaces.
     private var ignoresHardBreaks = false
 
     package var isEmpty: Bool { blocks.isEmpty }
 
-    /// The quantities of all placeholders, in their order.
     var quantities: [Quantity] {
         var quantities: [Quantity] = []
         for case .placeholder(let quantity) in blocks.flatMap(\.parts) {

@@ -113,7 +113,6 @@ extension Puzzle {
             }
         }
 
-        // `["--topology", "ring"]` becomes the move `topology ring`.
         return options.map { arguments in
             arguments.map { $0.trimmingPrefix("--") }.joined(separator: " ")
         }

@@ -17,7 +17,6 @@ extension Puzzle {
         "link": .links, "unlink": .links, "drop": .drops, "kill": .crashes,
     ]
 
-    /// The attempt without any move.
     package var emptyAttempt: Attempt {
         canonicalAttempt(initialScene.scenario, crashes: [], drops: [])
     }
@@ -191,7 +190,6 @@ extension Puzzle {
         }
     }
 
-    /// Returns the attempt without `move` if it has that move, and otherwise with it.
     private func toggle(_ move: String, in current: Attempt) throws -> Attempt {
         var moves = current.moves
         if moves.contains(move) {
@@ -222,7 +220,6 @@ private struct DraftAttempt {
     var crashes = NodeSet()
     var drops: [MessageCommand] = []
 
-    /// Adds a move that changes a link, crashes nodes or drops a message.
     mutating func apply(_ move: Move) throws {
         if case .link(_, _, isOneWay: true) = move.command, scenario.overlay.isUndirected {
             throw ValidationError("links go both ways here: leave out the '>' in '\(move.text)'")

@@ -5,8 +5,8 @@ import Text
 /// The rules of a chapter in which the learner changes the cluster until it meets a goal.
 ///
 /// For example, the learner may change `links`, must get a value to all nodes within 400 ms (the
-/// goal `max <= 400ms`), and is ranked by `added-links`. Each change, such as `link n0 n24`,
-/// `drop n1>n0`, `kill n3` or `batch-interval 50ms`, is a *move*; the moves form an `Attempt`.
+/// goal `max <= 400ms`), and is ranked by `added-links`. Moves such as `link n0 n24`, `drop n1>n0`,
+/// `kill n3` or `batch-interval 50ms` form an `Attempt`.
 ///
 /// The extensions follow the course of a puzzle:
 ///
@@ -17,11 +17,8 @@ import Text
 package struct Puzzle: Hashable, Sendable {
     /// A kind of change that a puzzle can allow.
     package enum Change: Hashable, Sendable {
-        /// Adding and removing links.
         case links
-        /// Dropping single messages.
         case drops
-        /// Crashing nodes.
         case crashes
         /// A setting, by its canonical name: `batch-interval`.
         case setting(String)
@@ -52,7 +49,6 @@ package struct Puzzle: Hashable, Sendable {
         package let quantity: Quantity
         let isMinimized: Bool
 
-        /// Returns true if `value` is a better score than `other`.
         package func isBetter(_ value: Double, than other: Double) -> Bool {
             let tolerance = 1e-9
             guard abs(value - other) > tolerance else { return false }
@@ -60,7 +56,7 @@ package struct Puzzle: Hashable, Sendable {
         }
     }
 
-    /// The cluster before any move, with its commands. `@Indirect` keeps it on the heap.
+    /// The cluster before any move, with its commands.
     @Indirect var initialScene: Chapter.Scene
     /// True if the goal must be met wherever the values are broadcast. Each node is tried in turn.
     let triesEveryOrigin: Bool
@@ -80,7 +76,6 @@ package struct Puzzle: Hashable, Sendable {
     /// confirms the optimum of each built-in puzzle that has a proof.
     package let proof: String?
 
-    /// The timed commands in all `faultRequirements`.
     var faultCues: [Chapter.Cue] {
         var all: [Chapter.Cue] = []
         for case .commands(_, let cues) in faultRequirements { all += cues }

@@ -17,8 +17,7 @@ import Text
 /// The lines of the code block, its `ChapterFields`, say what runs and how it is shown. With a
 /// field `goal`, they also describe a puzzle. All other blocks are the chapter's texts.
 extension Chapter {
-    /// Creates the chapter from its heading and the blocks up to the next chapter. The `budget`
-    /// limits the work of parsing.
+    /// Creates the chapter from its heading and the blocks up to the next chapter.
     init(heading: MarkdownBlock, _ blocks: [MarkdownBlock], budget: WorkBudget) throws(LessonError)
     {
         guard let codeIndex = blocks.scenarioIndex, case .code(let lines) = blocks[codeIndex].kind

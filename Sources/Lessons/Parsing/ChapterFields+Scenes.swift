@@ -152,14 +152,12 @@ extension ChapterFields {
     // Parsing counts against the lesson's `WorkBudget`, by rough estimates. An *edit* is a command
     // that changes the topology, such as `link`.
 
-    /// The work of parsing a list of options.
     private static let optionsWork = 2_000
     /// The work of parsing a line of commands, in addition to that of its words.
     private static let commandLineWork = 1_000
     /// The number of a file's bytes that count as one unit of work.
     private static let fileBytesPerWork = 4
 
-    /// Returns the work of a word of a command, which is higher in a larger cluster.
     private static func workPerWord(nodeCount: Int) -> Int {
         let fixedWork = 20
         let nodesPerUnitOfWork = 20

@@ -46,7 +46,6 @@ struct ChapterFields {
     private static let workPerField = 100
 
     private(set) var fields: [Field] = []
-    /// The limit on the computation that reading the lesson may cause.
     let budget: WorkBudget
 
     /// Parses the `lines` of a code block whose fence is in line `start`. A line that ends with a
@@ -141,7 +140,6 @@ struct ChapterFields {
 
     private static let latestEnd = Instant.zero + .seconds(600)
 
-    /// Throws a `ValidationError` if no chapter may last until `instant`.
     static func checkIsWithinLimit(_ instant: Instant) throws {
         guard instant > latestEnd else { return }
         throw ValidationError(

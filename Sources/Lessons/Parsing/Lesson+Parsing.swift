@@ -93,7 +93,6 @@ extension Lesson {
         }
     }
 
-    /// Throws if an earlier chapter has one of the names of `chapter`.
     private static func checkNames(of chapter: Chapter, among lineOfName: [String: Int])
         throws(LessonError)
     {
@@ -107,7 +106,6 @@ extension Lesson {
 }
 
 extension MarkdownBlock {
-    /// The text without its markup, as a title needs it: on one line, and limited in length.
     fileprivate var plainLine: String { plain.title }
 }
 

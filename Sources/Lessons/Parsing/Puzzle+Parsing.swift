@@ -166,7 +166,6 @@ extension Puzzle {
 
     // MARK: Allowed changes
 
-    /// Returns the kinds of moves that the learner may make.
     private static func allowedChanges(in fields: ChapterFields, over scenario: Scenario)
         throws(LessonError) -> [Change]
     {
@@ -233,6 +232,5 @@ extension Puzzle {
 }
 
 extension ChapterFields.Field {
-    /// True if the value contains `broadcast any`.
     fileprivate var hasAnyOrigin: Bool { value.contains(ChapterFields.anyOriginCommand) }
 }

@@ -3,12 +3,8 @@ import Formats
 import Text
 
 /// Checking a chapter against its run, so that a lesson claims nothing that the learner will not
-/// see.
-///
-/// For example, if a chapter has the line `check: messages = 50` and its run sends 56 messages, the
-/// author gets a `LessonError` for that line.
+/// see. For example, the line `check: messages = 50` is a mistake if the run sends 56 messages.
 extension Chapter {
-    /// The maximum width of a title.
     private static let titleColumns = 64
 
     /// Returns the claims that `result` contradicts, and the texts that do not fit a screen of
@@ -113,7 +109,6 @@ extension Chapter {
         return mistakes
     }
 
-    /// Returns the mistakes of a puzzle's goal and sample solution.
     package func puzzleMistakes(in result: ChapterResult) -> [LessonError] {
         guard let puzzle, let solution = result.solutionGrade else { return [] }
         var mistakes: [LessonError] = []
@@ -141,7 +136,6 @@ extension Chapter {
 
     // MARK: Room on the screen
 
-    /// Returns a mistake for each text, proof or title that is too long for its place.
     private func overflows(in result: ChapterResult) -> [LessonError] {
         var mistakes = texts.compactMap { overflow(of: $0, in: result) }
 

@@ -44,7 +44,6 @@ package struct ChapterResult: Hashable, Sendable {
             }
         }
 
-        // Report an error at the line of the chapter's heading, or of the sample solution.
         let untouched = try LessonError.attributingToLine(chapter.line) { try grades[0].get() }
         let solution = try LessonError.attributingToLine(puzzle.solutionLine) {
             try grades.dropFirst().first?.get()
@@ -87,7 +86,6 @@ package struct ChapterResult: Hashable, Sendable {
 }
 
 extension Chapter {
-    /// The quantities in the chapter's placeholders, checks and answers.
     fileprivate var quantitiesToMeasure: [Quantity] {
         let answerConditions = question?.choices.flatMap(\.conditions) ?? []
         let conditions = checks + answerConditions

@@ -104,7 +104,6 @@ extension Quantity {
 }
 
 extension Condition.Relation {
-    /// The words before the limit.
     fileprivate var words: String {
         switch self {
         case .atMost: "at most "

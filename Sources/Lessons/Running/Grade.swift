@@ -5,8 +5,7 @@ import Text
 
 /// The result of an attempt at a puzzle, over all runs that the puzzle demands.
 ///
-/// There is a `Finding` for each condition of the puzzle's goal. Attempts that meet the goal may be
-/// ranked by a score.
+/// Attempts that meet the goal may be ranked by a score.
 ///
 /// A puzzle may demand a run for each seed, each fault and each origin. The worst run counts. For
 /// example, the goal `unreached = 0` with `survive: any crash` is missed if the crash of just one
@@ -68,7 +67,6 @@ package struct Grade: Hashable, Sendable {
         guard isSolved else { return false }
         guard let other, other.isSolved else { return true }
 
-        // Both are solutions, so the scores decide.
         guard let score, let ranking = puzzle.score else { return false }
         guard let otherScore = other.score else { return true }
         return ranking.isBetter(score, than: otherScore)
@@ -86,7 +84,6 @@ package struct Grade: Hashable, Sendable {
 ///
 /// They measure the quantities that the puzzle needs, and any `extraQuantities` of the caller.
 extension Grade {
-    /// A scene that has been run.
     private struct Run {
         let scene: Chapter.Scene
         let readings: Readings
@@ -105,7 +102,6 @@ extension Grade {
             screening: attempt, at: puzzle, until: chapter.end, measuring: [], within: budget)
     }
 
-    /// Grades the attempt that the text `moves` describes, and also measures `extraQuantities`.
     init(
         _ moves: String, at puzzle: Puzzle, until end: Instant,
         measuring extraQuantities: [Quantity], within budget: WorkBudget
@@ -223,7 +219,6 @@ extension Grade {
             runName: runs[worst].scene.name)
     }
 
-    /// Returns the worst score of `runs`; nil if a run has none.
     private static func worstScore(by ranking: Puzzle.Score, in runs: [Run]) -> Double? {
         let scores = runs.compactMap { $0.readings[ranking.quantity] }
         guard scores.count == runs.count else { return nil }

@@ -114,7 +114,6 @@ extension Puzzle {
 
     // MARK: Faults
 
-    /// Returns the case without a fault, and then the faults to survive.
     private func faultCases(in scenario: Scenario) throws -> [FaultCase] {
         var cases = [FaultCase()]
         for requirement in faultRequirements {

@@ -10,7 +10,6 @@ import Text
 /// 1.5` does. It charges its work to a `WorkBudget` as it goes, so that a costly run ends early
 /// with an error.
 struct SceneRunner {
-    /// The values of quantities, and the time at which the run ended.
     struct Outcome {
         let readings: Readings
         let end: Instant
@@ -25,7 +24,6 @@ struct SceneRunner {
     private let operands: [Quantity]
     private let budget: WorkBudget
 
-    /// The simulated cluster, with the counters that the metrics need.
     private var run: MeteredRun
     /// The cues that have not been applied yet, in order of time.
     private var pendingCues: ArraySlice<Chapter.Cue>

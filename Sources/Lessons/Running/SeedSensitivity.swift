@@ -36,10 +36,8 @@ package struct SeedSensitivity: Sendable {
         package let isLimitedToShownRun: Bool
     }
 
-    /// The percentage of the seeds with which a claim must hold, unless it is qualified.
     package static let requiredPercentage = 95
 
-    /// The words by which a text speaks only of the runs on the screen.
     private static let qualifiers = ["in this run", "in these runs"]
 
     package let seedCount: Int
@@ -202,7 +200,6 @@ extension SeedSensitivity {
 }
 
 extension SeedSensitivity.Claim {
-    /// Adds the result of one seed, with the `value` that the claim's quantity had.
     fileprivate mutating func record(holds: Bool, value: Double?) {
         if holds { passingSeedCount += 1 }
 
