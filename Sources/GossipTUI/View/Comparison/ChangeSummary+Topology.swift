@@ -36,8 +36,8 @@ extension ChangeSummary {
             return
         }
 
-        let originName = measured.changed.origin.map { snapshot.names[$0] }
-        headings = measure.maximumHeadings(fromOrigin: originName)
+        headings = measure.maximumHeadings(
+            fromOrigin: measured.changed.origin.map { snapshot.names[$0] })
         var sideBars = Pair { side in
             Self.bar(of: measured[side], names[side], measure, in: snapshot)
         }

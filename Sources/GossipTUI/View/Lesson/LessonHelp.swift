@@ -48,9 +48,8 @@ struct LessonHelp {
         }
         entries += moveEntries(of: puzzle)
 
-        let openCommandLine = Action.input(.openCommandLine(""))
         entries += [
-            (keyMap.label(for: openCommandLine), "type moves, separated by commas"),
+            (keyMap.label(for: .input(.openCommandLine(""))), "type moves, separated by commas"),
             ("u R", "undo a move; take back all moves"),
             ("space", "play the run again"),
             ("m", "a hint, or the proof of the optimum"),

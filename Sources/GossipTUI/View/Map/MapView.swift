@@ -56,14 +56,14 @@ enum MapView: DashboardView {
         let run = state.run
         let hasSelectedMessage = run.selectedMessage != nil
         let hasEditedTopology = !run.cluster.snapshot.overlay.edits.isEmpty
-        let openCommandLine = Action.input(.openCommandLine(""))
 
         var actions = hasSelectedMessage ? FooterKeys.messageCommands : []
         actions += [.menu(.open), .cluster(.nextTopology), .cluster(.togglePartition)]
         if run.views.showsSpread { actions.append(.view(.toggleSpread)) }
         if run.cluster.hasMembership { actions += FooterKeys.faults }
         actions += [
-            .cluster(.cycleBatchInterval), .time(.togglePause), .view(.next), openCommandLine,
+            .cluster(.cycleBatchInterval), .time(.togglePause), .view(.next),
+            .input(.openCommandLine("")),
         ]
         if hasEditedTopology { actions.append(.output(.saveTopology(nil))) }
         if run.clock.playback == .paused { actions += FooterKeys.steps }

@@ -165,9 +165,9 @@ struct HelpOverlay {
             let arguments = command.choices.isEmpty ? (command.example ?? "") : choices
             return Entry(label: StyledText(command.name, .key), summary: arguments)
         }
-        let openCommandLine = Action.input(.openCommandLine(""))
         return Section(
-            heading: "Commands, after \(keys.label(for: openCommandLine))", entries: entries)
+            heading: "Commands, after \(keys.label(for: .input(.openCommandLine(""))))",
+            entries: entries)
     }
 
     // MARK: Searching
