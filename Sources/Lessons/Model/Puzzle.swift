@@ -11,7 +11,7 @@ import Text
 /// The extensions follow the course of a puzzle:
 ///
 /// - `+Parsing` reads the rules from a chapter.
-/// - `+MoveTexts` and `+Moves` turn the learner's input into an attempt.
+/// - `+Moves` turns the learner's input into an attempt.
 /// - `+CanonicalForm` spells the attempt's moves.
 /// - `+Scenes` lists the runs in which the attempt must meet the goal, for its `Grade`.
 package struct Puzzle: Hashable, Sendable {

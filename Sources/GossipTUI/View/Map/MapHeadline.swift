@@ -105,7 +105,8 @@ struct MapHeadline {
     /// The largest stable latency; nil unless the cluster and the load are those of a challenge.
     private var challengeHeadline: ProtocolState.Headline? {
         guard ChallengeLimits.areMeant(for: snapshot.scenario) else { return nil }
-        let heading = LatencyMeasure.stable.maximumHeadings(fromOrigin: nil)[0]  // The longest wording.
+        // The longest wording.
+        let heading = LatencyMeasure.stable.maximumHeadings(fromOrigin: nil)[0]
         guard let stable = snapshot.stableLatencies, let maximum = stable.maximum,
             let median = stable.quantile(0.5)
         else {
