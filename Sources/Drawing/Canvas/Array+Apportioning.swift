@@ -5,7 +5,6 @@ extension Array<Int> {
     /// than a larger element. For example, `[5, 3, 1]` has the exact shares 2.22, 1.33 and 0.44 of
     /// 4 cells. Rounding down uses 3 cells, and the fourth goes to the 0.44: `[2, 1, 1]`.
     package func apportioning(_ cellCount: Int) -> [Int] {
-        // Each element gets its exact share, rounded down.
         let total = Swift.max(1, reduce(0, +))
         let quotas = map { ($0 * cellCount).quotientAndRemainder(dividingBy: total) }
 

@@ -4,7 +4,6 @@ extension Canvas {
     /// A run of adjacent changed cells in one row.
     package struct Change: Hashable {
         package let row: Int
-        /// The column of the first cell.
         package let column: Int
         package let cells: ArraySlice<Cell>
     }

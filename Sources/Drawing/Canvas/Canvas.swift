@@ -42,7 +42,6 @@ package struct Canvas: Hashable, Sendable {
         set {
             guard isInBounds(column, row) else { return }
             let index = row * columns + column
-            // Overwriting one half of a wide glyph erases the other.
             if cells[index].glyph == Cell.rightHalf { cells[index - 1].glyph = " " }
             if column + 1 < columns, cells[index + 1].glyph == Cell.rightHalf {
                 cells[index + 1].glyph = " "
@@ -56,7 +55,6 @@ package struct Canvas: Hashable, Sendable {
         set { self[point.column, point.row] = newValue }
     }
 
-    /// The cells of row `row`, left to right.
     package func row(_ row: Int) -> ArraySlice<Cell> { cells[row * columns..<(row + 1) * columns] }
 
     /// Writes `text` from a position, clipped to `width` cells if given. Combining marks are

@@ -38,7 +38,6 @@ package struct Rect: Hashable, Sendable {
     /// The rectangle without a border one cell wide.
     package var insideBorder: Rect { inset(columns: 1, rows: 1) }
 
-    /// The left and the right half.
     package var halves: [Rect] { [leftColumns(columns / 2), droppingColumns(columns / 2)] }
 
     /// Returns the rectangle without `across` columns at the left and at the right, and without
@@ -49,14 +48,12 @@ package struct Rect: Hashable, Sendable {
             rows: max(0, rows - 2 * down))
     }
 
-    /// Returns the rectangle without its first `count` rows.
     package func droppingRows(_ count: Int) -> Rect {
         Rect(
             column: column, row: row + min(count, rows), columns: columns,
             rows: max(0, rows - count))
     }
 
-    /// Returns the rectangle without its first `count` columns.
     package func droppingColumns(_ count: Int) -> Rect {
         Rect(column: column + count, row: row, columns: max(0, columns - count), rows: rows)
     }

@@ -42,7 +42,6 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
 
     // MARK: Links and messages
 
-    /// A link between two nodes.
     case link = "L"
     /// A link that the user has added, or is drawing.
     case addedLink = "A"
@@ -52,9 +51,7 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case tree = "t"
     /// A link that a partition blocks.
     case cut = "X"
-    /// A useful message.
     case useful = "u"
-    /// A redundant message.
     case redundant = "r"
     /// An anti-entropy message.
     case repair = "R"

@@ -26,7 +26,6 @@ package struct StyledText: Hashable {
         StyledText(key, .key) + .label(" \(words)")
     }
 
-    /// Returns `glyph`, once or `count` times.
     package static func sign(_ glyph: Unicode.Scalar, _ style: Style, count: Int = 1) -> StyledText
     {
         StyledText(String(repeating: String(glyph), count: max(0, count)), style)
@@ -92,10 +91,8 @@ package struct StyledText: Hashable {
         self + .sign(" ", style, count: width - columns)
     }
 
-    /// The width in cells.
     package var columns: Int { spans.reduce(0) { $0 + $1.text.displayWidth } }
 
-    /// The text without its styles.
     package var text: String { spans.map(\.text).joined() }
 
     /// Returns the first `count` characters, followed by `ending` in the style of the last one.

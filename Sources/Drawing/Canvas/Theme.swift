@@ -24,7 +24,6 @@ package enum Theme: String, CaseIterable, Hashable, Sendable {
 /// also work in `monochrome`. Black, white and bright colours are avoided for text on the
 /// terminal's own background, because that background may have just such a colour.
 extension Theme {
-    /// Returns the colours and attributes with which this theme shows `style`.
     package func appearance(of style: Style) -> Appearance {
         if self != .monochrome, let background = Self.background(of: style) {
             return Appearance(background: background)
@@ -123,7 +122,6 @@ extension Theme {
     }
 }
 
-/// The colour and attributes of a cell.
 package struct Appearance: Hashable {
     /// The foreground; nil is the terminal's own.
     package let color: Color?

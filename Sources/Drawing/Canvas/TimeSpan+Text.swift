@@ -24,7 +24,6 @@ extension TimeSpan {
         self < Self.leastInSeconds ? (wholeMilliseconds, "ms") : (inSeconds.fixed(1), "s")
     }
 
-    /// The `numberAndUnit` as one text.
     package var textWithUnit: String { "\(numberAndUnit.number) \(numberAndUnit.unit)" }
 }
 

@@ -7,7 +7,6 @@ import Platform
 package struct AxisScale {
     package enum Kind {
         case linear
-        /// Equal steps are equal factors.
         case logarithmic
     }
 
@@ -53,8 +52,7 @@ package struct AxisScale {
         return lower...(greatest + margin)
     }
 
-    /// Returns the position of `value`, from 0 at the lower end to 1 at the upper end, clamped to
-    /// that range.
+    /// Returns the position of `value`, clamped to 0...1.
     package func position(of value: Double) -> Double {
         guard value > range.lowerBound else { return 0 }
         guard value < range.upperBound else { return 1 }
@@ -67,7 +65,6 @@ package struct AxisScale {
         }
     }
 
-    /// Returns the value at `position`, from 0 at the lower end to 1 at the upper end.
     package func value(at position: Double) -> Double {
         let lower = range.lowerBound
         let upper = range.upperBound

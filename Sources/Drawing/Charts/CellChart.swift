@@ -17,7 +17,6 @@ package import Engine
 ///         200    500   1,000   ms
 /// ```
 package struct CellChart {
-    /// The part of the chart that a cell belongs to.
     package enum Part: Hashable {
         /// The axes, and the dots that connect the points of a series.
         case frame
@@ -35,7 +34,6 @@ package struct CellChart {
         package let part: Part
     }
 
-    /// Stand-ins for characters beyond ASCII.
     private static let asciiCharacters: [Character: Character] = [
         "│": "|", "─": "-", "└": "+", "┤": "+", "┬": "+", "╌": "-", "┊": ":", "┐": "+", "·": "'",
     ]
@@ -52,9 +50,7 @@ package struct CellChart {
     private let isASCII: Bool
 
     private var chart: TradeOffChart { layout.chart }
-    /// The row of the horizontal axis.
     private var axisRow: Int { rows.count - Self.rowsBelowPlot }
-    /// The column of the vertical axis.
     private var axisColumn: Int { Self.columnsLeftOfPlot - 1 }
     /// The first column beyond the grid.
     private var endColumn: Int { rows[0].count }
@@ -134,7 +130,7 @@ package struct CellChart {
         }
     }
 
-    /// Draws the border of each challenge. Where borders cross, the first challenge is on top.
+    /// Where borders cross, the first challenge is on top.
     private mutating func drawChallengeBorders() {
         for limits in chart.limits.reversed() { drawBorder(of: limits) }
     }

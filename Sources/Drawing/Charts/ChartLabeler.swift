@@ -1,6 +1,6 @@
 import Engine
 
-/// The search for room for the labels of a chart, which is the last step of a `ChartLayout`.
+/// The search for room for the labels of a chart.
 ///
 /// The initializer places the labels greedily, the most important first. For each label, the layout
 /// offers a list of candidate boxes. The label takes the first box that covers none of the

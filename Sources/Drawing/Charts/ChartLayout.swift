@@ -44,11 +44,9 @@ struct ChartLayout {
 
     /// A plotted point. If marks coincide, the last mark covers the others.
     struct Mark {
-        /// The position in the picture.
         let place: Point
         /// The index of the point's series in the chart.
         let series: Int
-        /// The measured values of the point, and its label.
         let point: TradeOffChart.Point
     }
 
@@ -79,7 +77,6 @@ struct ChartLayout {
     private(set) var referenceCurve: [Point] = []
     private(set) var labels: [Label] = []
 
-    /// Creates the layout of `chart` with its axes around `plot`.
     init(_ chart: TradeOffChart, in plot: Box, unit: Unit) {
         self.chart = chart
         self.plot = plot
@@ -158,7 +155,6 @@ struct ChartLayout {
             .map { start, end in [start, end] }
     }
 
-    /// Returns the corner of the area that `limits` allow.
     func corner(of limits: ChallengeLimits) -> Point { place(of: TradeOff(limits)) }
 
     /// Returns the two ends of the confidence interval of `point` in x; empty if it has none.

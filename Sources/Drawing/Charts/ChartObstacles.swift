@@ -15,7 +15,6 @@ struct ChartObstacles {
 
     init(in layout: ChartLayout) { self.layout = layout }
 
-    /// Returns the number of reserved boxes that `box` overlaps.
     func count(under box: Box) -> Int { reservedBoxes.count { $0.overlaps(box) } }
 
     /// Reserves the box of a label, and a margin at each end.
@@ -71,7 +70,6 @@ struct ChartObstacles {
         }
     }
 
-    /// Reserves the reference curve, the line of each series, and the horizontal error bars.
     private mutating func reserveCurvesAndErrorBars() {
         for place in layout.referenceCurve { reserveLine(from: place, to: place) }
         for line in layout.lines { reserveLine(through: line) }

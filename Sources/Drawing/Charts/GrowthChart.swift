@@ -50,7 +50,6 @@ package struct GrowthChart {
     private static let tickLabelWidth = 40.0
 
     package let series: [Series]
-    /// True if time is measured in rounds until convergence, and cost in messages per node.
     package let countsRounds: Bool
     private let subtitle: String
     /// The horizontal axis of both plots.
@@ -89,7 +88,6 @@ package struct GrowthChart {
         return svg.text(height: bottom + Self.bottomMargin + legendHeight)
     }
 
-    /// Draws a plot of one metric, with its axes.
     private func drawPlot(
         _ title: String, top: Double, in svg: inout SVGDocument, _ metric: (Point) -> Double
     ) {

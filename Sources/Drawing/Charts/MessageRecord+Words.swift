@@ -69,7 +69,6 @@ extension MessageRecord {
     private static func label(type: String, summary: String, within columns: Int) -> String {
         let whole: String
         if summary.hasPrefix(type) {
-            // The type is not repeated.
             whole = summary
         } else if summary == "ok" {
             // A bare acknowledgement adds nothing to a type such as `broadcast_ok`.

@@ -7,23 +7,19 @@ import Engine
 struct SVGArrowLook {
     /// The CSS class of the arrow's label, and the ID of its head.
     let name: String
-    /// The text in the legend.
     let legendText: String
     let color: String
     /// The SVG attributes of the line.
     let stroke: String
 
-    /// A delivered message that brought its receiver a new value.
     static let useful = SVGArrowLook(
         name: "useful", legendText: "new values", color: "#048b3f", stroke: #"stroke-width="2""#)
-    /// A delivered message whose values the receiver already had.
     static let redundant = SVGArrowLook(
         name: "redundant", legendText: "redundant", color: "#8a8a8a",
         stroke: #"stroke-width="0.8" stroke-dasharray="6 3""#)
-    /// Any other message that was delivered from node to node.
+    /// A message that was delivered from node to node, and is neither useful nor redundant.
     static let other = SVGArrowLook(
         name: "other", legendText: "no values", color: "#333333", stroke: #"stroke-width="1""#)
-    /// A client's request, or the reply to it.
     static let client = SVGArrowLook(
         name: "client", legendText: "client", color: "#1577e0", stroke: #"stroke-width="1""#)
     static let inFlight = SVGArrowLook(
@@ -40,7 +36,6 @@ struct SVGArrowLook {
     static let doubleHead = "twice"
     private static let doubleHeadColor = "#8a5ce6"
 
-    /// Returns the look of a message's arrow.
     static func of(_ record: MessageRecord) -> SVGArrowLook {
         switch record.fate {
         case .inFlight: return inFlight

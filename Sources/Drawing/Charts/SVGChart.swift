@@ -2,7 +2,6 @@ import Engine
 import Text
 
 extension TradeOffChart {
-    /// The chart as an SVG document.
     package var svg: String { SVGChart(self).text }
 
     /// The text with which `svg` begins in every version; `%` stands for any number. Before a
@@ -75,7 +74,6 @@ private struct SVGChart {
 
     // MARK: The plots
 
-    /// Lays out the panels of `chart`, one below the other.
     private static func plots(of chart: TradeOffChart) -> [Plot] {
         let panels = chart.panels
         let height = panels.count > 1 ? stackedPlotHeight : singlePlotHeight
@@ -125,7 +123,6 @@ private struct SVGChart {
         for label in layout.labels { write(label) }
     }
 
-    /// Writes a label, in the colour of its series if it has one.
     private mutating func write(_ label: ChartLayout.Label) {
         let color: String? =
             switch label.owner {

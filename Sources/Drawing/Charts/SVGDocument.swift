@@ -1,7 +1,7 @@
 import Text
 
-/// An SVG document under construction, with the parts that `TradeOffChart` and `GrowthChart` share:
-/// a heading, axes, lines, markers and text.
+/// An SVG document under construction, with the parts that charts share: a heading, axes, lines,
+/// markers and text.
 ///
 /// Each `draw` or `write` appends to `elements`, and `text(height:)` returns the finished document.
 /// Lengths are in pixels, and y grows downwards. A `style` is a list of the CSS classes that
@@ -49,7 +49,6 @@ struct SVGDocument {
         write(subtitle, at: Point(x: Self.left, y: 50))
     }
 
-    /// Returns the whole document.
     func text(height: Double) -> String {
         """
         <svg xmlns="http://www.w3.org/2000/svg" width="\(Self.width)" \
@@ -106,7 +105,6 @@ struct SVGDocument {
         elements.append(#"<g fill="\#(Self.color(ofSeries: index))">\#(markers.joined())</g>"#)
     }
 
-    /// Draws `path`, which is in the syntax of SVG's `d` attribute.
     mutating func draw(_ path: String, as style: String, color: String = ink) {
         elements.append(#"<path class="\#(style)" d="\#(path)" stroke="\#(color)"/>"#)
     }
@@ -132,7 +130,6 @@ struct SVGDocument {
         return #"<path d="\#(shape)" transform="\#(place)" stroke="none"/>"#
     }
 
-    /// Returns the path through `points`.
     static func line(_ points: [Point]) -> String {
         "M" + points.map { "\($0.x) \($0.y)" }.joined(separator: "L")
     }

@@ -4,9 +4,8 @@ import Text
 /// The diagram as an SVG picture: the title and the legend, the times in the left margin, a
 /// vertical lifeline for each participant, and a labelled arrow for each message.
 ///
-/// This file decides the horizontal positions and writes the elements. `Timeline` decides the
-/// vertical positions, and `SVGArrowLook` the look of an arrow. All lengths are in pixels, and y
-/// grows downwards.
+/// `Timeline` decides the vertical positions, and `SVGArrowLook` the look of an arrow. All lengths
+/// are in pixels, and y grows downwards.
 extension SequenceDiagram {
     /// The text with which `svg` begins in every version; `%` stands for any number. Before a
     /// program overwrites a file with a diagram, it checks that the file begins like this.
@@ -83,7 +82,6 @@ extension SequenceDiagram {
 
     // MARK: Lifelines and times
 
-    /// The distance between two lifelines.
     private var lifelineSpacing: Double {
         // The lifelines share a preferred total width, within limits on their distance.
         let preferredTotalWidth = 1_100.0
@@ -238,7 +236,6 @@ extension SequenceDiagram {
         }
     }
 
-    /// The CSS classes of the texts and the lifelines.
     private static var styleSheet: String {
         """
         <style>

@@ -42,7 +42,6 @@ extension SequenceDiagram {
         /// The lower end of the lifelines.
         let bottom: Double
 
-        /// The rows of one message.
         private struct MessageRows {
             var start = 0
             /// The row in which the message arrives or is lost; nil while it is in flight.
@@ -63,8 +62,6 @@ extension SequenceDiagram {
             let recordIndex: Int
             let kind: Kind
 
-            /// Returns true if this event comes before `other`.
-            ///
             /// Within one instant, the messages that were sent earlier end first, because their
             /// arrival may have caused the sendings. The sendings follow in order, each directly
             /// before its `immediateEnd`, if it has one.
@@ -119,7 +116,6 @@ extension SequenceDiagram {
             return ys
         }
 
-        /// Returns the rows of each message, and the time of each row.
         private static func assignRows(
             to records: [MessageRecord]
         ) -> (messages: [MessageRows], times: [Instant]) {

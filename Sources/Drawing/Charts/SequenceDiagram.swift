@@ -2,7 +2,7 @@ package import Engine
 import Text
 
 /// The model of a sequence diagram, with a lifeline for each participant and an arrow for each
-/// message. The dashboard, the SVG and the Mermaid text all show it.
+/// message.
 package struct SequenceDiagram: Sendable {
     package enum Participant: Hashable, Comparable, Sendable {
         /// All clients, which share a lifeline.

@@ -5,18 +5,15 @@ package import Engine
 extension TradeOffChart {
     /// A measured result in the scatter plot, with its label.
     package struct Point {
-        /// The standing of a point among the others.
         package enum Rank {
             /// On the Pareto front: no competing point is lower on one axis, and as low on the
             /// other.
             case front
-            /// Not on the front.
             case dominated
             /// Some run lost values or could not be measured.
             case incomparable
         }
 
-        /// The priority of a point's label when labels compete for space.
         package enum LabelPriority: Int {
             case usual
             case high
@@ -71,7 +68,6 @@ extension TradeOffChart {
         }
     }
 
-    /// Points that belong together.
     package struct Series {
         /// The options that all points share, such as `tree4`; may be empty.
         package let name: String
@@ -91,7 +87,6 @@ extension TradeOffChart {
             self.isBackground = isBackground
         }
 
-        /// Removes the points that belong to other plots than `panel`.
         mutating func keepPoints(inPanel panel: String) {
             points.removeAll { $0.panel != panel }
         }

@@ -14,7 +14,6 @@ package struct TradeOff: Hashable, Sendable {
     /// Creates the usual pair: the maximum latency in milliseconds, and messages per operation.
     package init(latency: Double, messages: Double) { self.init(x: latency, y: messages) }
 
-    /// Creates the corner of the area that `limits` allow.
     init(_ limits: ChallengeLimits) {
         self.init(
             latency: limits.maximum.inMilliseconds, messages: limits.messagesPerOperation)
@@ -94,7 +93,6 @@ package struct TradeOffChart {
 
     // MARK: Scales
 
-    /// Returns the values of the points that the axes must cover.
     private static func tradeOffsToCover(in series: [Series]) -> [TradeOff] {
         let points = series.flatMap(\.points)
         let comparable = points.filter { $0.rank != .incomparable }
@@ -123,7 +121,6 @@ package struct TradeOffChart {
 
     // MARK: Words
 
-    /// The title of the horizontal axis.
     package var xTitle: String {
         if let axes { return axes.x.title }
         // The challenges limit the stable latency.

@@ -233,7 +233,6 @@ struct CellAnnealing {
     /// Returns the sum of the costs that depend on the place of `node`. To save time, it may stop
     /// adding once the sum has reached `limit`.
     private func cost(of node: Int, limit: Double = .infinity) -> Double {
-        // The node's distance from its target, and the shapes of its own links.
         let drift = (points[node] - targets[node]).length / spacing
         var cost = Penalty.drift * drift + Penalty.squaredDrift * drift * drift
         var regionOfLinks = Region(points[node])

@@ -1,7 +1,6 @@
 /// The rectangle of terminal cells that a node covers in the drawing of a graph. Rows grow
 /// downwards.
 package struct CellBox: Hashable, Sendable {
-    /// A number of columns and rows.
     package struct Size: Hashable, Sendable {
         package var columns: Int
         package var rows: Int

@@ -17,7 +17,6 @@ struct CellPlacement {
         (CellBox.Size(columns: 1, rows: 0), 0.75),
     ]
 
-    /// The number of rows of the highest box.
     private var greatestHeight: Int { sizes.reduce(1) { max($0, $1.rows) } }
 
     /// Returns the share of the area that the boxes need, each with `gap` to its right and below
@@ -65,7 +64,7 @@ struct CellPlacement {
     /// Fills rows from top to bottom, each from left to right, like words on a page. Returns nil
     /// if the rows do not fit.
     private func boxesInRows(near targets: [LayoutPoint], columnGap: Int) -> [CellBox]? {
-        // Divide the nodes into rows. The nodes whose targets are nearest the top come first.
+        // The nodes whose targets are nearest the top come first.
         var rows: [[Int]] = []
         var usedColumns = 0
         for node in sortedIndices(by: targets.map(\.y)) {
@@ -298,7 +297,6 @@ private struct OccupancyGrid {
         return nearest
     }
 
-    /// Marks the cells of `box` and of its gap as taken.
     mutating func occupy(_ box: CellBox) {
         let width = box.size.columns + gap.columns
         let height = box.size.rows + gap.rows

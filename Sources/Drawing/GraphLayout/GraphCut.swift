@@ -5,7 +5,6 @@
 /// partitions", 1982.
 struct GraphCut {
     private let neighbors: [[Int]]
-    /// Entry i is the side of node i: true or false.
     private(set) var sides: [Bool]
     /// The number of links between the sides.
     private(set) var linkCount = 0
@@ -25,7 +24,6 @@ struct GraphCut {
         for node in nodes { move(node) }
     }
 
-    /// Makes passes until one brings no improvement, or `maxPassCount` is reached.
     mutating func improve() {
         for _ in 0..<Self.maxPassCount {
             let before = linkCount
@@ -40,7 +38,6 @@ struct GraphCut {
     /// It also makes moves at a loss, which lets it leave a local minimum. A node that has moved is
     /// locked for the rest of the pass.
     private mutating func makePass() {
-        // The nodes that may still move, by the side that they are on.
         var falseQueue = GainQueue()
         var trueQueue = GainQueue()
         for node in sides.indices {
@@ -54,7 +51,6 @@ struct GraphCut {
         var movedNodes: [Int] = []
         // The number of nodes by which the true side has grown: -1, 0 or 1.
         var surplus = 0
-        // The best cut so far, and the number of moves that led to it.
         var bestLinkCount = linkCount
         var bestMoveCount = 0
 
@@ -107,7 +103,6 @@ struct GraphCut {
         }
     }
 
-    /// Puts `node` on the other side, and updates `linkCount` and `gains`.
     private mutating func move(_ node: Int) {
         linkCount -= gains[node]
         sides[node].toggle()

@@ -57,7 +57,6 @@ extension LayoutGraph {
         let pivots = Pivots(of: self, count: max(Self.minCutPivotCount, attemptCount))
         let points = pivots.roughLayout()
 
-        // The first guess is the order of the nodes' numbers.
         var best = GraphCut(self, separating: 0..<count)
         best.improve()
 

@@ -49,7 +49,6 @@ extension LayoutGraph {
             }
         }
 
-        // Move the loose components to free places beside the anchored ones.
         let shifts = Self.shifts(packing: loose, beside: anchored)
         for (component, shift) in zip(loose, shifts) {
             for (node, point) in zip(component.nodes, component.points) {
@@ -188,7 +187,6 @@ extension LayoutGraph {
         model.relax(&first, firstStep: model.moderateStep)
         var layouts = [first]
 
-        // Further layouts start from random points, as many as there is time for.
         for _ in 0..<randomStartCount(for: model, timeShare: timeShare) {
             var points: [LayoutPoint] = neighbors.map { _ in random.point() }
             // Random points have no shape to keep, so the step may rearrange everything.

@@ -142,13 +142,10 @@ package struct LayoutGraph: Sendable {
         let doesEachBoxFit = sizes.allSatisfy { $0.columns <= area.columns && $0.rows <= area.rows }
         guard hasEnoughCells, doesEachBoxFit else { return nil }
 
-        // 1. Scale the points to the area. This gives each box a target: the centre it should have.
         let targets = placement.targets(for: points)
 
-        // 2. Put the boxes near their targets without overlaps, ignoring the links.
         guard let boxes = placement.boxes(near: targets) else { return nil }
 
-        // 3. Move the boxes about, so that the links are easier to see.
         var annealing = CellAnnealing(self, boxes: boxes, targets: targets, area: area)
         annealing.run()
         return annealing.boxes

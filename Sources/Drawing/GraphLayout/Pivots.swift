@@ -24,13 +24,11 @@ struct Pivots {
             nodes.append(farthest)
             hops.append(row)
 
-            // The new pivot takes over the nodes that are nearer to it than to any earlier pivot.
             for node in row.indices where row[node] < hopsToNearest[node] {
                 hopsToNearest[node] = row[node]
                 nearest[node] = pivot
             }
 
-            // The next pivot is the node that is farthest from its nearest pivot.
             for node in row.indices where hopsToNearest[node] > hopsToNearest[farthest] {
                 farthest = node
             }
@@ -45,7 +43,6 @@ struct Pivots {
     /// vary most: the leading eigenvectors of a k × k matrix.
     func roughLayout() -> [LayoutPoint] {
         let rows = centeredSquaredDistances()
-        // The k × k matrix has the dot product of each pair of rows.
         let products: [[Double]] = rows.map { row in rows.map { Self.dot(row, $0) } }
 
         var random = LayoutRandom()

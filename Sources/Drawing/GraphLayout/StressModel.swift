@@ -21,7 +21,6 @@ struct StressModel {
     /// not only for nearby nodes and pivots.
     static let maxDenseNodeCount = 700
 
-    /// The step size with which `relax` ends.
     private static let lastStep = 0.004
     /// The number of terms from which `relax` saves time by making about half as many epochs.
     private static let termCountForFewerEpochs = 5_000
@@ -191,7 +190,6 @@ struct StressModel {
         degree == 1 ? value : root(of: value.squareRoot(), degree: degree / 2)
     }
 
-    /// Returns the weighted sum of the squared errors of all terms.
     func stress(of points: [LayoutPoint]) -> Double {
         var sum = 0.0
         for term in terms {

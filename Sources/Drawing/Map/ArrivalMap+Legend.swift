@@ -6,10 +6,7 @@ import Engine
 /// reached after 0 ██████ 800 ms   late: 4.8 s ████ over 5.5 s
 ///                 blue                        orange
 /// ```
-///
-/// The line comes in several wordings, and the caller takes one that fits.
 extension ArrivalMap {
-    /// The wordings of a legend, each list longest first.
     struct Wordings {
         static var none: Wordings { Wordings(withHeading: [], withoutHeading: []) }
 
@@ -22,7 +19,6 @@ extension ArrivalMap {
         /// The width of the last wording; nil if there are no wordings.
         var leastColumns: Int? { (withoutHeading.last ?? withHeading.last)?.columns }
 
-        /// Returns the first wording that fits into `columns`; empty if none does.
         func longest(within columns: Int) -> StyledText {
             all.first { $0.columns <= columns } ?? .empty
         }
@@ -33,7 +29,6 @@ extension ArrivalMap {
         wordings(display).longest(within: columns)
     }
 
-    /// Returns the wordings of the legend for nodes that show their time as a colour or a digit.
     func wordings(_ display: ArrivalDisplay) -> Wordings {
         guard showsTimesInLegend else { return wordingsWithoutTimes(display) }
         return display == .colors ? colorWordings : digitWordings(display)
@@ -117,7 +112,6 @@ extension ArrivalMap {
         bar(of: Style.heard.dropFirst(ArrivalScale.blueCount), width: width)
     }
 
-    /// Returns `width` blank cells in each of the styles.
     private static func bar(of styles: ArraySlice<Style>, width: Int) -> StyledText {
         styles.map { StyledText.sign(" ", $0, count: width) }.reduce(.empty, +)
     }
@@ -136,7 +130,6 @@ extension ArrivalMap {
     /// The last digit that counts steps. The digits 4 and 5 stand for wider ranges of time.
     private static let lastEvenlySpacedDigit = 3
 
-    /// Returns the wordings for nodes that show their time as a digit.
     private func digitWordings(_ display: ArrivalDisplay) -> Wordings {
         // Both stay empty if no arrival was late.
         var briefLate = StyledText.empty  // 6 = 4.8 s

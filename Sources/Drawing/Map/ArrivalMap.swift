@@ -20,7 +20,6 @@ package struct ArrivalMap: Hashable, Sendable {
     package let repairedNodes: NodeSet
     /// The name of the protocol's repair, such as `anti-entropy` or `retries`; nil for none.
     let repairName: String?
-    /// The node that got the value first.
     let origin: NodeID
     let scale: ArrivalScale
     /// The nodes to which a fault has held the value up, however briefly.
@@ -39,14 +38,12 @@ package struct ArrivalMap: Hashable, Sendable {
     ///
     /// - Parameters:
     ///   - arrivals: The value's arrivals, in order of time.
-    ///   - nodeCount: The number of nodes in the cluster.
     ///   - initialSpan: The time in which a value usually reaches all nodes. The blue colours cover
     ///     at least this time.
     ///   - rivals: The arrivals in the clusters of a race, which run side by side. They count
     ///     towards the scale, so that a time has the same colour in all maps.
     ///   - marksRepairs: False to leave `repairedNodes` empty, as for a protocol that spreads all
     ///     values by anti-entropy, where such an arrival is the normal case.
-    ///   - repairName: The name of the protocol's repair, such as `anti-entropy`, if it has one.
     package init(
         _ arrivals: ValueArrivals, nodeCount: Int, initialSpan: TimeSpan,
         sharingScaleWith rivals: [ValueArrivals] = [], marksRepairs: Bool = true,
@@ -123,7 +120,6 @@ package struct ArrivalMap: Hashable, Sendable {
 
     // MARK: Cells
 
-    /// Returns the cell that shows `colorIndex`.
     static func cell(colorIndex: Int, _ display: ArrivalDisplay) -> Cell {
         switch display {
         case .colors:

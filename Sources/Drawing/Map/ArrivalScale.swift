@@ -67,7 +67,6 @@ struct ArrivalScale: Hashable, Sendable {
         return span
     }
 
-    /// The length of a step, an eighth of the span.
     var timePerStep: TimeSpan { .microseconds(max(1, onTimeSpan.microseconds / Self.stepsPerSpan)) }
 
     var hasLateArrivals: Bool { firstLateTime != nil }

@@ -10,7 +10,6 @@ import Text
 /// there is nothing to warn of, may be a countdown or a remark.
 package struct ClusterCaption {
     let snapshot: ClusterSnapshot
-    /// The value in focus; nil for none.
     let focus: ValueSpread?
     /// The time that the value took to reach the last node; nil before then, or if unknown.
     let latency: TimeSpan?
@@ -27,7 +26,7 @@ package struct ClusterCaption {
     package var isFromEarlierSettings = false
     /// False if the value is still on its way to its first node, and may get another number.
     package var isNumberKnown = true
-    /// The wordings, longest first, of a sentence about the messages of a finished value.
+    /// The wordings of a sentence about the messages of a finished value.
     package var remarks: [String] = []
 
     package init(
@@ -56,7 +55,7 @@ package struct ClusterCaption {
         let warning = warning
         let hasWarning = warning.columns > 0
 
-        // List the candidates, best first. Countdowns appear only if there is no warning.
+        // Best first. Countdowns appear only if there is no warning.
         var candidates: [StyledText] = []
         if !hasWarning {
             let endings = countdowns + remarks.map { StyledText.label(" \($0)") }
@@ -69,7 +68,6 @@ package struct ClusterCaption {
 
         if let fitting = candidates.first(where: { $0.columns <= columns }) { return fitting }
 
-        // Shorten the first sentence, and keep the warning only if it still fits.
         return .joining([briefSpread(within: columns), warning], by: "   ", within: columns)
     }
 
@@ -84,7 +82,7 @@ package struct ClusterCaption {
 
     // MARK: Countdowns
 
-    /// The sentences for the time before the first value, longest first; empty after the warm-up.
+    /// The wordings for the time before the first value; empty after the warm-up.
     private var warmUpTexts: [StyledText] {
         let scenario = snapshot.scenario
         let workload = scenario.workload
@@ -100,7 +98,7 @@ package struct ClusterCaption {
         return (texts + ["Warm-up: values start in \(wait)."]).map(StyledText.label)
     }
 
-    /// The countdowns to the next value, longest first; empty without a `nextValueTime` or a focus.
+    /// The wordings of the countdown; empty without a `nextValueTime` or a focus.
     private var countdowns: [StyledText] {
         guard let nextValueTime, focus != nil else { return [] }
         let wait = seconds(until: nextValueTime)
@@ -198,7 +196,6 @@ package struct ClusterCaption {
             + .metric("\(focus.value)") + .label(isDetailed ? ". The cut stops it." : ".")
     }
 
-    /// Returns a summary of the replies, for workloads that broadcast no values.
     private func summary(of answers: NodeAnswers) -> StyledText {
         let total = answers.counts.reduce(0, +)
         // Only counters answer with numbers. Until one has done so, just count the replies.

@@ -14,7 +14,6 @@ extension ClusterPane {
     private static let briefCountColumns = 16
     private static let longCountColumns = 26
 
-    /// Draws the cluster and the text below it into all of `area`.
     package func draw(on canvas: inout Canvas, in area: Rect) {
         let picture = caption == nil ? area : Self.pictureArea(in: area)
         guard let layout = drawPicture(on: &canvas, in: picture), let caption else { return }
@@ -150,7 +149,7 @@ extension ClusterPane {
         return LinkPlan.plan(for: input)
     }
 
-    /// Notes the topology's shape in `input`, so that the lines can take routes that suit it.
+    /// Lets the lines take routes that suit the topology's shape.
     private func describeTopology(in input: inout LinkPlan.Input, for layout: ClusterLayout) {
         let overlay = snapshot.drawnOverlay
         let unedited = overlay.base

@@ -14,7 +14,6 @@ import Text
 extension ClusterPane {
     // MARK: Symbol markings
 
-    /// The marking of the whole cluster if it has only symbols; otherwise nil.
     private var symbolMarking: Marking? {
         guard let marking = snapshot.protocolState.marking(about: nil), !marking.hasColors else {
             return nil
@@ -33,7 +32,6 @@ extension ClusterPane {
         return .joining(entries)
     }
 
-    /// Draws the symbol of each marked node at the node's top left corner.
     func drawSymbolMarking(on canvas: inout Canvas, layout: ClusterLayout) {
         guard let symbolMarking else { return }
 

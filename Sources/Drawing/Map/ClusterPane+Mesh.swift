@@ -20,7 +20,6 @@ extension ClusterPane {
     /// The links of one node.
     struct Mesh {
         let node: NodeID
-        /// Its peers in the mesh.
         let meshPeers: [NodeID]
         /// Its peers outside the mesh, which the legend calls `other peer`, or briefly `peer`.
         let otherPeers: [NodeID]

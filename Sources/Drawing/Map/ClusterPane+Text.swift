@@ -5,7 +5,6 @@ import Text
 extension ClusterPane {
     // MARK: Title
 
-    /// The full title.
     package var title: String { title(within: .max) }
 
     /// Returns the best title that fits into `columns`, or else the briefest.
@@ -73,7 +72,7 @@ extension ClusterPane {
         ].map { MessageMark.gaugeSample + .label($0) }
     }
 
-    /// Returns the sentences with the numbers of a node, longest first.
+    /// Returns the wordings of the sentence with a node's numbers.
     private func figures(of node: NodeID) -> [StyledText] {
         guard snapshot.nodeStates.indices.contains(node.index) else { return [] }
         let name = StyledText.metric(snapshot.label(of: node))
@@ -157,8 +156,8 @@ extension ClusterPane {
 
     // MARK: Remarks on a finished flood
 
-    /// The wordings, longest first, of the sentence that counts the marks of redundant copies;
-    /// empty without such marks, and while further copies may come.
+    /// The wordings of the sentence that counts the marks of redundant copies; empty without such
+    /// marks, and while further copies may come.
     package var remarksOnRedundantCopies: [String] {
         guard marksRedundantCopies, hasFloodEnded else { return [] }
         // The number comes last, because the sentence before this one may end in a number.
@@ -166,8 +165,8 @@ extension ClusterPane {
         return ["Redundant copies: \(count).", "Redundant: \(count)."]
     }
 
-    /// The wordings, longest first, of the sentence that explains why a flood over one-way links
-    /// has needed fewer messages than there are links; empty if it has used all. O(n).
+    /// The wordings of the sentence that explains why a flood over one-way links has needed fewer
+    /// messages than there are links; empty if it has used all. O(n).
     package var remarksOnUnusedLinks: [String] {
         let isPlainFlood = snapshot.scenario.broadcastProtocol.rule.floods && !hasRealNodes
         guard isPlainFlood, !snapshot.overlay.isUndirected, hasFloodEnded, let followedValue

@@ -21,9 +21,8 @@ package import Engine
 /// If the nodes do not fit, the layout is a *territory*, in which each node is a patch of colour.
 /// Unless it is divided into groups, it has no links, and `TerritoryPicture` does steps 2 and 3.
 ///
-/// With one value at a time, the picture is about that value, the *value in focus*. Under load, it
-/// is about the messages. A *repair* is a message, for example of anti-entropy, that brings a node
-/// values which it has missed.
+/// With one value at a time, the picture is about the value in focus. Under load, it is about the
+/// messages.
 ///
 /// `MapTitle`, `MapLegend` and `ClusterCaption` word the text around the picture. The pane's
 /// extensions draw it, add the protocol's marks and mesh, and offer captions for special cases.
@@ -53,7 +52,6 @@ package struct ClusterPane {
     package var arrivals: ValueArrivals?
     /// The times of those arrivals as a colour for each node; nil if unknown.
     package var arrivalMap: ArrivalMap?
-    /// The way to show the times of arrival, as the terminal allows: colours, digits, or both.
     package var arrivalDisplay = ArrivalDisplay.colors
     /// The arrival with which the value in focus got across a healed cut; nil for none.
     package var arrivalAcrossCut: ValueArrivals.Arrival?
@@ -69,7 +67,6 @@ package struct ClusterPane {
     /// The statuses that the failure detector gives the nodes; nil to show a value instead.
     package var membership: MembershipOverlay?
     package var hasRealNodes = false
-    /// The real nodes that have made mistakes.
     package var nodesWithMistakes = NodeSet()
 
     // MARK: Links and messages
@@ -154,7 +151,6 @@ package struct ClusterPane {
         return Array(all.sorted { $0.repairedCount > $1.repairedCount }.prefix(Self.maxRepairs))
     }
 
-    /// The word for a message that repairs a loss.
     var repairName: String { snapshot.scenario.broadcastProtocol.repairName }
 
     /// The time for which a repair stays drawn after it has arrived, in latencies of the slowest

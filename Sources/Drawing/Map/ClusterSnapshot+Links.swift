@@ -11,7 +11,6 @@ package import Engine
 extension ClusterSnapshot {
     // MARK: The links on the map
 
-    /// The topology whose layout the map has.
     package var drawnOverlay: Overlay { isDrawnAroundHub ? .star : overlay }
 
     /// The adjacency lists of the links on the map: those that the protocol reports, or else those
@@ -122,7 +121,6 @@ extension ClusterSnapshot {
         return degreeSum > maxMeanDegree * neighbors.count
     }
 
-    /// Returns the other nodes to which `node` has links, except for those in `mesh`.
     package func neighbors(of node: NodeID, outside mesh: [NodeID]) -> [NodeID] {
         let excluded = NodeSet(mesh + [node])
         return neighbors[node.index].filter { !excluded.contains($0) }

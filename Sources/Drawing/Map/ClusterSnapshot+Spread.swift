@@ -3,13 +3,12 @@ package import Engine
 /// Facts that the map and its captions derive from a snapshot: how far values have spread, and how
 /// far they can still spread while faults block links.
 ///
-/// A partition divides the nodes into *sides*, and entry i of `sides` is the side of node i. Sides
-/// are numbered from 0 in order of their lowest node, so node 0 is on side 0.
+/// Entry i of `sides` is the side of node i. Sides are numbered from 0 in order of their lowest
+/// node, so node 0 is on side 0.
 ///
 /// A one-way cut blocks only the messages from its sources to its destinations. It also makes
 /// sides, although messages may still pass between them in the reverse direction.
 extension ClusterSnapshot {
-    /// The number of nodes that are not down.
     package var liveCount: Int { nodeStates.count { $0 != .down } }
 
     /// Returns how far `value` has spread; nil if the snapshot does not track it. It tracks the
@@ -121,7 +120,6 @@ extension ClusterSnapshot {
         return reached
     }
 
-    /// True if nodes collect values, and send them in batches.
     package var sendsBatches: Bool { scenario.broadcastProtocol.batching != .eager }
 }
 

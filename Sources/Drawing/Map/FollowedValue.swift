@@ -1,7 +1,6 @@
 package import Engine
 
-/// The path of the value that the user follows: the spanning tree over which it spread, in which
-/// each node's parent is the node from which it got the value.
+/// The broadcast tree of the value that the user follows.
 package struct FollowedValue: Hashable, Sendable {
     package let value: ValueID
     /// Entry i is the hop at which node i got the value, 0 at the origin; nil if the node lacks it.

@@ -12,9 +12,8 @@ import Engine
 /// The *scale* explains how the nodes show the times at which a value arrived. An *entry* explains
 /// one number or symbol. Among the symbols are the *marks*, which some protocols put on nodes.
 ///
-/// Each part comes as a list of alternative *wordings*, best first: from the `ArrivalMap`,
-/// `NumberWordings` and `SymbolWordings`. The legend combines them in order of preference, and a
-/// `LegendRow` picks the first that fits.
+/// The wordings of the parts come from the `ArrivalMap`, `NumberWordings` and `SymbolWordings`. The
+/// legend combines them in order of preference, and a `LegendRow` picks the first that fits.
 struct MapLegend {
     let pane: ClusterPane
     let layout: ClusterLayout
@@ -25,7 +24,6 @@ struct MapLegend {
     /// Returns the legend for the maps of a race, which stand side by side. It explains arrival
     /// times, the sizes of marks, and protocol symbols such as `* hub`.
     func brief(within columns: Int) -> StyledText {
-        // A protocol that colours the nodes itself has its own legend.
         if let markingOverlay = pane.markingOverlay {
             return markingOverlay.legend(within: columns)
         }
@@ -41,7 +39,6 @@ struct MapLegend {
 
     /// Returns the scale with as many entries as fit into `columns`.
     func full(within columns: Int) -> StyledText {
-        // A failure detector, or a protocol that colours the nodes itself, has its own legend.
         if let membership = pane.membership {
             return membership.legend(of: layout, in: pane, within: columns)
         }
@@ -52,8 +49,6 @@ struct MapLegend {
         let scales = scaleWordings
         let scaleAlone = scales.longest(within: columns)
 
-        // If some links between groups are left out, a note about that takes the place of the
-        // entries.
         if let groups = layout.groups, groups.hiddenLinkCount > 0 {
             let notes = notesOnHiddenLinks(of: groups)
             let lines = notes.map { StyledText.joining([scaleAlone, .faint($0)], by: "   ") }
@@ -64,7 +59,6 @@ struct MapLegend {
         return line.columns > 0 ? line : scaleAlone
     }
 
-    /// Returns the wordings of the note that links are left out, longest first.
     private func notesOnHiddenLinks(of groups: GroupLayout) -> [String] {
         let shown = groups.links.count
         guard shown > 0 else { return ["links are not drawn"] }
@@ -127,7 +121,6 @@ struct MapLegend {
         return scaleWithNumbers(numbers, symbols: symbols, in: row)
     }
 
-    /// Returns the legend for a picture without numbers that need an explanation.
     private func scaleWithSymbols(_ symbols: [StyledText], in row: LegendRow) -> StyledText {
         // The entry for sets of values, such as `{0-4}`, is an extra: it may join the symbols, but
         // does not replace them.
@@ -158,7 +151,6 @@ struct MapLegend {
         return Array(row.scales.withoutHeading.dropLast())
     }
 
-    /// Returns the legend for a picture with numbers.
     private func scaleWithNumbers(
         _ numbers: [StyledText], symbols: [StyledText], in row: LegendRow
     ) -> StyledText {
@@ -201,7 +193,6 @@ struct MapLegend {
 
 /// The room for a legend, which the scale and the entries share.
 struct LegendRow {
-    /// The width of the space between two parts of the legend.
     static let gapColumns = 2
 
     let scales: ArrivalMap.Wordings

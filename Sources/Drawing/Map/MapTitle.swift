@@ -13,7 +13,6 @@ import Text
 struct MapTitle {
     let pane: ClusterPane
 
-    /// The largest number of sides of a partition whose sizes are listed.
     private static let maxListedSides = 4
 
     /// Returns the best title that fits into `columns`, or else the last and briefest form.
@@ -43,12 +42,10 @@ struct MapTitle {
         return titles.first { $0.displayWidth <= columns } ?? titles[titles.count - 1]
     }
 
-    /// Returns a title that lists the phrases of all `subjects`.
     private static func listing(_ subjects: [String]...) -> String {
         "cluster ── " + subjects.joined().joined(separator: ", ")
     }
 
-    /// The cluster in one line, for screens without room for a picture.
     var summary: String {
         let flight = pane.snapshot.messages.count.groupedWithNoun("message") + " in flight"
         return ([sizePhrase] + partition + outages + [flight]).joined(separator: ", ")
@@ -56,8 +53,8 @@ struct MapTitle {
 
     // MARK: Titles that explain the picture
 
-    /// The titles, longest first, for a cut that does not stop values, because anti-entropy
-    /// ("gossip") also connects nodes that have no link. Empty for any other cluster.
+    /// The wordings for a cut that does not stop values, because anti-entropy also connects nodes
+    /// that have no link. Empty for any other cluster.
     private var bypassTitles: [String] {
         guard pane.snapshot.gossipBypassesCut else { return [] }
         let faults = outages + impairments.map(\.brief)
@@ -65,9 +62,9 @@ struct MapTitle {
         return choices.map { Self.listing($0, ["gossip goes around"], faults) }
     }
 
-    /// The titles, longest first, for a user who has chosen a topology although the nodes gossip
-    /// with random peers, and so ignore it. They name the command that makes the topology count.
-    /// Empty if there is no such command for the protocol, or if no hint is needed.
+    /// The wordings for a user who has chosen a topology although the nodes gossip with random
+    /// peers, and so ignore it. They name the command that makes the topology count. Empty if there
+    /// is no such command for the protocol, or if no hint is needed.
     private var unusedTopologyTitles: [String] {
         let broadcast = pane.snapshot.scenario.broadcastProtocol
         guard broadcast.routing == .random, broadcast.canGossipWithNeighbors else { return [] }
@@ -82,13 +79,12 @@ struct MapTitle {
         ]
     }
 
-    /// The titles, longest first, for a cluster with so many links that only those of the selected
-    /// node are drawn. Empty for any other cluster.
+    /// The wordings for a cluster with so many links that only those of the selected node are
+    /// drawn. Empty for any other cluster.
     private var meshTitles: [String] {
         guard pane.snapshot.showsLinksOfOneNodeOnly, let mesh = pane.mesh else { return [] }
         let name = pane.snapshot.names[mesh.node]
 
-        // The screen uses the word "mesh" only for GossipSub.
         let isGossipSub = pane.snapshot.hasMesh
         guard isGossipSub else {
             return [
@@ -226,7 +222,6 @@ struct MapTitle {
 
     /// The number of sides, or a note that some links are cut; empty if the network is whole.
     private var briefPartition: [String] {
-        // The sides are numbered from 0.
         let count = (pane.snapshot.sides.max() ?? 0) + 1
         if count > 1 { return ["\(count) parts"] }
         return pane.snapshot.blockedLinks.isEmpty ? [] : ["some links cut"]

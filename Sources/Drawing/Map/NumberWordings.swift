@@ -53,7 +53,7 @@ struct NumberWordings {
 
     // MARK: Marks
 
-    /// The legend's wordings for the marks, best first; empty if there are none to explain.
+    /// Empty if there are no marks to explain.
     private var markWordings: [StyledText] {
         guard pane.marksAllMessages, isTrafficExpected else { return [] }
         let wordings = sizeWordings

@@ -39,7 +39,6 @@ extension Scenario {
 
     // MARK: The number of hops
 
-    /// Returns the number of hops to allow for, which is at least `leastHopCount`.
     private func expectedHops(knownHops: Int) -> Int {
         let gossipsInRounds =
             broadcastProtocol.routing == .random && broadcastProtocol.intervalIfOnlyRounds != nil
@@ -72,7 +71,6 @@ extension Scenario {
     /// For 100 nodes, a star gets at most 3 hops, and a grid 10. A line also gets only 10, so a
     /// caller must pass `knownHops` to allow for its whole length.
     private var hopsGuessedFromTopology: Int {
-        // A protocol may bring a topology of its own.
         var topology = overlay
         if case .fixedTopology(let own) = broadcastProtocol.routing { topology = own }
 

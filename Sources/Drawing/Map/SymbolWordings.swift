@@ -17,8 +17,6 @@ struct SymbolWordings {
     /// └──── mesh ───┘  └ marks┘  └repair┘  └─── messages ──┘
     /// └──────── start ────────┘  └───────── ending ────────┘
     /// ```
-    ///
-    /// Here, a *mark* is a character that the protocol puts on some nodes, such as `s` or `*`.
     func all(includingRepair: Bool) -> [StyledText] {
         let repair = includingRepair ? repairEntry : nil
 
@@ -120,7 +118,6 @@ struct SymbolWordings {
         ]
     }
 
-    /// The wordings for single messages while a value is in focus.
     private var messageWordings: [StyledText] {
         let hasCutLinks = !pane.snapshot.blockedLinks.isEmpty
         if hasCutLinks { return cutWordings }
@@ -271,7 +268,6 @@ struct SymbolWordings {
 }
 
 extension ClusterGlyphs {
-    /// The wordings for the sign of anti-entropy.
     var antiEntropyWordings: [StyledText] {
         [" gossip (anti-entropy)", " gossip"].map { .sign(repair, .repair) + .faint($0) }
     }

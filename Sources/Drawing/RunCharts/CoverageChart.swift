@@ -66,7 +66,6 @@ package struct CoverageChart {
             vertical: [(row: 0, label: "100%")], horizontal: ticks, unit: "ms", on: &canvas)
     }
 
-    /// The time since the value was accepted.
     private var age: TimeSpan { snapshot.now - arrivals.acceptedAt }
 
     /// The end of the time axis: a tenth more than the time that the value took to spread, in the

@@ -65,11 +65,9 @@ package struct CurveChart {
     private let unit: String
     /// The time at the end of the horizontal axis.
     private let endTime: Double
-    /// Entry i is the symbol and the style of curve i.
     private let marks: [Cell]
     private let glyphs: GlyphSet
 
-    /// The number of curves for which there are symbols and styles.
     private static let maxCurveCount = 4
     /// The least time that the horizontal axis covers.
     private static let minEndTime = 4.0
@@ -107,7 +105,6 @@ package struct CurveChart {
         marks = zip(symbols, styles).map { Cell(glyph: $0, style: $1) }
     }
 
-    /// Returns the names of the curves with their marks.
     package func legend(gap: String) -> StyledText {
         let entries: [StyledText] = zip(curves, marks).map { curve, mark in
             StyledText.sign(mark.glyph, mark.style) + StyledText.label(" \(curve.name)")
@@ -200,7 +197,6 @@ package struct CurveChart {
         return low
     }
 
-    /// Returns the time at `offset` columns from the left of `plot`.
     private func time(atOffset offset: Double, in plot: Rect) -> Double {
         max(0, offset) * endTime / Double(plot.columns - 1)
     }

@@ -20,7 +20,6 @@ struct CurveGoalRow {
         let column: Int
     }
 
-    /// Draws the marks of the complete curves, and then labels them in the room that is left.
     /// `offsetOfTime` returns the column of a time, counted from the left of the row.
     func draw(on canvas: inout Canvas, offsetOfTime: (Double) -> Int) {
         var finishes: [Finish] = []

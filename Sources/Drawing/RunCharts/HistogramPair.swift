@@ -2,7 +2,7 @@ package import Engine
 import Text
 
 /// Two histograms of latencies on one axis, which show the effect of a change, such as a cut in the
-/// network. The baseline is in grey above the *changed* side.
+/// network. The baseline is in grey above the changed side.
 ///
 /// ```
 ///  before the cut       max 400 ms
@@ -50,7 +50,7 @@ package struct HistogramPair {
     private let axisSource: LatencyChart
     /// The number of samples that one broadcast value adds, such as one for each node it reaches.
     private let samplesPerValue: Int
-    /// The label of the bar for the samples that are late or missing, in forms, longest first.
+    /// The wordings of the label of the bar for the samples that are late or missing.
     package var lateOrMissingLabels: [String] = []
     /// True to draw the `LimitLines` on the changed side.
     package var hasLimits = false
@@ -70,14 +70,12 @@ package struct HistogramPair {
         samplesPerValue = expectations.samplesPerValue
     }
 
-    /// The horizontal and the vertical scale of both histograms.
     private struct Scales {
         let axis: any LatencyAxis
         /// The share that fills a histogram's height.
         let peak: Int
     }
 
-    /// The width of the bar for the samples that are late or missing.
     private static let lateOrMissingColumns = 3
     /// The least height of a *tall* histogram, with its heading. A tall histogram spends one row on
     /// a base line, and one on the text above its bars.
@@ -102,7 +100,6 @@ package struct HistogramPair {
         drawLabels(of: axis, on: &canvas, in: area.bottomRows(1))
     }
 
-    /// Draws the heading and the bars of one side.
     private func draw(
         _ side: ComparisonSide, on canvas: inout Canvas, in area: Rect, _ scales: Scales
     ) {
@@ -137,14 +134,12 @@ package struct HistogramPair {
         }
     }
 
-    /// The settings with which all bars of one histogram are drawn.
     private struct BarPainter {
         let histogram: Histogram
         let peak: Int
         /// True to write the number of samples above each bar.
         let showsCounts: Bool
 
-        /// Draws a bar of `count` samples at the bottom of `place`.
         func drawBar(of count: Int, style: Style, on canvas: inout Canvas, in place: Rect) {
             guard count > 0 else { return }
             let share = histogram.share(of: count)

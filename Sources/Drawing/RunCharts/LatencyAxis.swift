@@ -1,7 +1,6 @@
 import Engine
 import Text
 
-/// The scale of the latency axis.
 package enum LatencyScale: String, CaseIterable, Hashable, Sendable {
     case linear
     case logarithmic
@@ -9,7 +8,6 @@ package enum LatencyScale: String, CaseIterable, Hashable, Sendable {
 
 /// The horizontal axis of a histogram of latencies, divided into bars of equal width. It maps a
 /// latency to its bar, and a number of milliseconds to its column, counted from the axis's start.
-/// `LinearLatencyAxis` and `LogarithmicLatencyAxis` are the two kinds.
 ///
 /// If each hop takes the same time, the latencies gather around the multiples of that time, and the
 /// axis keeps each such group in one bar.

@@ -16,7 +16,6 @@ import Text
 /// to stay steady. A live chart with few rows is *compact*: it has no heading and no base line.
 package struct LatencyChart {
     let latencies: LatencyHistogram
-    /// True to draw the `LimitLines`.
     let hasLimits: Bool
     let scale: LatencyScale
     /// Latencies to compare with, drawn as an outline; nil for none.
@@ -60,7 +59,6 @@ package struct LatencyChart {
 
     private var isLive: Bool { expectations != nil }
 
-    /// The division of the chart's area.
     private struct Layout {
         let isCompact: Bool
         /// True if there is a row above the plot, for the heading and the labels of the limits.
@@ -152,7 +150,6 @@ package struct LatencyChart {
         )
     }
 
-    /// Returns the room for the counts beside the vertical axis.
     private func countColumns(in area: Rect) -> Int {
         if isLive { return Self.abbreviatedColumns }
 
@@ -201,7 +198,6 @@ package struct LatencyChart {
 
     // MARK: Expectations
 
-    /// The expectations that keep the axes of a live histogram steady.
     package struct Expectations {
         /// The latency that the axis covers even while all latencies are shorter.
         package var expectedLatency: TimeSpan

@@ -18,8 +18,8 @@ struct LimitLines {
     let plot: Rect
 
     private struct Limit {
-        /// The versions of the name, longest first. Each has the word "limit", because "median"
-        /// alone would read as the measured median.
+        /// The wordings of the name. Each has the word "limit", because "median" alone would read
+        /// as the measured median.
         let names: [String]
         let milliseconds: Int
         let style: Style
@@ -54,7 +54,6 @@ struct LimitLines {
         return measured < limit ? .pass : .fail
     }
 
-    /// The row above the bars.
     private var topRow: Int { plot.row - 1 }
 
     /// Draws the limits into the cells that the bars have left free.
@@ -144,7 +143,6 @@ struct LimitLines {
             let leftText = "\(name)┊"
             let leftStart = column - name.displayWidth
 
-            // In each row, the name is tried right of the line, and then left of it.
             for row in area.rows where row >= firstFreeRow {
                 if hasRoomOnRight, fits(rightText, at: column, row, on: canvas) {
                     return Label(text: rightText, start: column, row: row)

@@ -36,12 +36,11 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     ) {
         self.hop = hop
 
-        // 1. The span.
         let span = SpanChooser(maximum: maximum, columns: columns, narrowestBar: narrowestBar)
             .choose(hop: hop)
         barMilliseconds = span.milliseconds
 
-        // 2. The bars. Empty ones take the columns that the latencies do not need.
+        // Empty bars take the columns that the latencies do not need.
         let neededCount = Self.barCount(upTo: maximum, span: barMilliseconds)
         barColumns = Self.barColumns(count: neededCount, in: columns)
         let fittingCount = max(1, columns / barColumns)
@@ -49,7 +48,7 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         barCount =
             hasConstantHop ? min(fittingCount, Self.maxHopBars(needed: neededCount)) : fittingCount
 
-        // 3. The ticks, far enough apart for the longest label and two blank columns.
+        // The ticks are far enough apart for the longest label and two blank columns.
         let longestLabel = (barMilliseconds * (barCount - 1)).grouped
         let minTickColumns = longestLabel.displayWidth + 2
         let minTickMilliseconds = (minTickColumns * barMilliseconds).dividedRoundingUp(
@@ -83,7 +82,6 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         return max(alwaysAllowed, aQuarterMore)
     }
 
-    /// Returns the width of each of `count` bars that share `columns`.
     private static func barColumns(count: Int, in columns: Int) -> Int {
         max(1, min(maxBarColumns, columns / count))
     }
@@ -113,7 +111,6 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         return number
     }
 
-    /// Returns the least round number above `number`.
     private static func roundNumber(after number: Int) -> Int {
         Int(Int64.roundNumbers.first { $0 > number } ?? .max)
     }

@@ -19,7 +19,6 @@ struct LogarithmicLatencyAxis: LatencyAxis {
     let unit = "log ms"
     let hop: TimeSpan
 
-    /// The number of bars for a factor of ten.
     private let barsPerDecade: Int
     /// The step of bar 0.
     private let firstStep: Int
@@ -62,7 +61,6 @@ struct LogarithmicLatencyAxis: LatencyAxis {
         return bar < barCount ? bar : nil
     }
 
-    /// Returns the step that is nearest to `latency`.
     private static func step(of latency: TimeSpan, perDecade barsPerDecade: Int) -> Int {
         Int((log10(max(1, latency.inMilliseconds)) * Double(barsPerDecade)).rounded())
     }

@@ -35,7 +35,6 @@ package struct MembershipChart {
     private let observersPerCell: Int
     private let subjectsPerCell: Int
 
-    /// The width to which the names of the rows are shortened.
     private static let maxNameColumns = 10
     /// The least height at which the chart may drop its header to gain a row.
     private static let minRowsWithoutHeader = 5
@@ -46,8 +45,8 @@ package struct MembershipChart {
     /// The symbols for dead nodes in a cell that stands for a group.
     private static let blockGlyphs: [Unicode.Scalar] = ["█", "▀", "▄", "▒"]
 
-    /// Creates the chart with the nodes in the order of `sides`. These are the parts of a divided
-    /// cluster: the sides of a partition, or groups that have declared each other dead.
+    /// Creates the chart with the nodes in the order of `sides`: the sides of a partition, or
+    /// groups that have declared each other dead.
     package init(
         _ matrix: MembershipMatrix, sides: [[NodeID]], names: NodeNames, glyphs: GlyphSet,
         in area: Rect
@@ -91,7 +90,6 @@ package struct MembershipChart {
     /// The distance in rows from one observer to the next.
     private var rowStep: Int { isSpacious ? 2 : 1 }
 
-    /// The meaning of the symbols.
     package var legend: [StyledText] {
         var entries = MemberStatus.allCases.map { (cell(for: $0), "\($0)") }
         if !isExact && !usesHalfBlocks { entries.append((Self.someDead, "some")) }
@@ -226,7 +224,6 @@ package struct MembershipChart {
         }
     }
 
-    /// Returns the number of groups if each of `parts` is cut into groups of up to `size` nodes.
     private static func groupCount(of parts: [[NodeID]], size: Int) -> Int {
         parts.reduce(0) { count, part in count + (part.count + size - 1) / size }
     }

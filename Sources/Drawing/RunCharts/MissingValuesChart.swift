@@ -27,7 +27,6 @@ package struct MissingValuesChart {
     }
 
     private let curve: MissingCurve
-    /// The number of values that are missing at present.
     private let missingCount: Int
     /// Those of them that are due to faults. The curve has no others.
     private let countByFaults: Int
@@ -117,7 +116,6 @@ package struct MissingValuesChart {
         ChartAxes.drawLabels(axis.labels, ending: .label("s"), on: &canvas, in: line)
     }
 
-    /// One lane for the faults of all kinds.
     private var mergedLane: Lane {
         Lane(names: ["faults", "faults"], times: lanes.flatMap(\.times))
     }

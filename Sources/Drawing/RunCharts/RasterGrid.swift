@@ -50,7 +50,6 @@ struct RasterGrid {
         }
     }
 
-    /// The nodes to be placed.
     struct Nodes {
         let count: Int
         let nameColumns: Int

@@ -87,7 +87,6 @@ package struct RoundChart {
         let high = samples.reduce(chart.target) { max($0, $1.range?.upperBound ?? $0) }
         let scale = VerticalScale(axis: chart.axis, low: low, high: high, rows: plot.rows)
 
-        // The line of the target comes first, so that the samples cover it.
         canvas.fill(plot.line(scale.row(of: chart.target)), with: Cell(glyph: "─", style: .label))
         for offset in 0..<plot.columns where offset * sampleStep < samples.count {
             let strip = Rect(
@@ -115,7 +114,6 @@ package struct RoundChart {
 
     // MARK: Samples
 
-    /// Draws a sample in `strip`, its column of the plot.
     private func draw(
         _ sample: ProtocolChart.Sample, _ scale: VerticalScale, in strip: Rect,
         on canvas: inout Canvas

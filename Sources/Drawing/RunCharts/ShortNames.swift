@@ -40,7 +40,6 @@ struct ShortNames: Sendable {
         }
     }
 
-    /// Returns the name of `node` before it is shortened.
     private static func wholeName(of node: NodeID, in snapshot: ClusterSnapshot) -> String {
         // `label(of:)` is meant for sentences, so it turns the bare number `14` into `node 14`. In
         // a list of names, the number alone is clear.
@@ -58,7 +57,6 @@ struct ShortNames: Sendable {
         areConsecutive = Self.haveConsecutiveNumbers(names)
     }
 
-    /// Returns the names without the words that they all start or end with.
     private static func removingSharedWords(from names: [String]) -> [String] {
         // Remove the shared words at the start. But if that would leave a name that starts with a
         // number, the last of these words stays: `eu-1`, and not `1`.

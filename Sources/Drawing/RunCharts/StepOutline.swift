@@ -1,5 +1,4 @@
-/// The outline of a histogram, as a line in steps. `LatencyChart` draws it behind its bars, to
-/// show a second histogram for comparison.
+/// The outline of a histogram, as a line in steps.
 ///
 /// ```
 ///    ╭─────╮
@@ -10,7 +9,6 @@ struct StepOutline {
     let heights: [Double]
     /// The height that fills the area.
     let peak: Int
-    /// The width of a bar.
     let barColumns: Int
 
     /// Draws a horizontal line at the top of each bar, and joins it to the next bar's line in the

@@ -13,7 +13,6 @@ import Text
 ///  0     200       400   ms
 /// ```
 package struct TallyChart {
-    /// The settings from which the horizontal axis is made.
     package struct TimeAxis {
         /// The time that the axis covers even before there are samples. Bars stay in place until a
         /// sample is longer than this.
@@ -100,7 +99,6 @@ package struct TallyChart {
         }
     }
 
-    /// The position of the number that labels a bar.
     private enum CountPosition {
         case aboveBar, besideBar, hidden
 

@@ -20,7 +20,6 @@ package struct ValueRaster {
     /// The places within `area`.
     private let grid: RasterGrid
     private let values: RasterValues
-    /// The node that is highlighted; nil for none.
     package var selectedNode: NodeID?
 
     /// The widest label. Longer names are cut.
@@ -179,7 +178,6 @@ package struct ValueRaster {
         }
     }
 
-    /// Returns the cells of the line of `nodes`.
     private func cells(of nodes: [NodeID], in cellValues: [CellValues]) -> [Cell] {
         let live = nodes.enumerated().filter { snapshot.nodeStates[$0.element.index] != .down }
         guard !live.isEmpty else {

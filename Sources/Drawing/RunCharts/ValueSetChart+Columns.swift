@@ -18,7 +18,6 @@ extension ValueSetChart {
     /// Returns the number of rows that a band has for entries, below the row of names.
     func entriesPerBand(bandCount: Int) -> Int { area.rows / bandCount - 1 }
 
-    /// Draws all bands, and returns the places of the entries in each.
     func drawColumns(bandCount: Int, on canvas: inout Canvas) -> [EntryPlace] {
         let height = area.rows / bandCount
         let nodesOfBands = nodeChunks(atMost: bandCount, multipleOf: Self.groupSize)
@@ -59,7 +58,6 @@ extension ValueSetChart {
         var width: Int { column(at: nodeCount - 1) + 1 }
     }
 
-    /// Draws one band: a column for each of `nodes`, and a row for each entry.
     private func drawBand(
         of nodes: Range<Int>, spacing: Spacing, on canvas: inout Canvas, in band: Rect
     ) -> [EntryPlace] {
@@ -73,7 +71,6 @@ extension ValueSetChart {
             band.column + labelColumns + spacing.column(at: $0)
         }
 
-        // The first row names the first node of each group.
         drawCornerHeading(on: &canvas, in: band.leftColumns(labelColumns))
         for position in stride(from: 0, to: nodes.count, by: Self.groupSize) {
             let name = names[nodes.lowerBound + position]
@@ -82,7 +79,7 @@ extension ValueSetChart {
             canvas.write(name, column: column, row: band.row, style: .label)
         }
 
-        // Each further row is an entry. The selected node is marked in the first of them only.
+        // The selected node is marked in the first entry only.
         return entries.enumerated().map { number, entry in
             let line = band.line(1 + number)
             let style = sets.style(of: entry)

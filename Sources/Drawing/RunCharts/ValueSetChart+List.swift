@@ -13,7 +13,6 @@ extension ValueSetChart {
     /// The least width of the labels, without the blank after them.
     private static let minListLabelColumns = 3
 
-    /// Draws the list, and returns the line of each entry.
     func drawList(on canvas: inout Canvas) -> [EntryPlace] {
         let entries = entries
         let widestLabel = entries.reduce(Self.minListLabelColumns) {

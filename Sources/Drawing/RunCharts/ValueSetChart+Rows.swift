@@ -28,7 +28,6 @@ extension ValueSetChart {
     /// The widest gap between such headings, however much room there is.
     private static let maxWordGap = 6
 
-    /// The headings above the columns of a block.
     private struct Headings {
         /// Element i holds the lines of the heading of entry i. All have equally many lines.
         let lines: [[String]]
@@ -59,7 +58,6 @@ extension ValueSetChart {
         return area.columns / blockCount - gap
     }
 
-    /// Draws all blocks, and returns the area that each entry takes in each block.
     func drawRows(blockCount: Int, on canvas: inout Canvas) -> [EntryPlace] {
         let blockDistance = area.columns / blockCount
         let width = blockColumns(blockCount: blockCount)
@@ -72,7 +70,6 @@ extension ValueSetChart {
         return places
     }
 
-    /// Draws one block: the names of `nodes`, and a column for each entry.
     private func drawBlock(of nodes: Range<Int>, on canvas: inout Canvas, in block: Rect)
         -> [EntryPlace]
     {
@@ -81,7 +78,6 @@ extension ValueSetChart {
         let headingRows = headings.lines.first?.count ?? 1
         let firstNodeRow = block.row + headingRows
 
-        // The names, each with a sign if its node is down or paused.
         let signColumn = block.column + nameColumns - Self.columnsAfterName
         for (offset, index) in nodes.enumerated() {
             let row = firstNodeRow + offset
@@ -90,7 +86,7 @@ extension ValueSetChart {
         }
         drawCornerHeading(on: &canvas, in: block.leftColumns(headings.indent))
 
-        // The entries, from left to right. The symbols stand below the middle of the heading.
+        // The symbols stand below the middle of the heading.
         var places: [EntryPlace] = []
         var rest = block.droppingColumns(headings.indent)
         for (entry, lines) in zip(entries, headings.lines) {

@@ -11,9 +11,8 @@ import Text
 ///  n1  ■    ·  ·          31 ··■·· ■■■·· ■··         32 ▰▰▱▱▱▱ RAND, SDC and 7 more
 /// ```
 ///
-/// `ValueSets` divides the values into as many *entries*, such as `0-30` and `31`, as there is room
-/// for. This file chooses the form, and has the parts that the forms share. Each form is drawn in
-/// an extension.
+/// `ValueSets` divides the values into as many entries, such as `0-30` and `31`, as there is room
+/// for. Each form is drawn in an extension.
 package struct ValueSetChart {
     /// The area in which an entry was drawn, and the newest value of that entry.
     typealias EntryPlace = (place: Rect, value: ValueID)
@@ -36,7 +35,6 @@ package struct ValueSetChart {
     static let minLabelColumns = 5
     /// The number of nodes from one name to the next in `columnPerNode`: n0, n5, n10.
     static let groupSize = 5
-    /// The heading in the top left corner of a matrix.
     static let cornerHeading = "value "
 
     package init(
@@ -62,7 +60,6 @@ package struct ValueSetChart {
     /// True if the chart is a matrix in which some node holds only a part of an entry's values.
     package var hasMixedRanges: Bool { isMatrix && entries.contains(where: \.isMixed) }
 
-    /// The entries for which the chart has room.
     var entries: [ValueSets.Entry] {
         switch form {
         case .rowPerNode(let blockCount): entriesThatFitBlock(blockCount: blockCount)
@@ -129,9 +126,8 @@ package struct ValueSetChart {
 
     // MARK: Choosing the form
 
-    // The forms are compared by their *capacity*: the number of entries (values, or ranges of
-    // values) for which they have room. It depends only on the area and the nodes, so the form
-    // stays while values come and go.
+    // The forms are compared by their *capacity*: the number of entries for which they have room.
+    // It depends only on the area and the nodes, so the form stays while values come and go.
 
     private enum Form: Equatable {
         /// A row for each node. Rows that do not fit continue in further *blocks* to the right.

@@ -20,7 +20,7 @@ extension ValueSets {
         }
     }
 
-    /// A row or column of a `ValueSetChart`, which stands for one or more values.
+    /// One or more values in a row or column of a `ValueSetChart`.
     ///
     /// An entry is one of:
     ///

@@ -16,7 +16,6 @@ extension ValueSets {
             return held[index].isPresumed ? .faint("(\(text))") : .metric(text)
         }
         guard let lastIndex = held.indices.last else { return [start + .label("{}")] }
-        // The last word includes the closing brace.
         let lastWord = word(lastIndex) + .label("}")
 
         var finishedLines: [StyledText] = []
@@ -26,7 +25,6 @@ extension ValueSets {
         for index in held.indices {
             let next = index == lastIndex ? lastWord : word(index)
 
-            // Wrap to a new, indented line if the word does not fit and another row is left.
             if lineHasWords, !isInLastRow, line.columns + 1 + next.columns > columns {
                 finishedLines.append(line)
                 line = .label(" ")

@@ -17,7 +17,7 @@ import Text
 package struct ValueSets {
     /// All values, ascending.
     let ranges: [HeldRange]
-    /// The number of nodes that are not down. A value that so many nodes hold is *complete*.
+    /// The number of live nodes.
     let liveCount: Int
     /// One more than the newest value to show, if the user has scrolled back; otherwise nil.
     package var scrollEnd: Int?
@@ -66,11 +66,9 @@ package struct ValueSets {
 
     /// Returns at most `maxEntries` entries that cover all values before `scrollEnd`.
     func entries(atMost maxEntries: Int) -> [Entry] {
-        // If there is room, each range gets an entry of its own.
         let shown = shownRanges(filling: maxEntries)
         if shown.count <= maxEntries { return shown.indices.map { Entry(shown[$0...$0]) } }
 
-        // Otherwise ranges must share entries: by the side of a partition, or else by age.
         if let entries = entriesBySide(of: shown, atMost: maxEntries) { return entries }
         if maxEntries < 1 { return [] }
         if maxEntries == 1 { return [Entry(shown[...])] }
@@ -130,7 +128,6 @@ package struct ValueSets {
         return parts.filter { !$0.isEmpty }.map { Entry(shown[$0]) }
     }
 
-    /// Returns true if `range` has at least as many holders as there are live nodes.
     func isComplete(_ range: HeldRange) -> Bool { range.holders.count >= liveCount }
 
     // MARK: Styles
@@ -150,7 +147,6 @@ package struct ValueSets {
         return fades ? .faint : .label
     }
 
-    /// Returns the style of an entry's label.
     func labelStyle(of entry: Entry) -> Style {
         guard isHighlighted(entry) else { return .label }
         return selected == nil ? .focus : .selected
@@ -168,7 +164,6 @@ package struct ValueSets {
     //
     // If room is short, `both sides` includes the complete values.
 
-    /// A division of the cluster into two sides.
     private struct Partition {
         /// The nodes of the first side. All other nodes are on the second side.
         let firstSide: NodeSet
@@ -201,7 +196,6 @@ package struct ValueSets {
             return nil
         }
 
-        // 1. Sort the ranges by the side that holds them.
         var onlyOnFirstSide: [HeldRange] = []
         var onlyOnSecondSide: [HeldRange] = []
         var shared: [HeldRange] = []
@@ -216,8 +210,8 @@ package struct ValueSets {
             }
         }
 
-        // 2. Make the entries. A side without values gets none, since gathering no ranges gives
-        // nil. The shared values get up to two if there is room.
+        // A side without values gets no entry, since gathering no ranges gives nil. The shared
+        // values get up to two if there is room.
         let sides = zip([onlyOnFirstSide, onlyOnSecondSide], partition.names)
         let sideEntries = sides.compactMap { ranges, name in
             Entry(gathering: ranges, as: labels(ofSide: name, in: partition))
@@ -227,7 +221,7 @@ package struct ValueSets {
         let entries =
             sharedEntries(of: shared, separatesComplete: hasRoomForTwoShared) + sideEntries
 
-        // 3. Repeat the highlighted value, unless it already has an entry of its own.
+        // Repeat the highlighted value, unless it already has an entry of its own.
         guard entries.count < maxEntryCount else { return entries }
         let highlightedRange = shown.first { $0.values.lowerBound == highlightedValueNumber }
         guard let highlightedRange,

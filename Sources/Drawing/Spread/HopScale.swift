@@ -58,10 +58,8 @@ package struct HopScale {
 
     // MARK: Lines
 
-    /// Returns the line of the row that has `hop`.
     func line(ofHop hop: Int) -> Int { spacing.line(ofHop: hop) }
 
-    /// True if each hop has a row of its own.
     var hasRowPerHop: Bool { spacing.hopsPerRow == 1 }
 
     /// The first hop without a free line below it; `Int.max` if every hop has one.
@@ -117,7 +115,6 @@ package struct HopScale {
 
     // MARK: Labels
 
-    /// A column of labels at the left edge.
     fileprivate enum Label: Int, CaseIterable {
         case hops, time, nodeCount
 
@@ -159,7 +156,6 @@ package struct HopScale {
         shownLabels(in: columns).reduce(1) { $0 + labelWidths[$1.rawValue] + 1 }
     }
 
-    /// Writes the heading and the labels of the rows of `tree` at the left edge of `canvas`.
     func drawLabels(of tree: SpreadTree, on canvas: inout Canvas) {
         let shown = shownLabels(in: canvas.columns)
         func aligned(_ text: String, for label: Label) -> String {
@@ -199,10 +195,8 @@ package struct HopScale {
         static let spacedPitch = 2
         static let maxPitch = 4
 
-        /// The first hop without a free line below it; `Int.max` if every hop has one.
         var firstCompactHop: Int { pitch == 1 ? spacedHopCount : .max }
 
-        /// Returns the line of the row that has `hop`.
         func line(ofHop hop: Int) -> Int {
             let headingLines = hasHeadingLine ? 1 : 0
             // The division rounds up, since hop 0 has row 0 to itself.

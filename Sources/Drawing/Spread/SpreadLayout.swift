@@ -48,10 +48,9 @@ struct SpreadLayout: Sendable {
     /// Entry i is the place of node i; nil if it is not in the tree.
     private(set) var places: [Place?]
 
-    /// Everything that a layout depends on, and so the key of the cache.
     struct Input: Equatable, Sendable {
         let tree: SpreadTree
-        /// The names of all nodes in ever shorter versions: `names[version][node.index]`.
+        /// The `ClusterSnapshot.nameVersions`.
         let names: [[String]]
         /// The available width.
         let columns: Int
@@ -88,18 +87,17 @@ struct SpreadLayout: Sendable {
         let hops = input.tree.hops
         func fits(_ forms: [Form]) -> Bool { SpreadLayout(input, forms: forms) != nil }
 
-        // 1. Give up at once if not even the tersest form fits.
+        // Give up at once if not even the tersest form fits.
         guard let wholeNames = input.names.first,
             fits(Array(repeating: .dots(gap: 0), count: hops.count))
         else { return nil }
 
-        // 2. Take the most legible candidate that fits. Names are drawn on a coloured background,
-        // which a blank on each side widens into a box.
+        // Names are drawn on a coloured background, which a blank on each side widens into a box.
         let paddedNames = wholeNames.map { " \($0) " }
         let candidates = candidateForms(for: input, paddedNames: paddedNames)
         guard var forms = candidates.first(where: fits) else { return nil }
 
-        // 3. The first hops usually have few nodes, so they may have room for padded names even if
+        // The first hops usually have few nodes, so they may have room for padded names even if
         // later hops do not. Widen the hops that have a free line below them, from the origin down,
         // for as long as the tree fits.
         for hop in hops.indices.prefix(input.firstCompactHop) {
@@ -153,7 +151,7 @@ struct SpreadLayout: Sendable {
     private init?(_ input: Input, forms: [Form]) {
         let tree = input.tree
 
-        // 1. Give each node its shape. A row that is too wide by itself ends the attempt early.
+        // A row that is too wide by itself ends the attempt early.
         var nodes: [NodeID] = []
         var shapes: [Shape] = []
         for (hop, form) in zip(tree.hops, forms) {
@@ -168,10 +166,8 @@ struct SpreadLayout: Sendable {
             if rowWidth > input.columns { return nil }
         }
 
-        // 2. Arrange them as a tree.
         let columns = Self.tidyColumns(of: nodes, shapes: shapes, for: input)
 
-        // 3. Measure the tree, including the room for marks.
         let starts = zip(shapes, columns).map { shape, column in column - shape.leftColumns }
         let ends = zip(shapes, starts).map { shape, start -> Int in
             start + shape.width + shape.markColumns
@@ -181,7 +177,6 @@ struct SpreadLayout: Sendable {
         let spareColumns = input.columns - (right - left)
         guard spareColumns >= 0 else { return nil }
 
-        // 4. Centre it.
         let shift = spareColumns / 2 - left
         places = Array(repeating: nil, count: tree.nodeCount)
         for (index, node) in nodes.enumerated() {

@@ -88,7 +88,6 @@ extension SpreadPicture {
         for row in scale.rows(of: treeSoFar) {
             let line = scale.line(ofHop: row.firstHop)
             let count = row.nodeCount
-            // The length is proportional to the count, and rounded to the nearest cell.
             let length = max(1, (count * fullLength + fullCount / 2) / fullCount)
 
             // The row's nodes are spread evenly over the bar. Each cell takes the colour of the
@@ -134,7 +133,6 @@ extension SpreadPicture {
         }
     }
 
-    /// Draws the histograms, the times above them, and the name of the selected node.
     func drawTimes(in geometry: Geometry, on canvas: inout Canvas) {
         guard geometry.body.columns > 1 else { return }
         let axis = TimeAxis(columns: geometry.body.columns - 1, end: geometry.scale.longestTime)

@@ -4,9 +4,7 @@ import Text
 /// The line below the picture of a value's spread. It has *notes* that explain the picture's marks,
 /// such as `◦ redundant copy`, and a *key* to the colours of its nodes.
 extension SpreadPicture {
-    /// The way in which the picture shows the nodes that the value has reached.
     private enum Form {
-        /// These nodes are drawn one by one.
         case nodes([NodeID])
         /// The nodes do not fit, so histograms show their arrival times.
         case histograms
@@ -62,7 +60,6 @@ extension SpreadPicture {
         return count > 0 ? [.faint("\(count.grouped) with unknown sender")] : []
     }
 
-    /// Returns the notes on the marks of a picture that draws `nodes` one by one.
     private func notes(onMarksOf nodes: [NodeID]) -> [StyledText] {
         var notes: [StyledText] = []
         func explain(_ glyph: Unicode.Scalar, _ style: Style, _ words: String) {

@@ -37,7 +37,6 @@ extension SpreadPicture {
         return Cell(glyph: glyphs.fullNode, style: arrivalStyle(of: node))
     }
 
-    /// Draws a node at its place: its name, or a dot if the place has no label.
     func draw(_ place: Place, on canvas: inout Canvas) {
         let node = place.node
         let dot = dot(of: node)
@@ -106,8 +105,6 @@ extension SpreadPicture {
 
     // MARK: Waiting nodes
 
-    // The `WaitingArea` shows the nodes that are not in the tree.
-    //
     // The strip is a *list* of the nodes if there is room, and otherwise a *count* above a gauge:
     //
     // ```
@@ -119,7 +116,6 @@ extension SpreadPicture {
     // The list has every node that is not in the tree. The count leaves out two kinds of them:
     // nodes that are down, and nodes that have got the value, but by an unknown path.
 
-    /// The number of all nodes, in the tree or not.
     private var clusterSize: Int { map.snapshot.nodeStates.count }
 
     /// Returns the places of the nodes that are not in the tree; empty if they are only counted.

@@ -28,7 +28,6 @@ extension SpreadPicture {
             !treeSoFar.contains($0)
         }
         guard let hop = treeSoFar.hop(of: node) else {
-            // The node is waiting.
             return switch direction {
             case .left: treeSoFar.origin
             case .up: waiting.last { $0 < node } ?? node

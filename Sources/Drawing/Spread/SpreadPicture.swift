@@ -24,14 +24,11 @@ import Text
 /// While that message is in flight, the branch grows behind an arrowhead (`▼`). *Marks* stand after
 /// a node, such as `◦` for a redundant copy.
 ///
-/// This file lays out the picture and draws the tree. The extensions draw the nodes and the compact
-/// forms of rows, word the legend, and find nodes.
+/// The extensions draw the nodes and the compact forms of rows, word the legend, and find nodes.
 package struct SpreadPicture {
     /// The map of the same cluster, which has the nodes' states and colours.
     @Indirect private(set) var map: ClusterPane
-    /// The record of when, and from whom, each node has got the value so far.
     let arrivals: ValueArrivals
-    /// The tree of the nodes that the value has reached.
     package let treeSoFar: SpreadTree
     /// The tree so far, with any further arrivals that a simulation predicts. It decides
     /// the layout, so that nodes stay put while the tree grows as predicted.
@@ -77,7 +74,6 @@ package struct SpreadPicture {
         let layout: SpreadLayout?
     }
 
-    /// Divides a picture of the size of `area` into its parts, and lays out the tree if it fits.
     func geometry(in area: Rect, scale: HopScale) -> Geometry {
         let bounds = Rect(columns: area.columns, rows: area.rows)
         let names = map.snapshot.nameVersions
@@ -102,7 +98,6 @@ package struct SpreadPicture {
             layout: mayBeTree ? layout(of: finalTree) : nil)
     }
 
-    /// Draws the picture into all of `area`.
     package func draw(on canvas: inout Canvas, in area: Rect, scale: HopScale) {
         guard area.columns > 0, area.rows > 0 else { return }
         var picture = Canvas(columns: area.columns, rows: area.rows)
@@ -113,7 +108,6 @@ package struct SpreadPicture {
         if let layout = geometry.layout {
             drawBranches(of: layout, in: geometry, on: &picture)
         } else if !places.isEmpty {
-            // The tree does not fit, but the names do.
             drawChains(places, on: &picture)
         } else if treeSoFar.hasUnequalHopTimes {
             drawTimes(in: geometry, on: &picture)
@@ -149,7 +143,6 @@ package struct SpreadPicture {
 
     // MARK: Places
 
-    /// A node in the picture.
     struct Place {
         let node: NodeID
         let area: Rect
@@ -201,7 +194,6 @@ package struct SpreadPicture {
     private struct Junction {
         /// The sides by which lines leave the cell, as a set of `Direction.bit`.
         var directions: UInt8 = 0
-        /// The kind that is shown.
         var kind = BranchKind.unconfirmed
 
         mutating func addLine(toward direction: Direction, kind: BranchKind) {

@@ -23,7 +23,6 @@ struct WaitingArea {
     /// The way in which the nodes are shown one by one; nil if they are only counted.
     private let form: NodeForm?
 
-    /// A way to show the nodes one by one.
     private struct NodeForm {
         /// The text of each node; nil for dots.
         let labels: [String]?
@@ -43,7 +42,7 @@ struct WaitingArea {
             picture.columns >= Self.minPictureColumns && picture.rows >= Self.minPictureRows
         let isWide = picture.columns >= Self.widePictureColumns
 
-        // 1. Take the longest names with which all nodes fit below the heading, or else dots.
+        // Take the longest names with which all nodes fit below the heading, or else dots.
         let maxColumns = max(Self.guaranteedColumns, picture.columns / 6)
         let linesBelowHeading = picture.rows - 1
         let nodesPerLine = (nodeCount + linesBelowHeading - 1) / max(1, linesBelowHeading)
@@ -53,7 +52,6 @@ struct WaitingArea {
         }
         let placeColumns = form?.placeColumns ?? 0
 
-        // 2. The strip must hold the places, its heading, and the number of waiting nodes.
         let headingColumns = isWide ? Self.longHeadingColumns : Self.shortHeadingColumns
         let countColumns = nodeCount.grouped.count + 1
         let contentColumns = max(nodesPerLine * placeColumns, headingColumns, countColumns)
@@ -65,7 +63,6 @@ struct WaitingArea {
     /// True if the nodes are shown one by one, and not only counted.
     var hasPlaces: Bool { form != nil }
 
-    /// The text above the nodes.
     var heading: String { area.columns >= Self.longHeadingColumns ? "not yet" : "lack" }
 
     /// Returns the place of `node`, which is number `rank` of the waiting nodes, counted from 0.

@@ -100,7 +100,6 @@ struct AddedNodePlacer {
             for column in 0...area.columns - box.columns {
                 let place = Rect(column: column, row: row, columns: box.columns, rows: box.rows)
 
-                // The mean distance to the neighbours, less the reward for being on the outside.
                 var cost: Double = neighbors.reduce(0) { $0 + place.distance(to: $1) / spacing }
                 cost /= Double(max(1, neighbors.count))
                 let distanceFromMiddle = place.distance(to: area)

@@ -15,7 +15,6 @@ extension ClusterLayout {
     /// A way to draw the nodes of a graph: a least size, with a rule for how a node grows to hold
     /// its label.
     struct NodeForm: Hashable {
-        /// The smallest size of a node.
         let size: NodeSize
         /// The width beyond which labels are shortened.
         var labelColumns = 0
@@ -125,7 +124,6 @@ extension ClusterLayout {
         let labels = form.size == .dot ? [] : placement.labels.abbreviated(to: form.labelColumns)
         let widths = form.size == .dot ? placement.labels.map { _ in 1 } : labels.map(form.width)
 
-        // Reject a form that would crowd the picture.
         let totalColumns: Int = widths.reduce(0) { $0 + $1 + form.estimatedGap.columns }
         let usedCells = Double(totalColumns * (form.size.rows + form.estimatedGap.rows))
         guard usedCells <= form.maxCoverage * Double(area.columns * area.rows) else { return nil }

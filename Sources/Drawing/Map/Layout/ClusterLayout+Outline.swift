@@ -1,7 +1,6 @@
 import Engine
 
-/// The layout of a topology that is always drawn in the same shape, its "outline": a grid, a line,
-/// a circle, a star or a tree.
+/// The layout of a topology with a fixed outline: a grid, a line, a circle, a star or a tree.
 ///
 /// `Region` spreads the nodes over the picture, whether or not they fit. The code here then judges
 /// whether they leave enough room for their links, and for the messages on those. The rules depend
@@ -20,25 +19,23 @@ extension ClusterLayout {
     {
         let outline = overlay.outline
 
-        // 1. Give up early if the nodes alone would fill the picture. Only dots may do that.
+        // Give up early if the nodes alone would fill the picture. Only dots may do that.
         let nodeCells = nodeCount * size.columns * size.rows
         guard size == .dot || nodeCells < area.columns * area.rows,
             var region = Region(nodeCount: nodeCount, size: size, area: area)
         else { return nil }
 
-        // 2. Spread the nodes.
         region.prefersMargins = !size.hasValueSet || area.rows >= minRowsForMargins
         region.hasLabels = size != .dot && overlay.hasLinksOutsideTree
         let isRound = outline == .circle || outline == .star
         let layout = ClusterLayout(
             size: size, positions: region.positions(of: outline), isInRows: !isRound)
 
-        // 3. Judge the result.
         let fits =
             layout.areNodesApart(by: layout.requiredGap(in: outline), in: area)
             && layout.isLegible(as: outline, hasLabels: region.hasLabels, in: area)
 
-        // 4. A crowded ring has a second chance, along the edges of a rectangle.
+        // A crowded ring has a second chance, along the edges of a rectangle.
         if overlay == .ring, layout.prefersRectangularRing(ellipseFits: fits),
             let rectangle = ClusterLayout(rectangularRingIn: region)
         {
@@ -60,7 +57,6 @@ extension ClusterLayout {
 
     // MARK: The gaps between nodes
 
-    /// Returns the free cells that each node needs around it for its links.
     private func requiredGap(in outline: Overlay.Outline) -> NodeGap {
         if nodeSize.hasValueSet { return requiredGapOfValueSets(in: outline) }
         if nodeSize == .dot { return (columns: 0, rows: 0) }
@@ -105,7 +101,6 @@ extension ClusterLayout {
                 cells.endRow <= area.rows
             else { return false }
 
-            // No earlier node may have a cell in this node, or in the gap around it.
             let around = cells.inset(columns: -gap.columns, rows: -gap.rows)
             for row in around.rowRange {
                 for column in around.columnRange where isTaken[column, row] { return false }
@@ -228,7 +223,6 @@ extension ClusterLayout {
 
     // MARK: Trees
 
-    /// Returns true if each parent is above the middle of its children.
     private func hasCenteredParents(arity: Int) -> Bool {
         parents(arity: arity).allSatisfy { parent in
             let children = children(of: parent, arity: arity)
@@ -296,7 +290,6 @@ extension ClusterLayout {
 
     private func parents(arity: Int) -> Range<Int> { 0..<firstLeaf(arity: arity) }
 
-    /// Returns the children of one of the `parents`.
     private func children(of parent: Int, arity: Int) -> ClosedRange<Int> {
         let first = arity * parent + 1
         return first...min(first + arity - 1, lastNode)

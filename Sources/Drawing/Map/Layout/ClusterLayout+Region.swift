@@ -29,7 +29,6 @@ extension ClusterLayout {
             if startColumnCount < 1 || startRowCount < 1 { return nil }
         }
 
-        /// Returns the middle cells of all nodes.
         func positions(of outline: Overlay.Outline) -> [Point] {
             let points =
                 switch outline {
@@ -42,7 +41,6 @@ extension ClusterLayout {
             return points.map(middle(ofNodeWithTopLeft:))
         }
 
-        /// Returns the middle cell of a node whose top left cell is `corner`.
         func middle(ofNodeWithTopLeft corner: Point) -> Point {
             Point(column: corner.column + nodeSize.columns / 2, row: corner.row + nodeSize.rows / 2)
         }
@@ -75,7 +73,6 @@ extension ClusterLayout {
             }
         }
 
-        /// Returns the columns in which the `length` nodes of a row start.
         private func startColumns(forRowOf length: Int) -> [Int] {
             // One or two nodes keep their margins even if the region prefers none.
             Self.evenly(

@@ -14,7 +14,6 @@ extension ClusterLayout {
             return (node: node, columns: columns, rows: rows)
         }
         let near = distances.filter { $0.columns <= reach.columns && $0.rows <= reach.rows }
-        // Fewer rows away wins, and among those, fewer columns.
         return near.min { ($0.rows, $0.columns) < ($1.rows, $1.columns) }.map { NodeID($0.node) }
     }
 

@@ -22,7 +22,7 @@ extension ClusterLayout {
         }
     }
 
-    /// The key of the cache: the parts of a snapshot and of the screen that decide the layout.
+    /// The parts of a snapshot and of the screen that decide the layout.
     private struct Key: Equatable {
         private let overlay: Overlay
         private let neighbors: [[NodeID]]
@@ -107,8 +107,6 @@ extension ClusterLayout {
         }
     }
 
-    /// Computes a layout that the cache lacks. The services may take rows at the bottom, and the
-    /// nodes get the rest.
     private static func arrange(
         _ snapshot: ClusterSnapshot, columns: Int, rows: Int, options: Options
     ) -> ClusterLayout {

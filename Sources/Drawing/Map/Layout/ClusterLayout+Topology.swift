@@ -34,22 +34,20 @@ extension ClusterLayout {
             let defaultNameColumns = NodeID(nodeCount - 1).description.displayWidth
             let widestName = max(defaultNameColumns, nameColumns)
 
-            // 1. Sizes with room for a name and a set of values.
             let withValueSets =
                 hasValues ? NodeSize.withValueSet(widestName, nodeCount: nodeCount, in: area) : []
 
-            // 2. If custom names are longer than the default ones, sizes that hold them in full.
+            // If custom names are longer than the default ones, try sizes that hold them in full.
             let hasLongNames = nameColumns > defaultNameColumns
             let forLongNames = hasLongNames ? sizesForWholeNames : []
 
-            // 3. Sizes that suit the default names. A longer name is cut short in them.
+            // A longer name is cut short in these sizes.
             let forDefaultNames = NodeSize.sizesForNameColumns(defaultNameColumns)
 
             let sizes = withValueSets + forLongNames + forDefaultNames
             return hasOnlyNames ? sizes.filter { $0.rows == 1 } : sizes
         }
 
-        /// The sizes that have room for all `nameColumns`.
         private var sizesForWholeNames: [NodeSize] {
             NodeSize.sizesForNameColumns(nameColumns).filter { $0 != .number }
         }
@@ -76,7 +74,6 @@ extension ClusterLayout {
         self = layout ?? ClusterLayout(territoryOf: nodeCount, in: area)
     }
 
-    /// Returns the layout with the largest nodes that fit; nil if none do.
     private static func largestFitting(
         _ overlay: Overlay, nodeCount: Int, content: NodeContent, in area: Rect
     ) -> ClusterLayout? {

@@ -9,10 +9,8 @@
 /// layers. Positions are the top left cells of nodes. In a picture that is too small, nodes
 /// overlap.
 extension ClusterLayout.Region {
-    /// The last column in which a node can start and still be inside the picture.
     private var lastStartColumn: Int { startColumnCount - 1 }
 
-    /// Returns the top left cells of the nodes of a tree with `arity` children per node.
     func tree(arity: Int) -> [Point] {
         let layers = Self.layers(nodeCount: nodeCount, arity: arity)
         let across = columnsOfTree(layers, arity: arity)
@@ -96,13 +94,11 @@ extension ClusterLayout.Region {
 
     // MARK: Rows
 
-    /// The last row in which a node can start and still be inside the picture.
     private var lastStartRow: Int { startRowCount - 1 }
 
     /// The most layers of a "shallow" tree. A tree with more layers is "deep".
     private static let maxShallowLayers = 3
 
-    /// Returns the top row of each layer of a tree with `arity` children per node.
     private func rowsOfTree(_ layers: [Range<Int>], arity: Int) -> [Int] {
         hasLabels ? rowsAboveLabels(layers, arity: arity) : rowsWithoutLabels(layers)
     }
@@ -188,7 +184,6 @@ extension ClusterLayout.Region {
 private struct LayerGaps {
     /// Entry i is the number of free rows between layers i and i + 1.
     private(set) var heights: [Int]
-    /// The rows that have not been handed out yet.
     private(set) var spare: Int
 
     init(count: Int, spare: Int) {

@@ -117,7 +117,6 @@ package struct ClusterLayout: Hashable, Sendable {
         nodeSize.columns == NodeSize.number.columns && labels.isEmpty && !isGrouped
     }
 
-    /// Returns the cells of `node`.
     package func area(of node: Int) -> Rect {
         if let groups { return groups.nodeAreas[node] }
         let columns = widths.isEmpty ? nodeSize.columns : widths[node]
@@ -181,7 +180,6 @@ package struct ClusterLayout: Hashable, Sendable {
 
     // MARK: Animation
 
-    /// Creates the layout at which the animation `transition` starts.
     package init(before transition: LayoutTransition, nodeCount: Int, columns: Int, rows: Int) {
         let bounds = Rect(columns: columns, rows: rows)
         self = Self.animationStarts.value(
@@ -200,7 +198,6 @@ package struct ClusterLayout: Hashable, Sendable {
 
     private static let animationStarts = Cache<AnimationStart, ClusterLayout>()
 
-    /// Returns the layout partway through the animation `transition`.
     func interpolated(_ transition: LayoutTransition, columns: Int, rows: Int) -> ClusterLayout {
         let previous = ClusterLayout(
             before: transition, nodeCount: positions.count, columns: columns, rows: rows)

@@ -3,7 +3,6 @@ import GraphLayout
 
 /// The positions and labels of a graph without a fixed outline, independent of the screen's size.
 struct GraphPlacement: Sendable {
-    /// Everything that a placement depends on.
     struct Key: Equatable {
         /// A topology without edits.
         let overlay: Overlay

@@ -45,7 +45,6 @@ struct GroupFrames {
             let linked = Self.framed(groups, in: picture, gap: linkGap, isLinked: true),
             GroupLayout.nodeSize(in: linked, nameColumns: nameColumns) != nil
         {
-            // Node names fit in spite of the links.
             self.groups = linked
             isLinked = true
         } else {
@@ -69,7 +68,6 @@ struct GroupFrames {
         // Vertical links get an eighth of the picture's height, within limits.
         let rowGap = isLinked ? max(1, min(picture.rows / 8, maxRowGap)) : 0
 
-        // Take the first division into rows that leaves the frames large enough.
         for lengths in rowLengths(of: groups.count, isLinked: isLinked) {
             let longest = lengths.max() ?? 1
             // In a row of three or more frames, the link between the outer frames must pass above

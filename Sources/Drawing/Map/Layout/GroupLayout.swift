@@ -14,9 +14,6 @@ import Text
 ///              ╰─────────────────────╯
 /// ```
 ///
-/// The groups are those of the scenario's latency map. `ClusterLayout` prefers this layout to that
-/// of the topology.
-///
 /// Nodes show their names if those fit. Otherwise each node is a *patch*: a rectangle of colour
 /// without a name. The patches of a group fill its frame.
 struct GroupLayout: Hashable {
@@ -26,7 +23,6 @@ struct GroupLayout: Hashable {
     struct Group: Hashable {
         let name: String
         let nodes: NodeSet
-        /// The border around the nodes.
         var frame = Rect(columns: 0, rows: 0)
         /// The place among the frames, counted in frames rather than cells: the first frame of the
         /// second row is at column 0 and row 1.
@@ -60,7 +56,6 @@ struct GroupLayout: Hashable {
         }
         guard groups.count > 1 else { return nil }
 
-        // 1. Place the frames.
         let candidateLinks = GroupLink.all(between: groups, in: map)
         let nameColumns = NodeID(nodeCount - 1).description.displayWidth
         guard
@@ -70,7 +65,6 @@ struct GroupLayout: Hashable {
         let placed = frames.groups
         self.groups = placed
 
-        // 2. Place the nodes within their frames.
         let size = Self.nodeSize(in: placed, nameColumns: nameColumns)
         // Each node is in one group, so the loop overwrites these placeholders.
         var groupOfNode = [Int](repeating: 0, count: nodeCount)
@@ -86,7 +80,6 @@ struct GroupLayout: Hashable {
         nodeAreas = areas
         nodeSize = size
 
-        // 3. Route the links between the frames.
         if frames.isLinked {
             links = GroupLink.routed(candidateLinks, between: placed, of: snapshot, in: picture)
         }
@@ -135,7 +128,6 @@ struct GroupLayout: Hashable {
         return (minRows...max(minRows, maxRows)).min { placeCount(rows: $0) < placeCount(rows: $1) }
     }
 
-    /// Returns the cells of `count` nodes with names, in rows.
     private static func namedAreas(of count: Int, _ size: NodeSize, in area: Rect) -> [Rect] {
         let nodeRowCount = bestRowCount(of: count, size, in: area) ?? 1
         let nodesPerRow = count.dividedRoundingUp(by: nodeRowCount)

@@ -61,7 +61,6 @@ struct HopLevels: Hashable, Sendable {
     /// The number of top levels that keep their own rows in a low picture: 1, 2 and 4 nodes.
     private static let keptLevelCount = 3
 
-    /// Returns true if `area` is large enough for the levels.
     static func fit(in area: Rect) -> Bool {
         area.columns >= smallestArea.columns && area.rows >= smallestArea.rows
     }
@@ -200,7 +199,6 @@ struct HopLevels: Hashable, Sendable {
 
     // MARK: Drawing
 
-    /// Draws the heading, the two numbers beside each level, and the wall.
     func drawOutline(on canvas: inout Canvas, names: NodeNames) {
         func writeLabel(hop: String, count: String, row: Int) {
             let text =

@@ -2,7 +2,6 @@ package import Engine
 
 /// The animation that moves the nodes from the layout of the previous topology.
 package struct LayoutTransition: Hashable, Sendable {
-    /// The previous topology.
     package let from: Overlay
     /// The part of the movement that is done, 0...1.
     package var progress: Double

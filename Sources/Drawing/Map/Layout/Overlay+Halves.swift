@@ -33,7 +33,6 @@ extension Overlay {
     private func firstHalfOfOutline(nodeCount: Int) -> NodeSet {
         switch outline {
         case .square where nodeCount > Self.gridSide(nodeCount: nodeCount):
-            // The grid has more than one row.
             let side = Self.gridSide(nodeCount: nodeCount)
             let rows = stride(from: 0, to: nodeCount, by: side).map {
                 NodeSet(($0..<min($0 + side, nodeCount)).map(NodeID.init))
@@ -45,7 +44,6 @@ extension Overlay {
         }
     }
 
-    /// Returns the first half of the nodes, rounded up.
     private static func firstHalfByIndex(nodeCount: Int) -> NodeSet {
         NodeSet((0..<(nodeCount + 1) / 2).map(NodeID.init))
     }

@@ -17,7 +17,6 @@ extension Overlay {
         var graph = graph(nodeCount: nodeCount)
         guard graph.nodeCount <= Self.largestWithPositions else { return graph }
 
-        // 1. Collect the positions that are known; nil for the other nodes.
         var given = graph.positions.map { position in
             position.map { LayoutPoint(x: $0.x, y: $0.y) }
         }
@@ -26,8 +25,7 @@ extension Overlay {
             given = pointsFromBase(nodeCountAfterEdits: graph.nodeCount, clusterSize: nodeCount)
         }
 
-        // 2. Compute the missing positions. A graph's own positions may have any unit, so only the
-        // map's are rounded to whole points.
+        // A graph's own positions may have any unit, so only the map's are rounded to whole points.
         graph.positions = LayoutGraph(graph).points(keeping: given).map { point in
             hasOwnPositions
                 ? TopologyGraph.Position(x: point.x, y: point.y)

@@ -4,7 +4,6 @@
 /// `TileGrid` and `HopLevels` are the two kinds, and `TerritoryPicture` draws them. Nodes are
 /// given by their indices.
 protocol Territory: Sendable {
-    /// Returns the middle cell of a node's area.
     func middle(of node: Int) -> Point
 
     /// Returns the nodes in a cell; empty for a cell between the nodes.

@@ -14,7 +14,6 @@ struct TidyTree {
     /// Entry i is the column of node i; the leftmost one is 0.
     let positions: [Double]
 
-    /// The distance from the leftmost to the rightmost node.
     let width: Double
 
     /// Creates a tree of nodes without width in heap order, that is, numbered level by level.

@@ -1,8 +1,7 @@
 import Engine
 
 /// The division of a picture into a tile of about the same size for each node. The nodes are in
-/// rows, as in a square grid. It is the `Territory` for a cluster that is too large for names,
-/// unless it is a tree, which has `HopLevels`.
+/// rows, as in a square grid. It is the `Territory` of any topology but a tree.
 ///
 /// For example, 400 nodes form 20 rows of 20. In a picture of 60 by 10 cells, each node is three
 /// cells wide, and two rows of nodes share each row of cells.

@@ -11,7 +11,6 @@ package enum Direction: Int, Sendable {
 extension Direction {
     static let all: [Direction] = [.right, .down, .left, .up]
 
-    /// Creates the direction nearest to a vector.
     init(across: Double, down: Double) {
         if abs(across) >= abs(down) {
             self = across >= 0 ? .right : .left
@@ -34,7 +33,6 @@ extension Direction {
 }
 
 extension Point {
-    /// Returns the adjacent cell in a direction.
     func moved(_ direction: Direction) -> Point {
         switch direction {
         case .right: Point(column: column + 1, row: row)
@@ -46,7 +44,6 @@ extension Point {
 }
 
 extension Rect {
-    /// Returns the cell of the area that is nearest to `point`.
     func nearest(to point: Point) -> Point {
         Point(
             column: min(max(point.column, column), endColumn - 1),

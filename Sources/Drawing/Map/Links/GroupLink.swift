@@ -127,7 +127,6 @@ struct GroupLink: Hashable {
 
     // MARK: Drawing
 
-    /// Returns the character for `cells[position]`.
     func glyph(at position: Int) -> Unicode.Scalar {
         let cell = cells[position]
         let adjacent = [

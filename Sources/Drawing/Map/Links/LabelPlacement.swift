@@ -14,10 +14,8 @@ import Text
 /// A node's targets are the nodes that its label names. The placement is a value, so a copy serves
 /// to try an arrangement without keeping it.
 struct LabelPlacement {
-    /// The labels that have been placed so far.
     private(set) var labels: [LinkLabel] = []
     private let input: LinkPlan.Input
-    /// The router, which knows the cells that nodes, lines and earlier labels have taken.
     private let router: LinkRouter
     /// True for the cells that this placement has taken.
     private var isLabel: CellMap<Bool>
@@ -69,7 +67,7 @@ struct LabelPlacement {
         return true
     }
 
-    /// Returns the form that leaves the fewest of `nodes` without a label; of several, the first.
+    /// Of forms that leave equally few of `nodes` without a label, the first wins.
     private func formWithFewestMisfits(for targets: [[NodeID]], of nodes: [Int]) -> Form {
         var best = Form.stacked
         var fewestMisfits = Int.max
@@ -106,7 +104,6 @@ struct LabelPlacement {
         return unplaced
     }
 
-    /// Returns the rows of a node's label in one form.
     private func labelRows(_ targets: [NodeID], of node: Int, _ form: Form) -> [Row] {
         // A link to the node itself is `↺` in the braille glyph set, and otherwise its own name.
         let hasLoop = input.glyphs == .braille && targets.contains(NodeID(node))

@@ -4,19 +4,15 @@ import Text
 /// One line of text that a picture shows in place of lines from a node: `→n6` for a link to n6, or
 /// `↺` for a self-loop. `LinkPlan` decides which links get labels, and `LabelPlacement` where.
 struct LinkLabel: Sendable {
-    /// The node that sends over the links.
     let source: NodeID
-    /// The nodes that the text names.
     let destinations: [NodeID]
     let text: String
-    /// The cells of the text in the picture.
     let area: Rect
 
     /// The number of rows to keep free for labels below a leaf of the heap topology: one for each
     /// of the two nodes that a leaf sends to.
     static let rows = 2
 
-    /// True if the label is only the sign of a self-loop.
     var isLoop: Bool { text == "↺" }
 
     /// True if the text has a `→`. A lone `↺` has none, nor has the narrowest form, such as `6`.

@@ -11,7 +11,6 @@ struct LinkPath {
 
         /// The dots of a braille glyph.
         static let braille = Resolution(across: 2, down: 4)
-        /// One dot per cell.
         static let cell = Resolution(across: 1, down: 1)
     }
 
@@ -60,7 +59,6 @@ struct LinkPath {
         return (x >> Self.fractionBits, y >> Self.fractionBits)
     }
 
-    /// Returns the cell that contains the dot after `step` steps.
     func cell(at step: Int) -> Point {
         let dot = dot(at: step)
         return Point(column: dot.x / resolution.across, row: dot.y / resolution.down)

@@ -2,14 +2,12 @@ import Engine
 
 /// The input of a plan, and the types for its arcs and lines.
 extension LinkPlan {
-    /// Everything that the plan depends on.
     struct Input: Equatable, Sendable {
         /// Entry i has the cells of node i. The boxes of services follow those of the nodes. If the
         /// picture shows groups of nodes, their frames take the place of the nodes.
         var boxes: [Rect]
         /// Entry i holds the nodes that node i sends to; empty to draw no links.
         var neighbors: [[NodeID]]
-        /// The area of the picture.
         var bounds: Rect
         var glyphs = GlyphSet.braille
         var names = NodeNames()
@@ -57,7 +55,6 @@ extension LinkPlan {
         /// True if the line also stands for the reverse arc.
         let isMutual: Bool
         let route: LinkRoute
-        /// True if an edit has added the link.
         var isAdded = false
 
         /// Returns the route as seen from `end`, which is one of its two nodes.

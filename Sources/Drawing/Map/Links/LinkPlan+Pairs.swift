@@ -17,12 +17,10 @@ extension LinkPlan {
     struct ClassifiedArcs {
         /// True if some arc has no reverse arc, or if the graph is the heap topology.
         let isDirected: Bool
-        /// The pairs that get a line, and those that get a label.
         var lines: [Pair] = []
         var labelled: [Pair] = []
     }
 
-    /// The way in which one arc is shown.
     private enum Appearance {
         case label
         case oneWayLine
@@ -36,7 +34,6 @@ extension LinkPlan {
 
     func classifyArcs() -> ClassifiedArcs {
         let nodeCount = input.neighbors.count
-        /// Returns a number that identifies an arc.
         func code(_ source: Int, _ destination: Int) -> Int { source * nodeCount + destination }
 
         // List each arc once, in order. `codes` has the same arcs, for looking them up.
@@ -91,7 +88,6 @@ extension LinkPlan {
 
     // MARK: Properties of arcs and pairs
 
-    /// True if the arc leads from a parent to its child in the tree.
     func isBranch(_ source: Int, _ destination: Int) -> Bool {
         guard let arity = input.arity else { return false }
         let sourcePlace = placeInTree(of: source)

@@ -11,8 +11,8 @@ import Text
 ///    are parents and their children; most other arcs would cross the tree, so they are labels.
 ///    Dense graphs lose many links, which would hide the messages.
 /// 2. Route each line, usually in a shape that passes behind no other node, because it would seem
-/// to join that node. The `router` offers the shapes, and returns nil for one that is blocked. The
-/// plan decides in which order the pairs and the shapes are tried.
+///    to join that node. The `router` offers the shapes, and returns nil for one that is blocked.
+///    The plan decides in which order the pairs and the shapes are tried.
 /// 3. Give labels to the arcs that are left without a line, with a `LabelPlacement`.
 ///
 /// Links that the user has added to the topology go through steps 2 and 3 after all others, so that
@@ -21,13 +21,11 @@ struct LinkPlan: Sendable {
     let input: Input
     /// The links that have a line.
     private(set) var links: [Link] = []
-    /// The labels that stand in for lines.
     private(set) var labels: [LinkLabel] = []
     /// The explanation of a tree's labels, such as `→n6: sends to n6`, where there is room for it.
     private(set) var explanations: [LabelPlacement.Explanation] = []
     /// True if some links have neither a line nor a label, because there are too many.
     private(set) var omitsLinks = false
-    /// True if some arc has no reverse arc.
     private(set) var isDirected = false
     /// True if every end that receives has an arrowhead. In most undirected graphs they would be
     /// clutter. If false, only some lines get one, such as those on the path of a followed value.
@@ -74,7 +72,7 @@ struct LinkPlan: Sendable {
             return
         }
 
-        // Step 1: choose the pairs that get a line.
+        // Step 1.
         let classified = classifyArcs()
         isDirected = classified.isDirected
         for pair in classified.labelled {
@@ -152,10 +150,9 @@ struct LinkPlan: Sendable {
             omitsLinks = true
         }
 
-        // A pair is *stacked* if one node is right above the other, with no row for a line between
-        // them. If many are, a few could make detours at the edges, but that would suggest another
-        // graph. Trees and winding lines of nodes keep such links; the latter have U-turns for
-        // them.
+        // If many pairs are stacked, a few could make detours at the edges, but that would suggest
+        // another graph. Trees and winding lines of nodes keep such links; the latter have U-turns
+        // for them.
         let mayOmitStacked = hasNames && !isTree && !input.isSerpentine
         if mayOmitStacked, kept.count(where: isStacked) > input.boxes.count / 2 {
             kept = kept.filter { !isStacked($0) }
@@ -293,7 +290,6 @@ struct LinkPlan: Sendable {
         pairs.filter { !tryToAdd($0, directRoute(from: $0.source, to: $0.destination)) }
     }
 
-    /// Adds horizontal and vertical lines.
     private mutating func routeStraight(_ pairs: [Pair]) -> [Pair] {
         pairs.filter { !tryToAdd($0, router.straight(from: $0.source, to: $0.destination)) }
     }
@@ -309,7 +305,7 @@ struct LinkPlan: Sendable {
         }
     }
 
-    /// Adds the forks of a tree. A fork is the set of lines from one parent to its children.
+    /// Adds the forks of a tree: the lines from each parent to its children.
     private mutating func routeBranches(_ pairs: [Pair], leavingRoomForLabelsIn labelRows: Set<Int>)
         -> [Pair]
     {
@@ -330,7 +326,7 @@ struct LinkPlan: Sendable {
             let parent = pair.source
 
             // If the parent's layer has labels below it, the line first runs straight down past
-            // them. That piece is its stem.
+            // them.
             let stemRows = labelRows.contains(input.boxes[parent].row) ? LinkLabel.rows : 0
             let elbow = router.elbow(from: parent, to: pair.destination, stemRows: stemRows)
             return !tryToAdd(pair, elbow, bundle: parent)

@@ -38,7 +38,6 @@ struct LinkRoute: Sendable {
     /// The steps; never empty.
     let steps: [Step]
 
-    /// The step at the destination's end.
     var lastStep: Step { steps[steps.count - 1] }
 
     /// True if the line consists of horizontal and vertical pieces, and is not slanted or curved.
@@ -64,7 +63,6 @@ struct LinkRoute: Sendable {
             })
     }
 
-    /// Creates the same line from its destination to its source.
     init(reversing route: LinkRoute) {
         steps = route.steps.reversed().map {
             Step(cell: $0.cell, stroke: $0.stroke, forward: $0.backward, backward: $0.forward)
@@ -135,7 +133,6 @@ struct LinkRoute: Sendable {
             let dotInCell = (column: dotX & 1, row: dotY & 3)
             let bit = brailleBits[dotInCell.row * 2 + dotInCell.column]
 
-            // A dot in the same cell as the previous dot joins its step.
             if let last = steps.last, last.cell == cell {
                 if case .dots(let dots) = last.stroke {
                     steps[steps.count - 1].stroke = .dots(dots | bit)

@@ -26,13 +26,10 @@ struct LinkRouter {
     private static let longestShortCurve = 4
 
     let boxes: [Rect]
-    /// The area of the picture.
     let bounds: Rect
-    /// True if slanted and curved lines are drawn with braille dots.
     let usesBraille: Bool
     /// The index of the box that covers a cell, or else `noOwner` or `labelOwner`.
     private(set) var owners: CellMap<Int>
-    /// The lines so far.
     private(set) var strokes: CellMap<LinkRoute.Stroke?>
     /// The bundle of the first line through a cell, or else `noBundle`.
     private(set) var bundles: CellMap<Int>
@@ -145,7 +142,6 @@ struct LinkRouter {
     /// The parent (the previous state) of a state at which a line starts, or that is not reached.
     private static let noParent = -1
 
-    /// Lets the searches visit at least `stateCount` more states.
     mutating func raiseSearchBudget(to stateCount: Int) {
         searchBudget = max(searchBudget, stateCount)
     }

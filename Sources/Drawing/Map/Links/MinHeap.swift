@@ -4,7 +4,7 @@ struct MinHeap {
     /// 2i+2, and neither is less than it.
     private var items: [Int] = []
 
-    /// Adds an item. O(log n).
+    /// O(log n).
     mutating func insert(_ item: Int) {
         // Sift the new item up from the end.
         var index = items.count

@@ -5,8 +5,7 @@ package import Engine
 /// Terminals differ in the characters that they can show, so each symbol has three forms, one for
 /// each `GlyphSet`: `pick(braille, blocks, ascii)`.
 ///
-/// A message in flight is drawn as a head, often with a tail, such as `·•▶`. spread the map shows
-/// in colour.
+/// A message in flight is drawn as a head, often with a tail, such as `·•▶`.
 package struct ClusterGlyphs {
     private let glyphs: GlyphSet
 
@@ -15,7 +14,6 @@ package struct ClusterGlyphs {
     /// The symbols for a node too small for its name, without and with the value in focus.
     var emptyNode: Unicode.Scalar { pick("○", "○", "o") }
     package var fullNode: Unicode.Scalar { pick("●", "█", "@") }
-    /// The symbols for a node that is down and for a paused node.
     package var down: Unicode.Scalar { pick("⊗", "!", "!") }
     package var paused: Unicode.Scalar { pick("‖", "║", "\"") }
     /// A value that a node lacks.
@@ -30,7 +28,6 @@ package struct ClusterGlyphs {
     var boldDot: Unicode.Scalar { useful }
     /// A redundant message in lists and charts. The map itself uses `redundantHead`.
     package var redundant: Unicode.Scalar { pick("◦", "·", ".") }
-    /// A message that brings a node values which it has missed, as anti-entropy does.
     package var repair: Unicode.Scalar { pick("◆", "♦", "+") }
     /// A message that steers the protocol, and carries no values.
     package var control: Unicode.Scalar { pick("▫", ",", ",") }
@@ -82,7 +79,6 @@ package struct ClusterGlyphs {
         glyphs == .braille ? head(heading) : arrows[heading.rawValue]
     }
 
-    /// Returns the character for the current glyph set.
     package func pick(
         _ braille: Unicode.Scalar, _ blocks: Unicode.Scalar, _ ascii: Unicode.Scalar
     ) -> Unicode.Scalar {

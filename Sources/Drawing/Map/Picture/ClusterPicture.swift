@@ -17,7 +17,6 @@ struct ClusterPicture {
     let scene: ClusterScene
     private var drawing: PictureCanvas
 
-    /// The finished picture.
     var canvas: Canvas { drawing.base }
 
     init(_ pane: ClusterPane, layout: ClusterLayout, columns: Int, rows: Int) {
@@ -77,7 +76,6 @@ struct ClusterPicture {
 
     // MARK: Notes
 
-    /// Adds a note to a free corner that some links are left out.
     private mutating func drawHiddenLinksNote() {
         guard scene.plan.omitsLinks else { return }
         for lines in [["some links", "are hidden"], ["some links are hidden"]] {

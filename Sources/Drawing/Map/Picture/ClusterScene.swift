@@ -10,7 +10,6 @@ final class ClusterScene {
     let arrivalDisplay: ArrivalDisplay
     let layout: ClusterLayout
     let plan: LinkPlan
-    /// The area of the whole picture.
     let bounds: Rect
     /// The wall between the sides of a cut; nil if there is none.
     let wall: CutWall?

@@ -8,13 +8,10 @@ import Engine
 ///       ┏━━━┛
 ///  n3   ┃ n4  n5
 /// ```
-///
-/// A side is identified by a number that its nodes share.
 struct CutWall: Sendable {
     /// The cells of the wall. Each has a mask with the `Direction.bit` of every direction in which
     /// the wall leaves the cell: up and right for `┗`.
     private(set) var cells: [Point: UInt8] = [:]
-    /// Entry i is the side of node i.
     private let sides: [Int]
 
     /// The largest number of sides whose lines leave the picture legible.
@@ -22,7 +19,6 @@ struct CutWall: Sendable {
 
     private static let frameCornerCount = 4
 
-    /// The inputs from which a wall is computed.
     private struct CacheKey: Equatable {
         let sides: [Int]
         let planInput: LinkPlan.Input
@@ -38,10 +34,11 @@ struct CutWall: Sendable {
         }
     }
 
-    /// Creates the wall. Entry i of `sides` is the side of node i.
+    /// Creates the wall; nil if all nodes are on one side, if there are too many sides, or if a
+    /// side is too scattered for a line or a frame. The map then has crosses on the cut links
+    /// instead.
     ///
-    /// Nil if all nodes are on one side, if there are too many sides, or if a side is too scattered
-    /// for a line or a frame. The map then has crosses on the cut links instead.
+    /// Entry i of `sides` is the side of node i.
     init?(between sides: [Int], in plan: LinkPlan) {
         self.sides = sides
 

@@ -79,7 +79,6 @@ struct GroupPainter {
 }
 
 extension BlockedLinks {
-    /// True if some link from `sources` to `destinations` is blocked.
     fileprivate func includesAny(from sources: NodeSet, to destinations: NodeSet) -> Bool {
         // Each of the `pairs` blocks all links from its sources to its destinations.
         pairs.contains { pair in
@@ -88,7 +87,6 @@ extension BlockedLinks {
         }
     }
 
-    /// True if every link from `sources` to `destinations` is blocked.
     fileprivate func includesAll(from sources: NodeSet, to destinations: NodeSet) -> Bool {
         // No destination is in two pairs, so none is counted twice.
         var unreachableCount = 0

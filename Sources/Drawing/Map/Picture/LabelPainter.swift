@@ -46,7 +46,6 @@ struct LabelPainter {
 
     // MARK: Faults
 
-    /// Shows on the labels which links are impaired or cut, or will drop their next message.
     func drawFaultMarks(on canvas: inout Canvas) {
         for label in scene.plan.labels {
             if label.hasArrow {
@@ -79,7 +78,6 @@ struct LabelPainter {
         }
     }
 
-    /// Draws the sign of a cut on each label whose next message the user has ordered to be dropped.
     private func drawPendingDropsOnLabels(on canvas: inout Canvas) {
         for case .next(let source, let destination) in scene.pane.pendingDrops.map(\.target) {
             guard let label = scene.plan.label(from: source, to: destination) else { continue }

@@ -25,7 +25,6 @@ struct LinkPainter {
         for link in scene.plan.links { drawArrowheads(of: link, on: &canvas) }
     }
 
-    /// Brightens the links that have several messages in flight.
     private func brightenBusyLinks(on canvas: inout Canvas) {
         var counts = [Int](repeating: 0, count: scene.plan.links.count)
         for message in scene.messages where message.fate != .cut {
@@ -109,7 +108,6 @@ struct LinkPainter {
         if hasCellBetweenEnds { canvas[link.route.middle].glyph = "+" }
     }
 
-    /// Returns the glyph for one cell of an added line.
     private func glyphOfAddedLine(at step: LinkRoute.Step, on canvas: Canvas) -> Unicode.Scalar {
         // The plan has one stroke per cell. Where lines meet, that is the stroke of the earlier
         // line, or a blend of both. If it is this line's, keep the glyph and its weight.

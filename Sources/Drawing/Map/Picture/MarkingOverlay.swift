@@ -43,7 +43,6 @@ struct MarkingOverlay {
 
     static func style(ofShade shade: Int) -> Style { styles[shade - NodeMark.shades.lowerBound] }
 
-    /// Returns a cell in the colour of `mark`, with its symbol if symbols are shown.
     private func cell(of mark: NodeMark) -> Cell {
         Cell(glyph: showsSymbols ? mark.symbol : " ", style: style(of: mark))
     }
@@ -64,7 +63,6 @@ struct MarkingOverlay {
 
     /// Draws the marks over a finished picture. Nodes that are down or paused keep their look.
     func draw(on canvas: inout Canvas, layout: ClusterLayout, of pane: ClusterPane) {
-        // Unless its nodes are in groups, a territory is drawn cell by cell, and not node by node.
         if layout.isTerritory && !layout.isGrouped {
             return drawTerritory(on: &canvas, layout: layout)
         }
@@ -102,7 +100,6 @@ struct MarkingOverlay {
         let detail: String?
     }
 
-    /// Draws one node in the colour of `mark`: its name, the symbol, and the detail if it fits.
     private func draw(_ box: NodeBox, with mark: NodeMark, on canvas: inout Canvas) {
         let area = box.area
         let style = style(of: mark)
@@ -177,7 +174,6 @@ struct MarkingOverlay {
         return [full + middle, brief + middle, brief].first { $0.columns <= columns } ?? .empty
     }
 
-    /// Returns the cell of `mark` as a piece of the legend.
     private func sample(of mark: NodeMark) -> StyledText {
         let cell = cell(of: mark)
         return .sign(cell.glyph, cell.style)

@@ -4,8 +4,8 @@ import Text
 /// Draws a failure detector's view over the cluster's finished picture: the status of each node,
 /// and an indirect probe.
 ///
-/// A *status* is what the detector believes: alive (✓), suspect (?) or dead (✗). An *outage* is
-/// what has really happened to the node: a crash or a pause. The two need not agree.
+/// A *status* is what the detector believes: alive (✓), suspect (?) or dead (✗). It need not agree
+/// with the node's real outages.
 ///
 /// Here n3 has failed to reach n7, which is suspect, and probes it through the helper n9:
 ///
@@ -74,7 +74,6 @@ package struct MembershipOverlay {
         return "\(pane.snapshot.overlay.editNumber(of: node))"
     }
 
-    /// Draws over the nodes of a finished picture.
     func draw(on canvas: inout Canvas, layout: ClusterLayout, of pane: ClusterPane) {
         let nodes = Array(layout.positions.indices.prefix(statuses.count))
         if let probe { draw(probe, on: &canvas, layout: layout, glyphs: pane.glyphs) }
@@ -141,8 +140,8 @@ package struct MembershipOverlay {
 
         // If the name fills the node, the signs take the cells just outside it.
         if tile.hasSign {
-            // A name that starts in column 0 gets the sign after it, in column `name.columns`. The
-            // sign of an outage, if there is one, then replaces it.
+            // A name that starts in column 0 gets the sign after it. The sign of an outage, if
+            // there is one, then replaces it.
             let isAtLeftEdge = nameStart <= 0
             let column = isAtLeftEdge ? name.displayWidth : nameStart - 1
             canvas[column, row] = Cell(glyph: status.sign, style: style)
@@ -194,7 +193,6 @@ package struct MembershipOverlay {
 }
 
 extension MemberStatus {
-    /// The sign of the status on the map.
     package var sign: Unicode.Scalar {
         switch self {
         case .alive: "✓"

@@ -110,7 +110,6 @@ enum ImportanceRank: Int, CaseIterable {
     case repair
     /// It is redundant, but forwards the value in focus.
     case carryingFocus
-    /// It is useful, but not featured.
     case useful
     /// It is redundant, and does not forward the value in focus.
     case redundant

@@ -11,9 +11,7 @@ package enum MessageMark: Equatable {
     /// A message with values. `size` is 0 for one value, and grows by one as they double.
     case values(size: Int)
     case emptyBatch
-    /// A message that only steers the protocol, such as an acknowledgement.
     case control
-    /// A message of anti-entropy, or another repair.
     case repair
 
     /// The glyphs of the sizes: with braille, with blocks only, and in ASCII. The largest leaves a

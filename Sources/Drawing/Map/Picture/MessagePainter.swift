@@ -125,7 +125,6 @@ struct MessagePainter {
     /// dots, a tail without a line would look like one more node.
     private var omitsTails: Bool { scene.layout.nodeSize == .dot && scene.snapshot.hasMesh }
 
-    /// Draws the tail of a message and, if the message is important enough, its value's number.
     private func drawTail(_ tail: PendingTail, on canvas: inout PictureCanvas) {
         let index = tail.index
         let rank = tail.rank
@@ -295,7 +294,6 @@ struct MessagePainter {
         return head
     }
 
-    /// Returns true if `glyph` is a solid, hollow or small arrowhead.
     private func isArrow(_ glyph: Unicode.Scalar) -> Bool {
         let glyphs = scene.glyphs
         let arrows = glyphs.arrows

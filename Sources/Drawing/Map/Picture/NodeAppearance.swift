@@ -10,7 +10,7 @@ import Engine
 /// 1. the arrival of the value: its time gives the colour, and a repair may add a sign;
 /// 2. a mistake that a real node has made;
 /// 3. isolation from most other nodes by a partition;
-/// 4. an outage, that is, a crash or a pause.
+/// 4. an outage.
 struct NodeAppearance {
     let isFilled: Bool
     /// True if a real node seems to hold the value, to judge by the observed messages, although
@@ -102,7 +102,6 @@ struct NodeAppearance {
         textStyle = .fail
     }
 
-    /// Gives the node the sign of a mistake, and a mistake's colour in place of the arrival time's.
     private mutating func showMistake(in scene: ClusterScene) {
         colorIndex = nil
         fillStyle = .outdated

@@ -217,7 +217,6 @@ struct NodePainter {
 
     // MARK: Patches
 
-    /// Draws every node as a patch of colour, as in a territory.
     private func drawPatches(on canvas: inout Canvas) {
         let nodes = scene.layout.positions.indices.map {
             (index: $0, appearance: appearance(of: $0))
@@ -231,7 +230,6 @@ struct NodePainter {
         }
     }
 
-    /// Fills the cells of one node, and puts its sign, if any, into the middle one.
     private func drawPatch(of index: Int, _ appearance: NodeAppearance, on canvas: inout Canvas) {
         let fill =
             if let colorIndex = appearance.colorIndex {

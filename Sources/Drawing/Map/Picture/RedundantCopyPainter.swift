@@ -59,7 +59,6 @@ extension ClusterPane {
     /// graph would only surround every node.
     private static let maxMarksPerNode = 2
 
-    /// True if the picture marks its `redundantCopies`.
     var marksRedundantCopies: Bool {
         (1...Self.maxMarksPerNode * max(1, snapshot.neighbors.count))
             .contains(redundantCopies.count)

@@ -34,7 +34,6 @@ struct RepairPainter {
 
     init(scene: ClusterScene) { self.scene = scene }
 
-    /// Marks the nodes that a repair has reached, and draws the heavy lines.
     mutating func draw(on canvas: inout PictureCanvas) {
         let hasRoomForMarks = scene.layout.nodeSize != .dot && !scene.layout.isGrouped
         if hasRoomForMarks { markRepairedNodes(on: &canvas) }
@@ -160,7 +159,6 @@ struct RepairPainter {
         }
     }
 
-    /// Draws a heavy line, with an arrowhead at its end.
     private func drawHeavy(_ route: LinkRoute, on canvas: inout PictureCanvas) {
         // Without colours, a heavy line would look like the wall of a cut, so it is doubled.
         let lineGlyphs =

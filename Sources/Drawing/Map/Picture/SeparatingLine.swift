@@ -1,8 +1,7 @@
 import Engine
 
 /// A line of horizontal and vertical pieces that has some nodes on one side, and all others on the
-/// other. It runs from top to bottom or from left to right, and never turns back. `CutWall` draws
-/// it between the sides of a partition.
+/// other. It runs from top to bottom or from left to right, and never turns back.
 ///
 /// ```
 ///  n0    n1 ┃ n2
@@ -104,7 +103,6 @@ struct SeparatingLine {
             isTransposed ? Point(column: row, row: column) : Point(column: column, row: row)
         }
 
-        /// Returns the cost of leading the line through a cell.
         func cost(_ column: Int, _ row: Int) -> Int {
             // Outside the picture, the line cannot be seen.
             guard (0..<columns).contains(column) else { return 0 }
@@ -123,7 +121,6 @@ struct SeparatingLine {
             return 1 + closenessCost / (1 + distance)
         }
 
-        /// True if a node or a label covers a cell of the real picture.
         private func isCovered(_ cell: Point) -> Bool {
             plan.router.owners[cell] != LinkRouter.noOwner
         }

@@ -1,11 +1,7 @@
 import Engine
 import Text
 
-/// The picture of a cluster that is too large for names and links, in which each node is an unnamed
-/// area.
-///
-/// A `Territory` says which nodes lie in which cell: a `TileGrid`, or `HopLevels` for a tree. The
-/// initializer draws the whole picture into `canvas`, in layers:
+/// The picture of a `Territory`. The initializer draws it into `canvas`, in layers:
 ///
 /// 1. The nodes' areas, which `TerritoryShading` fills as the value in focus spreads.
 /// 2. The outline: the labels of a tree's levels, or dots for the nodes of a grid.
@@ -68,7 +64,6 @@ struct TerritoryPicture {
     /// The cell for nodes that hold the value, if the picture shows no arrival time for them.
     static let filledCell = Cell(glyph: "█", style: .informed)
 
-    /// Returns true if the areas of nodes without the value are drawn, instead of staying blank.
     private static func fillsLackingNodes(_ pane: ClusterPane, in layout: ClusterLayout) -> Bool {
         // A tree needs these areas to show its shape.
         let isTree = layout.levels != nil
@@ -155,8 +150,6 @@ struct TerritoryPicture {
         }
     }
 
-    /// Marks the node at which the value started and, unless there are too many, the nodes that a
-    /// repair has reached.
     private mutating func markOriginAndRepairs() {
         guard let arrivalMap = pane.arrivalMap else { return }
         canvas[territory.middle(of: arrivalMap.origin.index)].glyph = glyphs.fullNode

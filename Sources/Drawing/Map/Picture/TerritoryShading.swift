@@ -48,7 +48,6 @@ struct TerritoryShading {
         }
     }
 
-    /// Fills the whole canvas.
     func draw(_ stripsByCell: CellMap<[Strip]>, on canvas: inout Canvas) {
         // Neighbouring cells often have the same nodes, and then the previous result is reused.
         var previous: [Strip] = []
@@ -63,19 +62,18 @@ struct TerritoryShading {
         }
     }
 
-    /// Returns the cell that shows the nodes in `strips`.
     private func cell(for strips: [Strip]) -> Cell {
         let tally = tally(of: strips)
 
-        // Rule 1: fewer than half of the nodes are holders.
+        // Rule 1.
         if 2 * tally.holderCount < tally.nodeCount { return mostlyEmptyCell(tally) }
 
-        // Rule 2: at least half are holders, but some node still lacks the value.
+        // Rule 2.
         if let lackingStrip = tally.firstLackingStrip {
             return halfBlock(lacksAtTop: isTree || lackingStrip == strips.first)
         }
 
-        // Rule 3: all nodes are holders, or down.
+        // Rule 3.
         let arrival = arrivalMap?.cell(forLatestOf: strips, among: holders, arrivalDisplay)
         // In a level, the digit of a time would be taken for the hop. Only late ones are needed.
         let isDigitOnTime = arrivalDisplay == .digits && arrival?.style == .label
@@ -83,7 +81,6 @@ struct TerritoryShading {
         return arrival
     }
 
-    /// The facts about the strips of a cell.
     private struct Tally {
         var nodeCount = 0
         var holderCount = 0

@@ -7,9 +7,7 @@ import Engine
 /// the fallback, for example if the set of some node does not fit. While values overlap, every node
 /// lacks some, so the counts then cover only missing values, and a node without any has no text.
 struct TileValues {
-    /// Entry i is the text of node i.
     let texts: [String]
-    /// True if the texts are counts, and false if they are sets.
     let areCounts: Bool
     /// True if no live node lacks a value, and the clients have stopped sending values.
     private let isComplete: Bool

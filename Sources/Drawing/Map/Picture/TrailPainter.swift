@@ -55,7 +55,6 @@ struct TrailPainter {
         }
     }
 
-    /// Draws a trail on its link, or else as an extra line, or else as a mark at its receiver.
     private mutating func drawTrail(_ trail: MessageTrail, on canvas: inout PictureCanvas) {
         let isGossip = scene.isAntiEntropy(trail.kind)
         if !isGossip, drawOnLink(trail, on: &canvas) { return }
@@ -63,7 +62,6 @@ struct TrailPainter {
         markReceiver(of: trail, on: &canvas)
     }
 
-    /// Returns the style of a trail, which tells gossip, useful and redundant messages apart.
     private func style(of trail: MessageTrail) -> Style {
         if scene.isAntiEntropy(trail.kind) { return scene.pane.gossipTrailStyle }
         guard trail.result != .redundant else { return .label }
@@ -78,7 +76,6 @@ struct TrailPainter {
         return route.prefix(through: indexAtWall ?? route.steps.count / 2)
     }
 
-    /// Draws the arrowhead of a trail, unless a node or a label covers its cell.
     private func drawArrowhead(at end: LinkRoute.Step, style: Style, on canvas: inout PictureCanvas)
     {
         guard !scene.isCovered(end.cell) else { return }
@@ -233,7 +230,6 @@ struct TrailPainter {
 
     // MARK: Between groups
 
-    /// Lights up the lines between groups.
     private func drawTrailsBetweenGroups(on canvas: inout PictureCanvas) {
         guard let groups = scene.layout.groups else { return }
         // The most important trail is drawn last, so that its style stays.
@@ -278,7 +274,6 @@ extension ClusterGlyphs {
 }
 
 extension MessageTrail {
-    /// True if a cut has stopped the message.
     fileprivate var isStopped: Bool { result == .blockedByCut }
 }
 
