@@ -24,7 +24,7 @@ import Text
 /// While that message is in flight, the branch grows behind an arrowhead (`▼`). *Marks* stand after
 /// a node, such as `◦` for a redundant copy.
 ///
-/// The extensions draw the nodes and the compact forms of rows, word the legend, and find nodes.
+/// The extensions draw and find the nodes, draw the compact forms of rows, and word the legend.
 package struct SpreadPicture {
     /// The map of the same cluster, which has the nodes' states and colours.
     @Indirect private(set) var map: ClusterPane
