@@ -53,13 +53,12 @@ struct CommandReader {
     /// Reads the next word; nil at the end.
     mutating func readWord() -> String? { remainingWords.popFirst()?.text }
 
-    /// Reads all remaining words as one text.
     mutating func readRemainingText() -> String {
         defer { remainingWords = [] }
         return remainingWords.text
     }
 
-    /// Skips `word` if it comes next. Returns true if it did.
+    /// Returns true if `word` came next, and was skipped.
     mutating func skip(_ word: String) -> Bool {
         guard nextWord == word else { return false }
         remainingWords.removeFirst()

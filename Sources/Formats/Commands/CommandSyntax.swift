@@ -6,8 +6,6 @@ package import Engine
 ///
 /// The parser, its errors, the help and completion all use the table `all`. A line that begins with
 /// no verb changes settings, whose table is `Setting.all`.
-///
-/// `NodeReference` and `LinkReference` explain the notation of the examples.
 package struct CommandSyntax: Sendable {
     package let name: String
     /// The arguments as the help of `--fault` shows them, such as `SHARE LINKS`; nil for a verb
@@ -17,7 +15,6 @@ package struct CommandSyntax: Sendable {
     package let examples: String
     /// The words that may follow; empty if there is no fixed choice.
     package let choices: [String]
-    /// Reads the words after the verb.
     private let read: @Sendable (inout CommandReader) throws -> Command
 
     private init(
@@ -68,7 +65,6 @@ package struct CommandSyntax: Sendable {
 // MARK: - The grammar
 
 extension CommandSyntax {
-    /// All verbs.
     package static let all: [CommandSyntax] = [
         // Beginning a fault.
         CommandSyntax("cut", fault: "LINKS", examples: "n3|n7, n0-n4|n5-n24, n1>n2") { reader in

@@ -22,7 +22,6 @@ package struct CommandWord: Hashable, Sendable {
 
         var index = scalars.startIndex
         while index < scalars.endIndex {
-            // Take a whole quotation, or else a single scalar.
             let scalar = scalars[index]
             let lastIndex = scalars.closingQuote(forOpeningAt: index) ?? index
             let piece = index..<scalars.index(after: lastIndex)

@@ -40,7 +40,6 @@ package struct NodeResolver: Sendable {
     /// The seed that chooses the nodes of a share.
     private let seed: UInt64
 
-    /// Creates the resolver for the topology and the latency map of `scenario`.
     package init(_ scenario: Scenario) {
         let names = scenario.overlay.names
         let displayNames = scenario.overlay.nodeNames.list
@@ -87,7 +86,6 @@ package struct NodeResolver: Sendable {
         lookUpEnds(reference) != nil || Self.isPositionOrRange(reference.text[...])
     }
 
-    /// Returns the node of the cluster that `reference` names.
     package func node(_ reference: NodeReference) throws -> NodeID {
         let nodes = try endpoints(of: reference)
         guard nodes.count == 1 else { throw unknown(reference) }
@@ -209,7 +207,6 @@ package struct NodeResolver: Sendable {
         return .nodes(excluded.complement(nodeCount: groups.nodeCount))
     }
 
-    /// Resolves a single share, or a list such as `n1,n3-n5,eu`.
     private func list(_ references: [NodeReference]) throws -> NodeList {
         if let share = try nodeShare(references) {
             return NodeList(nodes: share.nodes, hasGroup: false)

@@ -18,7 +18,6 @@ package struct TimedCommandText: Hashable, Sendable {
     }
 
     package let command: String
-    /// The time; nil if the text has none.
     package let time: Time?
 
     /// The characters that are words of their own, even without spaces around them.

@@ -55,14 +55,12 @@ extension [LegacyModel] {
         for model in self where model.flaw != nil {
             guard let flagName = model.flag?.setting.name else { continue }
 
-            // 1. Clear a flag that has no effect.
             guard model.affects(run) else {
                 let todaysBehavior = model.withInvertedFlag
                 todaysBehavior.apply(to: &scenario)
                 continue
             }
 
-            // 2. Set a flag that the release did not know.
             let lastReleaseWithFlaw = model.lastRelease
             let hadCorrectedFlaw = release > lastReleaseWithFlaw
             let knewFlag = release.couldPrint(flagName)

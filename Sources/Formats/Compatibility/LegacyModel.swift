@@ -9,9 +9,9 @@ package import JSON
 /// the flag `--legacy-memberlist` selects that *model*, and a file of 0.6.0 *implies* it: the file
 /// is read as if it had the flag. Most models are such a flag; `Effect` lists the other kinds.
 ///
-/// `all` is the only list of models. A correction that changes runs is one more row there. This
-/// file tells which models a file or a line needs, `LegacyModel+Sweeps` does so for a sweep, and
-/// `Scenario+LegacyModels` applies them.
+/// `all` is the only list of models. A correction that changes runs is one more row there.
+/// `LegacyModel+Sweeps` tells which models a sweep needs, and `Scenario+LegacyModels` applies
+/// models.
 package struct LegacyModel: Sendable, Equatable {
     /// The difference from today's run.
     enum Effect {

@@ -112,7 +112,6 @@ package struct ReleaseNumber: Comparable, Hashable, Sendable, CustomStringConver
     }
 }
 
-/// The words that one release has added to the vocabulary.
 private struct VocabularyRow {
     let release: ReleaseNumber
     let words: [Substring]

@@ -12,7 +12,6 @@ package struct ReportCorrection: Sendable {
     /// Returns the keys of the members that may differ between a stored report and a new one.
     private let keys: @Sendable (_ stored: JSONValue, _ new: JSONValue) -> [String]
 
-    /// The correction that `hidesEarlyEnd` needs too.
     private static let earlyEnds = ReportCorrection(
         releases: ReleaseNumber(0, 9)...ReleaseNumber(0, 10), keys: keysOfEarlyEnd)
 
@@ -65,7 +64,6 @@ package struct ReportCorrection: Sendable {
     {
         var keys: [String] = []
 
-        // The stored report counts no node as down, although the new report does.
         let tookDownNodesForLive =
             Metric.down.value(inReport: stored) == 0 && Metric.down.value(inReport: new) != 0
         if tookDownNodesForLive {

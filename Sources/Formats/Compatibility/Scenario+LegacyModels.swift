@@ -33,7 +33,6 @@ extension Scenario {
         var changed = PlannedRun(self).scenarioWithoutScript
         for model in models { model.apply(to: &changed) }
 
-        // Parse the script again, on top of the changed settings.
         guard let script else { return changed }
         let modelsForCommands = keepsCommands ? [] : models
         return try changed.withScript(script.text, with: modelsForCommands)

@@ -17,7 +17,6 @@ extension Condition {
     /// The words between two conditions. `or` is listed only so that it gets an error of its own.
     private static let conjunctions = [", and ", ", ", " and ", " or "]
 
-    /// Returns true if `character` can be part of a relation.
     package static func isRelationSymbol(_ character: Character) -> Bool {
         "<>=≤≥≈~".contains(character)
     }
@@ -139,8 +138,6 @@ private struct SplitText {
 }
 
 /// One comparison whose sides are still text, such as `max`, `<=` and `800ms`.
-///
-/// Its methods throw a `ValidationError` that says what would be right.
 private struct WrittenComparison {
     let left: String
     let relation: Condition.Relation
@@ -235,7 +232,6 @@ extension Term {
 }
 
 extension Quantity {
-    /// True if the quantity is one metric without arithmetic, and so is its own only operand.
     fileprivate var isPlainMetric: Bool { operands == [self] }
 }
 

@@ -2,8 +2,7 @@ import ArgumentParser
 package import Engine
 import Text
 
-/// The conditions after `--goal`, such as `p99 <= 1s`: how they are parsed, and how reports put
-/// them into words.
+/// The conditions after `--goal`, such as `p99 <= 1s`, and their wording in reports.
 package enum GoalText {
     /// An explanation for the help. It leaves out the metrics that count the moves in a puzzle.
     package static let help = """

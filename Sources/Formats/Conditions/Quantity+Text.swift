@@ -8,11 +8,8 @@ import Text
 /// say which cluster it means, as in `of pull`. With a single cluster, it must not. The default,
 /// `[""]`, is a single cluster without a name.
 extension Quantity {
-    /// Parses a metric, or arithmetic on metrics, for clusters with the names `scenes`.
-    ///
-    ///     2 * rounds of push
-    ///
-    /// Throws a `ValidationError` that says what would be right.
+    /// Parses a metric, or arithmetic on metrics, such as `2 * rounds of push`. Throws a
+    /// `ValidationError` that says what would be right.
     package init(parsing text: String, sceneNames scenes: [String] = [""]) throws {
         let term = try TermParser.parse(text: text, sceneNames: scenes)
         guard let quantity = term.asQuantity(text.trimmed) else {
@@ -42,7 +39,6 @@ extension Quantity {
         var instant: Instant?
         let endsWithSceneName = scenes.contains(Self.sceneName(in: qualifiers))
         if !endsWithSceneName, let indexOfAt = qualifiers.lastIndex(of: "at") {
-            // A setting such as `loss` can serve as a metric, but not at a time.
             let isSetting = metric.subject == .settings
             guard !isSetting else {
                 throw ValidationError(

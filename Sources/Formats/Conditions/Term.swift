@@ -8,7 +8,6 @@ import Platform
 /// value is computed later, from the `Readings` of a run.
 struct Term: Sendable {
     let unit: MetricUnit
-    /// The quantities in the term; empty for a constant.
     let operands: [Quantity]
     /// Returns the value; nil if an operand has none.
     private let evaluate: @Sendable (Readings) -> Double?
@@ -70,8 +69,7 @@ struct Term: Sendable {
         case power = "^"
     }
 
-    /// Returns the term with `self` on the left of `operation` and `other` on its right. Throws a
-    /// `ValidationError` if the units do not allow the operation.
+    /// Throws a `ValidationError` if the units do not allow the operation.
     func joined(by operation: Operator, with other: Term) throws -> Term {
         let resultUnit =
             if isTime || other.isTime {
@@ -118,7 +116,6 @@ struct Term: Sendable {
         }
     }
 
-    /// Returns the unit of a result if neither side is a time.
     private func unitWithoutTime(of operation: Operator, with other: Term) -> MetricUnit {
         switch operation {
         case .plus, .minus:
@@ -141,7 +138,7 @@ struct Term: Sendable {
         "sqrt": { $0.squareRoot() }, "ceil": { $0.rounded(.up) }, "floor": { $0.rounded(.down) },
     ]
 
-    /// Returns `function` of this term. Throws a `ValidationError` if the term is a time.
+    /// Throws a `ValidationError` if the term is a time.
     func applying(_ function: @escaping @Sendable (Double) -> Double) throws -> Term {
         guard !isTime else {
             throw ValidationError("a function needs a number: divide a time, as in 'max / 1s'")

@@ -10,32 +10,27 @@ import Text
 ///     factor    -factor, operand, or operand ^ factor
 ///     operand   (sum), a value, function(sum), or a quantity
 ///
-/// A *value* is a literal such as `800ms`, and a `Quantity` is a metric with an optional cluster
-/// and time: `reached of pull at 1.5`.
+/// A *value* is a literal such as `800ms`.
 ///
 /// Names may contain the characters of operators. A hyphen before a letter belongs to the name, as
 /// do the slash of `msgs/op` and the whole name of a cluster, such as `push-pull`.
 struct TermParser {
     /// The limit on the bytes of a term with parentheses or operators, which bounds its nesting.
     private static let maxLength = 300
-    /// The ASCII spelling of each typographic operator.
     private static let asciiOperators: [Character: Character] = [
         "×": "*", "·": "*", "÷": "/", "−": "-",
     ]
 
     /// The whole text, for error messages.
     private let text: String
-    /// The names of the clusters. A lesson may run several side by side, and calls them *scenes*.
+    /// The names of the clusters; see `Quantity+Text`.
     private let scenes: [String]
     private let suggestsNames: Bool
-    /// The text that is not read yet.
     private var rest: Substring
 
     /// Returns true if `character` is an operator or a parenthesis.
     static func isOperator(_ character: Character) -> Bool { "+-*/^()×·÷−".contains(character) }
 
-    /// Parses `text`, for clusters with the names `scenes`.
-    ///
     /// Throws a `ValidationError` that says what would be right. With `suggestsNames`, it names
     /// the metric nearest to an unknown name, which is slow.
     static func parse(text: String, sceneNames scenes: [String], suggestsNames: Bool = true) throws

@@ -31,7 +31,7 @@ struct FaultBounds {
         }
     }
 
-    /// Throws a `ValidationError` with advice if `statement` is outside the limits.
+    /// Like `check(_:of:)`, but also checks the statement's times.
     func check(_ statement: FaultStatement) throws {
         do {
             switch statement.meaning {
@@ -108,7 +108,6 @@ struct FaultBounds {
         guard nodeCount > 1 else {
             throw ValidationError("needs links, and one node has none: raise '--node-count'.")
         }
-        // `n3|n3` has the same single node on both sides.
         if links.isSelfLoop, !hasPercentageEnd {
             throw ValidationError(
                 "names no link between two nodes: write '\(links.sources)|*' for "
@@ -116,7 +115,6 @@ struct FaultBounds {
         }
     }
 
-    /// Throws if `group` lists a node that the cluster lacks.
     private func check(_ group: NodeGroup) throws {
         guard case .nodes(let nodes) = group,
             let missing = nodes.first(where: { $0.index >= nodeCount })

@@ -35,7 +35,6 @@ struct FaultSchedule {
         for end in ends { try apply(end) }
     }
 
-    /// Ends all open faults that `timed` undoes.
     private mutating func apply(_ timed: TimedEnd) throws {
         let ended = indicesOfOpenFaults(at: timed.time).filter {
             timed.end.undoes(faults[$0].fault)

@@ -4,7 +4,7 @@ import Engine
 /// One `--fault` option, with its nodes looked up in the cluster. It either begins a fault, as
 /// `cut n3|* at 2s for 4s` does, or ends earlier faults, as `heal at 6s` does.
 ///
-/// The first word, such as `cut`, is the *verb*. `FaultSchedule` combines several statements.
+/// `FaultSchedule` combines several statements.
 struct FaultStatement: Hashable {
     enum Meaning: Hashable {
         /// Begins a fault, which may have an end of its own.
@@ -17,7 +17,6 @@ struct FaultStatement: Hashable {
     let text: String
     let meaning: Meaning
 
-    /// The statement as a command-line option, for error messages.
     var optionText: String { "--fault '\(text)'" }
 }
 
@@ -25,8 +24,7 @@ extension FaultStatement {
     /// Creates the statement that describes `fault`, including its end.
     init(_ fault: ScheduledFault) { self.init(text: "\(fault)", meaning: .fault(fault)) }
 
-    /// Parses text such as `kill n3 at 2s`, and looks up its nodes with the resolver `nodes`.
-    /// Throws a `ValidationError`.
+    /// Parses text such as `kill n3 at 2s`. Throws a `ValidationError`.
     init(_ text: String, nodes: NodeResolver) throws {
         let (command, time) = try Self.parse(text)
         switch try command.resolvedChange(nodes) {
@@ -79,7 +77,6 @@ extension FaultStatement {
         let rule = "it must begin with one of \(names.joined(separator: ", "))"
         guard let name else { throw ValidationError("it is empty: \(rule)") }
 
-        // The word may be the verb of a command that is not a fault.
         let isOtherCommand = CommandSyntax.named(name) != nil || (try? Command(name)) != nil
         let advice =
             isOtherCommand

@@ -62,13 +62,11 @@ struct GraphBuilder {
 
     // MARK: Nodes
 
-    /// Returns the node called `name`; nil if there is none.
     func existingNode(_ name: String) -> Int? {
         guard name.utf8.count <= Self.maximumNameLength else { return nil }
         return nodesByName[Self.withoutControlCharacters(name)]
     }
 
-    /// Returns the node called `name`, adding it if it is new.
     mutating func findOrAddNode(_ name: String) throws(GraphFileError) -> Int {
         if let node = existingNode(name) { return node }
 
@@ -135,7 +133,6 @@ struct GraphBuilder {
 
     // MARK: Links
 
-    /// Throws unless `count` more links are within the limit.
     func checkRoom(forLinks count: Int) throws(GraphFileError) {
         if links.count + count > Self.maximumLinkCount {
             throw GraphFileError(
@@ -159,7 +156,6 @@ struct GraphBuilder {
             name.utf8.count <= Self.maximumNameLength
         else { return }
 
-        // An attribute with a new name goes at the end.
         let index = linkAttributes.firstIndex { $0.name == name } ?? linkAttributes.count
         guard index < Self.maximumAttributeCount else { return }
         let isNew = index == linkAttributes.count
@@ -204,7 +200,6 @@ struct GraphBuilder {
             warnings.append(.ignoredSelfLoops(statistics.selfLoopCount))
         }
 
-        // Warn if some node cannot reach another node.
         if let unreachable = statistics.missingPath {
             warnings.append(
                 .missingPath(

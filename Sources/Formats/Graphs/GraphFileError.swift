@@ -46,12 +46,10 @@ package struct GraphFileError: Error, Equatable, CustomStringConvertible {
         return GraphFileError("\(groups) no links: only the members are nodes", line: line)
     }
 
-    /// Returns the warning about a second graph, which begins in `line`.
     static func secondGraph(line: Int) -> GraphFileError {
         GraphFileError("only the first graph of the file is read", line: line)
     }
 
-    /// Returns a warning such as `2 self-loops are ignored`.
     static func ignoredSelfLoops(_ count: Int) -> GraphFileError {
         let loops = count.groupedWithNoun("self-loop is", plural: "self-loops are")
         return GraphFileError("\(loops) ignored")

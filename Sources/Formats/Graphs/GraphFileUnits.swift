@@ -14,13 +14,11 @@ struct GraphFileUnits {
     private var fileMentions: [UnitMention] = []
     private var mentionsByColumn: [String: [UnitMention]] = [:]
 
-    /// Notes a unit for the whole file, unless `mention` is nil.
     mutating func add(_ mention: UnitMention?) {
         guard let mention, fileMentions.count < Self.maximumMentionCount else { return }
         fileMentions.append(mention)
     }
 
-    /// Notes a unit for the column called `name`, unless `mention` is nil.
     mutating func add(_ mention: UnitMention?, toColumn name: String) {
         guard let mention, mentionsByColumn[name, default: []].count < Self.maximumMentionCount
         else { return }

@@ -1,6 +1,5 @@
-/// The format of a graph file. The raw value is that of `--topology-format`.
-///
-/// The formats are told apart by the content of a file, not by its name.
+/// The format of a graph file, which is told by its content, not by its name. The raw value is that
+/// of `--topology-format`.
 ///
 /// The *head* of a file is its start in lower case, without leading white space and comments.
 package enum GraphFormat: String, CaseIterable, Sendable {
@@ -102,8 +101,8 @@ package enum GraphFormat: String, CaseIterable, Sendable {
 
     // MARK: Formats that are not read
 
-    /// Returns the *refusal* of a file in a format that is known but not read: an error that names
-    /// the format and says how to convert the file. Returns nil for any other file.
+    /// Returns an error that names the format and says how to convert the file, if the format is
+    /// known but not read; nil for any other file.
     ///
     /// The comment above each rule shows the start of a file in that format.
     private static func refusalOfForeignFormat(head: String) -> GraphFileError? {
@@ -192,8 +191,8 @@ package enum GraphFormat: String, CaseIterable, Sendable {
         ["p edge ", "p sp ", "p col "].contains { line.hasPrefix($0) }
     }
 
-    /// Returns the refusal of a format that Python's library networkx reads, with a function such
-    /// as `read_pajek`. The refusal contains a command that converts the file to JSON.
+    /// Returns an error with a command that converts the file to JSON. `reader` is a function of
+    /// Python's library networkx, such as `read_pajek`.
     static func unsupportedFormatError(
         _ format: String, networkxReader reader: String
     ) -> GraphFileError {
@@ -204,7 +203,7 @@ package enum GraphFormat: String, CaseIterable, Sendable {
                 + "FILE > graph.json")
     }
 
-    /// Returns a refusal such as `it is GDF, which is not read; open it in Gephi, …`.
+    /// Returns an error such as `it is GDF, which is not read; open it in Gephi, …`.
     static func unsupportedFormatError(_ format: String, advice: String) -> GraphFileError {
         GraphFileError("it is \(format), which is not read; \(advice)")
     }

@@ -80,7 +80,6 @@ enum InlineGraph {
             throw ValidationError(
                 "an inline graph is graph:NAME:NODES:LINKS, such as graph:path:3:0-1/1-2")
         }
-        // `parts[0]` is the prefix. NAME, NODES and LINKS follow.
         let name = parts[1].isEmpty ? "graph" : parts[1].percentDecoded
 
         var graph = try unlinkedGraph(ofNodes: parts[2])

@@ -34,7 +34,6 @@ extension LinkLatencies {
         return parts.joined(separator: ":")
     }
 
-    /// Returns an entry such as `1=8000,2=160000`.
     private static func entry(for arcs: [Arc]) -> String {
         arcs.map { "\($0.target.index)=\($0.latency.microseconds)" }.joined(separator: ",")
     }

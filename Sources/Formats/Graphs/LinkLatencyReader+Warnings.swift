@@ -14,7 +14,7 @@ extension LinkLatencyReader {
         return warnings
     }
 
-    /// Returns the column of this file from which `network` has its latencies; nil for none.
+    /// Returns nil unless `network` has its latencies from a column of this file.
     private func columnInUse(in network: NetworkModel) -> GraphMetadata.LinkAttribute? {
         guard let latencies = network.linkLatencies, latencies.file == file,
             case .arcs = latencies.basis

@@ -18,17 +18,15 @@ struct LinkLatencyReader {
 
     /// The value of `--link-latency` that means the nodes' locations.
     static let distance = "distance"
-    /// The limit for the latency of a link. A cell with a larger one is an error.
     static let maximumLatency = TimeSpan.seconds(1_000)
 
     let graph: TopologyGraph
-    /// The name of the graph's file.
     let file: String
     /// The topology as it was read, without later edits.
     private let overlay: Overlay
     var metadata: GraphMetadata { overlay.metadata }
 
-    /// Creates the reader; nil unless `overlay` was read from a file.
+    /// Nil unless `overlay` was read from a file.
     init?(_ overlay: Overlay) {
         guard let given = overlay.givenGraph else { return nil }
         // A graph can also be given as a word on the command line. It then has no file format.
@@ -132,7 +130,6 @@ struct LinkLatencyReader {
         var candidatesByNode = [[Candidate]](repeating: [], count: graph.nodeCount)
         for (value, number) in zip(values, numbers) {
             guard let number, let latency = notation.latency(of: number) else {
-                // A cell that `number` parsed fails only if the column leaves its meaning open.
                 let isAmbiguous = number != nil
                 throw badValueError(value, columnName: column.name, isAmbiguous: isAmbiguous)
             }
@@ -232,7 +229,6 @@ struct LinkLatencyReader {
     ///    placed before it, working outwards from the nodes with a location.
     /// 3. The middle of all nodes with a location.
     private func placesOfNodes() -> [EarthPoint] {
-        // Entry i is nil as long as node i is not placed.
         var vectors = metadata.locations.map { location in location.map(Self.unitVector(to:)) }
         let middleOfAll = Self.middle(of: vectors.compactMap(\.self))
         placeAmidNeighbors(&vectors)

@@ -15,7 +15,6 @@ struct NodeAttributes {
     private(set) var label: String?
     /// The attribute `name`, or else `hostname`; nil if both are missing or blank.
     private(set) var name: String?
-    // The attributes that hold one coordinate each.
     var x: Double?
     var y: Double?
     var longitude: Double?
@@ -26,10 +25,8 @@ struct NodeAttributes {
     /// The numbers of the attribute `pos` or `position`. The first two are x and y.
     var coordinates: [Double] = []
 
-    /// Returns true if the attribute called `name` holds one coordinate.
     static func isCoordinate(_ name: String) -> Bool { coordinateProperty(for: name) != nil }
 
-    /// Returns the property for an attribute that holds one coordinate; nil for other attributes.
     private static func coordinateProperty(for name: String) -> WritableKeyPath<Self, Double?>? {
         guard name.utf8.count < nameLengthLimit else { return nil }
         return switch name.lowercased() {

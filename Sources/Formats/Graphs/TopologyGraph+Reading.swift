@@ -1,8 +1,7 @@
 package import Engine
 import Files
 
-/// Reads a graph from a file in any `GraphFormat`, such as the edge list `a b` or the DOT file
-/// `graph { a -- b }`.
+/// Reads a graph from a file in any `GraphFormat`.
 ///
 /// The parser of the format fills a `GraphBuilder`, which then makes the graph and its
 /// `GraphMetadata`.

@@ -84,7 +84,6 @@ extension TopologyGraph {
         if Self.suitableLinkLengths.contains(typicalLength) { return positions }
 
         let scaledExtent = Self.pointsPerNode * Double(known.count).squareRoot()
-        /// Scales a length, and rounds it to two decimals.
         func inPoints(_ length: Double) -> Double {
             (length / extent * scaledExtent * 100).rounded() / 100
         }

@@ -30,8 +30,8 @@ struct GaplessLatencies {
         let arcs = given.map(Self.arcs(inRow:))
 
         for from in groups.indices {
-            // Only a row with a gap needs Dijkstra's search, which gives the time of the fastest
-            // path to each group, or `.max` if there is no path.
+            // Only a row with a gap needs Dijkstra's search, which gives `.max` if there is no
+            // path.
             var pathTimes: [Int64] = []
             if given[from].contains(nil) {
                 pathTimes = RouteCache.times(from: NodeID(from), nodeCount: groups.count) {

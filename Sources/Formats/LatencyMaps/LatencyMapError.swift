@@ -11,7 +11,6 @@ struct LatencyMapError: Error {
         self.line = line
     }
 
-    /// Returns the error about a line that has none of the known forms.
     static func unrecognizedLine(line: Int) -> LatencyMapError {
         LatencyMapError(
             "a line must be a group with its nodes, such as 'eu n0-n8', or a latency in "

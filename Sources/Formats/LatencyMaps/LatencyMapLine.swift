@@ -57,7 +57,6 @@ struct LatencyMapLine {
         self.cells = cells
     }
 
-    /// The cells of the line up to the last one that is not empty.
     var filledCells: [Substring] { Array(cells.prefix(cells.countToLastFilledCell)) }
 
     /// Returns the original spelling of the cell that became `word`, in line `number` of `text`:

@@ -2,7 +2,6 @@ import ArgumentParser
 import Engine
 import Files
 
-/// Loads a map from a file or a stored run.
 extension LatencyMapParser {
     /// Parses the map in a stored run or a printed command, which a person may have edited.
     static func parseStoredMap(from text: String, fileName: String) throws -> LatencyMap {

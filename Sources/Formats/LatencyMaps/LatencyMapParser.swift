@@ -23,13 +23,11 @@ import Text
 /// `readLines` reads groups and single latencies, and sets the lines of a table aside. `makeMap`
 /// then does what needs the whole file, such as reading that table.
 struct LatencyMapParser {
-    /// The names of a sending and a receiving group.
     private struct Direction: Hashable {
         let from: Substring
         let to: Substring
     }
 
-    /// A mean latency, and the number of the line that gives it.
     private struct Mean {
         let milliseconds: Int
         let line: Int
@@ -58,7 +56,6 @@ struct LatencyMapParser {
     /// The names of the groups that have a line with nodes. If there is no such line, `makeMap`
     /// adds the groups that the table or the latencies name.
     private var groups: [Substring] = []
-    /// The index in `groups` of each name.
     private var groupIndices: [Substring: Int] = [:]
     /// `memberships[i]` is nil if no line has named node i yet.
     private var memberships: [Membership?] = []
@@ -67,7 +64,6 @@ struct LatencyMapParser {
     /// The keys of `means` in the order of their lines, so that the first mistake is reported.
     private var directions: [Direction] = []
     private var ambiguousLatencies: [AmbiguousLatency] = []
-    /// The way in which the file writes numbers, as far as they have been seen.
     private var notation: LatencyNotation
     private var unitCheck: LatencyUnitCheck
 
@@ -126,7 +122,7 @@ struct LatencyMapParser {
         }
     }
 
-    /// Splits `row` into words and cells. Throws if it contains an error such as `#REF!`.
+    /// Throws if `row` contains an error such as `#REF!`.
     private func makeLine(from row: TableRow) throws -> LatencyMapLine {
         let number = hasLineNumbers ? row.line : 0
 
@@ -209,7 +205,6 @@ struct LatencyMapParser {
         LatencyMapError("there may be at most \(Self.maximumGroupCount) groups", line: line)
     }
 
-    /// Puts the nodes in a word such as `n9-n16` into the group with the index `group`.
     private mutating func assignNodes(_ word: Substring, to group: Int, line: Int) throws {
         let nodes: ClosedRange<Int>
         do {
@@ -339,7 +334,6 @@ struct LatencyMapParser {
         return map
     }
 
-    /// Adds the groups that the latencies name, in the order of their first mention.
     private mutating func addGroupsOfLatencies() throws {
         for direction in directions {
             try addGroup(direction.from)
@@ -347,7 +341,6 @@ struct LatencyMapParser {
         }
     }
 
-    /// Throws if there is no group, or if a latency names an unknown group.
     private func checkGroups() throws {
         guard !groups.isEmpty else {
             throw LatencyMapError("there is no group: add one with a line such as 'eu n0-n8'")

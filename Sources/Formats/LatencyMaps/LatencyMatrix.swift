@@ -14,10 +14,7 @@
 /// A group may have two names. If the first two columns both name the groups, as in
 /// `Tokyo,nrt,116,78,1`, the name that also occurs in the header is used. An *alias row*, such as
 /// `,Frankfurt,Virginia,Tokyo`, gives other names by which a row may call its sender.
-///
-/// `LatencyTableRow` describes the kinds of cells.
 struct LatencyMatrix {
-    /// A row with the latencies from one group.
     private struct Sender {
         /// The index of the group in `groups`.
         let index: Int
@@ -34,7 +31,6 @@ struct LatencyMatrix {
     private let header: LatencyTableRow
     /// The number of columns with names of senders.
     private let nameColumnCount: Int
-    /// The index in `groups` for each name of a group.
     private let indexByName: [Substring: Int]
 
     /// Reads the matrix in `rows`, which begin with those of `head`.
@@ -187,7 +183,6 @@ struct LatencyMatrix {
                     + "delete this line", line: row.line)
         }
 
-        // Only empty cells may follow the column of the last receiver.
         let cells = row.cells.dropFirst(nameColumnCount)
         guard cells.dropFirst(groups.count).allSatisfy(\.isEmpty) else {
             throw incompleteRow(line: row.line)
@@ -250,7 +245,6 @@ struct LatencyMatrix {
         }
     }
 
-    /// True if some entry is a latency within a group.
     private var hasDiagonal: Bool { entries.contains { $0.from == $0.to } }
 
     /// Returns an error such as

@@ -9,7 +9,6 @@ import Engine
 struct LatencyNotation {
     /// True if the file has semicolons, which separate cells in countries with a decimal comma.
     let hasSemicolons: Bool
-    /// The decimal marks of the unambiguous numbers.
     private var decimalMarks: Set<Character> = []
     /// True if there is a whole number other than 0.
     private var hasWholeNumbers = false

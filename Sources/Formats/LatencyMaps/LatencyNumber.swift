@@ -23,8 +23,7 @@ struct LatencyNumber {
 
     var milliseconds: Int { Int(latency.microseconds / 1_000) }
 
-    /// Creates the readings of `number`, a cell whose separators have been analysed. `parse`
-    /// converts the plain text of a reading, such as `1.160` or `1160`.
+    /// `parse` converts the plain text of a reading, such as `1.160` or `1160`.
     init(_ number: CellNumber, parse: (String) throws -> TimeSpan) rethrows {
         latency = try parse(number.normalizedText)
         decimalMark = number.decimalMark
@@ -60,7 +59,6 @@ struct LatencyNumber {
         .milliseconds(Int64(try OptionText.milliseconds(text)))
     }
 
-    /// Returns `word` with commas and spaces in place of their stand-ins.
     static func withoutStandIns(_ word: Substring) -> String {
         let characters = word.map { character -> Character in
             switch character {

@@ -19,7 +19,6 @@ struct LatencyPairList {
     /// The units that may be meant for the latencies, in the order of their precedence.
     private(set) var unitMentions: [UnitMention] = []
 
-    /// Reads the pairs in `rows`, which are below `head`.
     init(_ rows: ArraySlice<LatencyTableRow>, head: LatencyTable.Head) throws {
         let topRows = head.topRows
 

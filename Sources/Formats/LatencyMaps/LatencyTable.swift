@@ -20,7 +20,6 @@
 ///
 /// The latencies take their unit from the header, or else from a unit row, or else from a title.
 struct LatencyTable {
-    /// A latency from one group to another, with the line that gives it.
     struct Entry {
         let from: Substring
         let to: Substring

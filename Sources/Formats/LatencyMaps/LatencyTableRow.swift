@@ -8,7 +8,6 @@
 ///
 /// Only "", the cell without any character, is called *blank*.
 struct LatencyTableRow {
-    /// All cells, including those without a value.
     let cells: [Substring]
     /// The number of the row's line, counted from 1; 0 for none, as in JSON.
     let line: Int
@@ -23,7 +22,6 @@ struct LatencyTableRow {
         isSplitAtSpaces && cells.dropLast().last == "in" && unitAsTitle != nil
     }
 
-    /// The names at the start of the row, up to the first cell of another kind.
     var leadingNames: ArraySlice<Substring> { cells.prefix(while: \.isNameCell) }
 
     var nameCount: Int { cells.count(where: \.isNameCell) }
@@ -87,7 +85,6 @@ struct LatencyTableRow {
             grid.allSatisfy { cells in cells.count <= column || cells[column].isEmpty }
         }
 
-        // Remove from the right, so that the remaining indices stay valid.
         for column in blankColumns.reversed() {
             for row in grid.indices where grid[row].count > column {
                 grid[row].remove(at: column)

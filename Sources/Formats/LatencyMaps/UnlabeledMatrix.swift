@@ -20,7 +20,6 @@ enum UnlabeledMatrix {
         guard let firstRow = rows.first, isMatrix(rows) else { return nil }
 
         let labels = rows.indices.map { "group-\($0 + 1)" }
-        // The new header gets the number of the line above the first row.
         var labeledLines = [makeLine(["from"] + labels, number: firstRow.line - 1)]
         for (label, row) in zip(labels, rows) {
             labeledLines.append(makeLine([label] + row.cells.map(String.init), number: row.line))

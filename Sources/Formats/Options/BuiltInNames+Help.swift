@@ -10,7 +10,6 @@ import Text
 ///       gossip-tui star
 ///       gossip-lab run star
 extension BuiltInNames {
-    /// The subcommands that print these names, as the help lists them.
     static let subcommandEntries: KeyValuePairs<String, HelpEntry> = [
         "list": HelpEntry(
             label: "list [<kind>]", summary: "List topologies, protocols, presets or courses."),
@@ -29,7 +28,6 @@ extension BuiltInNames {
         let namesSomethingToRun = BareWord.option(for: first) != nil
         guard !namesSomethingToRun else { return nil }
 
-        // The subjects end at the first option.
         let subjects = words.dropFirst(isListCommand ? 1 : 0).prefix { !$0.hasPrefix("-") }
         if subjects.isEmpty { return wrapped(allLists) }
         return subjects.map { helpText(for: $0) ?? missingListText(of: $0) }.joined(separator: "\n")

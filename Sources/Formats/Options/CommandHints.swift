@@ -42,7 +42,6 @@ enum CommandHints {
         "gossip-lab topology": "heap",
     ]
 
-    /// Returns the suggestions that `table` has for `word`, in the order of the table.
     static func suggestions(for word: String, in table: SynonymTable) -> [String] {
         table.filter { $0.value.split(separator: " ").contains(word[...]) }.map(\.key)
     }

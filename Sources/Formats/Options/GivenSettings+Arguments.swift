@@ -20,10 +20,10 @@ extension GivenSettings {
         self = try ScenarioOptions.parse(reading: arguments).given
     }
 
-    /// Creates the settings from valid options of the form `--rate 5`; nil for anything else.
+    /// The fast path for valid options of the form `--rate 5`; nil for anything else.
     ///
-    /// This is the fast path. The argument parser takes milliseconds for each call, and a tenth of
-    /// a second without optimization, so it is used only for other forms and for error messages.
+    /// The argument parser takes milliseconds for each call, and a tenth of a second without
+    /// optimization, so it is used only for other forms and for error messages.
     init?(plainArguments arguments: [String]) {
         guard let settings = GivenSetting.parseAll(in: arguments) else { return nil }
         self.init(settings)

@@ -19,7 +19,6 @@ package struct HelpEntry: Sendable {
 
     /// The width of the help, in columns.
     fileprivate static let pageWidth = 80
-    /// The column at which the summary begins.
     private static let summaryColumn = 28
     private static let detailsColumn = 6
 
@@ -63,7 +62,6 @@ package struct HelpEntry: Sendable {
 }
 
 extension HelpEntry {
-    /// Creates the entry for the option of a scenario's setting.
     init(_ setting: Setting) {
         let option = "--\(setting.name)"
         let names = setting.isFlag ? [option, "--no-\(setting.name)"] : [option]
@@ -132,12 +130,12 @@ extension [HelpEntry] {
 }
 
 extension JSONValue {
-    /// Returns the string at `key`; empty if there is none.
+    /// Empty if there is no string at `key`.
     func text(at key: String) -> String {
         if case .string(let text)? = value(at: key) { text } else { "" }
     }
 
-    /// Returns the array at `key`; empty if there is none.
+    /// Empty if there is no array at `key`.
     func list(at key: String) -> [JSONValue] {
         if case .array(let list)? = value(at: key) { list } else { [] }
     }

@@ -11,7 +11,6 @@ import Text
 /// The entries of the `ScenarioOptions`, which many commands share, come from the table of all
 /// `Setting`s, and not from the parser.
 package struct HelpPage {
-    /// The entries under one heading.
     package struct Section {
         package let title: String
         package fileprivate(set) var entries: [HelpEntry]
@@ -25,7 +24,6 @@ package struct HelpPage {
     /// a scenario.
     private var ownSections: [Section] = []
 
-    /// The options of a scenario, by subject.
     package static var scenarioSections: [Section] {
         let sections = Setting.bySubject.map { subject in
             Section(title: subject.title, entries: subject.settings.map(HelpEntry.init))
@@ -60,7 +58,6 @@ package struct HelpPage {
         let title = isPositional ? "Arguments" : optionsTitle
 
         guard let index = ownSections.firstIndex(where: { $0.title == title }) else {
-            // "Arguments" comes before all options.
             let section = Section(title: title, entries: [entry])
             ownSections.insert(section, at: isPositional ? 0 : ownSections.count)
             return
@@ -112,7 +109,6 @@ package struct HelpPage {
         return adapted
     }
 
-    /// Returns `sections` without their hidden entries. A section that becomes empty is left out.
     private static func removingHiddenEntries(from sections: [Section]) -> [Section] {
         sections.map { Section(title: $0.title, entries: $0.entries.filter(\.isShown)) }
             .filter { !$0.entries.isEmpty }

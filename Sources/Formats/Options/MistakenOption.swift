@@ -11,7 +11,6 @@ struct MistakenOption {
     private let value: String?
     /// The arguments without the option and its value, beginning with the subcommand.
     private let otherArguments: [String]
-    /// The options that the command has.
     private let entries: [HelpEntry]
 
     /// Creates the option at `index` of `arguments`: `--kill n5`, `--kill=n5` or just `--kill`.
@@ -51,7 +50,6 @@ struct MistakenOption {
             return "Write it as a fault: --fault \(fault.shellQuoted), or use '--nemesis loss'."
         }
 
-        // If the user has named no nodes, n3 serves as an example.
         let nodes = typedNodes ?? "n3"
         let fault: String
         switch word {

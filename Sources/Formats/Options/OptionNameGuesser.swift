@@ -52,7 +52,6 @@ struct OptionNameGuesser {
     private let option: String
     /// The option without its dashes: `count`.
     private let word: String
-    /// The whole command line.
     private let arguments: [String]
     private let entries: [HelpEntry]
     /// The long options that the command's help shows, without their dashes.

@@ -2,8 +2,6 @@ package import ArgumentParser
 import Files
 import Platform
 
-/// The start and the end of a program: `runAndExit` runs the command, and turns its outcome into an
-/// error message and an exit code.
 extension ParsableCommand {
     /// Runs the program, and ends it with the exit codes that all our programs use.
     ///
@@ -29,7 +27,6 @@ extension ParsableCommand {
             return
         }
 
-        // A wrong subcommand or option gets our own message, with advice on what was meant.
         try checkCommandWord(in: arguments)
         var command: any ParsableCommand
         do {
@@ -71,9 +68,7 @@ extension ParsableCommand {
 extension ExitCode {
     /// The run was completed, but is not valid.
     package static let invalidRun = ExitCode(1)
-    /// The command line was wrong.
     package static let usageError = ExitCode(2)
-    /// The program failed because of an unexpected error.
     package static let internalError = ExitCode(70)
     /// Ctrl-C ended the program early.
     package static let interrupted = ExitCode(130)

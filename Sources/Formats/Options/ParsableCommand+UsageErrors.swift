@@ -72,7 +72,6 @@ extension ParsableCommand {
             commandAdvice: { commandAdvice(for: $0, in: arguments) })
     }
 
-    /// Returns the advice that only this command can give for an unknown `option`; nil for none.
     private static func commandAdvice(for option: String, in arguments: [String]) -> String? {
         let ownAdvice = (self as? any DocumentedCommand.Type)?.advice(forUnknownOption: option)
         return ownAdvice ?? subcommandAdvice(for: option, in: arguments)
@@ -108,7 +107,6 @@ extension ParsableCommand {
             || name.contains("config")
     }
 
-    /// Returns the pages of the subcommands that have every option in `arguments`.
     private static func pages(takingOptionsIn arguments: [String]) -> [HelpPage] {
         subcommandNames.map(helpPage).filter { page in
             CommandHints.unknownOptionError(in: arguments, among: page.entries) == nil

@@ -7,7 +7,6 @@ package enum Release {
     /// The version as `--version` prints it: `1.2.0`, or `1.2.0 (1a2b3c4)` if the build names its
     /// commit.
     package static var description: String {
-        // The C function returns an empty string if the build names no commit.
         let commit = unsafe String(cString: release_commit())
         return commit.isEmpty ? version : "\(version) (\(commit))"
     }

@@ -20,6 +20,7 @@ package import Engine
 /// - `LatencyMaps`: files with the latencies between groups of nodes (`LatencyMapParser`).
 /// - `Tables`: the splitting of all tables into rows and fields (`TableReader`).
 /// - `Compatibility`: the behaviour of earlier releases, for their files (`LegacyModel`).
+/// - `Units`: the units that files name in headings, titles and comments (`UnitMention`).
 /// - `Text`: quoting, escaping, and the parsing of option values (`OptionText`).
 package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     /// The name of a setting, as the key under which the argument parser delivers its value.
@@ -31,7 +32,6 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         init?(intValue: Int) { nil }
     }
 
-    /// The settings given on the command line.
     package internal(set) var given = GivenSettings()
     /// True if a bare word, such as `heap` for `--topology heap`, stood for one of the settings.
     private(set) var hasBareWords = false
@@ -58,7 +58,6 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     private static let declarations: [(name: String, wrapper: any Sendable)] =
         Setting.bySubject.flatMap(\.settings).map { ($0.name, $0.declaration) }
 
-    /// Creates the options that the argument parser has read.
     package init(from decoder: any Decoder) throws {
         let values = try decoder.container(keyedBy: Label.self)
         let settings = try Setting.allOptions.flatMap { try Self.decode($0, from: values) }
@@ -137,7 +136,6 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
 
     package var seedWasGiven: Bool { given.contains("seed") }
 
-    /// Returns the scenario that the options describe, as `GivenSettings.scenario` does.
     package func scenario(
         base: Scenario = Scenario(), knowsNodeCount: Bool = true
     ) throws -> Scenario {
@@ -167,7 +165,6 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
 }
 
 extension Setting {
-    /// The `Flag` or `Option` property wrapper for this setting.
     fileprivate var declaration: any Sendable {
         // The help hides a second name of an option, such as `--nodes` for `--node-count`.
         let hasUsualName = Self.usualName(of: name) == name

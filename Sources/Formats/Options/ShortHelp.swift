@@ -2,8 +2,6 @@ package import ArgumentParser
 
 /// The part of a command's help that the argument parser does not know: its examples, the
 /// options that are worth showing first, and its own wording for shared options.
-///
-/// `HelpPage` lays out the help.
 package struct ShortHelp: Sendable {
     /// Whole commands, which must work as they stand.
     package let examples: [String]

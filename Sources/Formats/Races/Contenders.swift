@@ -131,7 +131,6 @@ package struct Contenders: Hashable, Sendable {
     private static func scenarios(
         of contenders: [ParsedContender], in arguments: RaceArguments, commands: String?
     ) throws -> [Scenario] {
-        // The seed is that of the common `--seed`, or else the default.
         let seedOptions = arguments.commonOptions.filter { $0.name == "--seed" }.flatMap(\.words)
         let seed = try ScenarioOptions.parse(reading: seedOptions).scenario().seed
 
@@ -188,7 +187,6 @@ package struct Contenders: Hashable, Sendable {
             differences.append(
                 "'--\(name)' \(text(of: ofFirst.value)) and \(text(of: ofSecond.value))")
 
-            // Suggest the first contender's value, unless it has none.
             let suggested = ofFirst.value == .absent ? ofSecond.value : ofFirst.value
             suggestions += suggested.arguments(of: name)
         }

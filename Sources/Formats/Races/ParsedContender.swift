@@ -26,7 +26,7 @@ struct ParsedContender {
     /// The notice if the file has a run of another release, which may differ today; otherwise nil.
     private(set) var changeWarning: String?
 
-    /// Returns the contender that `word` stands for. Throws a `ValidationError` if there is none.
+    /// Throws a `ValidationError` if `word` stands for no contender.
     static func read(_ word: String, common: [RaceArguments.Option], base: Scenario) throws
         -> ParsedContender
     {
@@ -90,7 +90,7 @@ struct ParsedContender {
         }
     }
 
-    /// Returns the settings of a contender's own options. Throws if they include `--seed`.
+    /// Throws if a contender's own options include `--seed`.
     private static func settings(inQuotes words: [String]) throws -> GivenSettings {
         let settings = try ScenarioOptions.parse(reading: words).given
         guard !settings.contains("seed") else {
@@ -102,7 +102,6 @@ struct ParsedContender {
 
     // MARK: Files
 
-    /// Returns the JSON object at the start of a file.
     private static func json(inFileAt path: String) throws -> JSONValue {
         do {
             return try JSONValue(scenarioFileAt: path)
@@ -134,7 +133,6 @@ struct ParsedContender {
             """)
     }
 
-    /// Returns the scenario that is stored in `json`, with the `common` options applied to it.
     private static func scenario(in json: JSONValue, common: [RaceArguments.Option]) throws
         -> Scenario
     {

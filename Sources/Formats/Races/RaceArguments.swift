@@ -1,7 +1,7 @@
 import ArgumentParser
 import Text
 
-/// The arguments of a race: its contenders, and the *common* options, which apply to all of them.
+/// The arguments of a race: its contenders, and the common options.
 ///
 /// In `grid '--topology tree4 --latency 50ms' --loss 0.1`, the contenders are `grid` and the text
 /// in quotes, and `--loss 0.1` is a common option.
@@ -18,7 +18,6 @@ struct RaceArguments {
     let contenders: [String]
     /// The options for all contenders, in the order in which they were typed.
     let commonOptions: [Option]
-    /// The settings that `commonOptions` give.
     let commonSettings: GivenSettings
 
     /// Separates contenders from options in `words`, the arguments of `program`, such as

@@ -11,7 +11,6 @@ extension ChallengeResult {
         return "without partitions"
     }
 
-    /// The verdicts that have the same label as the overall verdict, such as "not passed".
     private var agreeingVerdicts: [ChallengeVerdict] {
         let overallLabel = overallVerdict.label
         return verdicts.filter { $0.label == overallLabel }
@@ -52,7 +51,6 @@ extension ChallengeResult {
         return text
     }
 
-    /// The key of `json` in a report.
     package static let jsonKey = "challenge"
 
     package var json: JSONValue {

@@ -18,7 +18,6 @@ extension ChallengeVerdict {
     /// The reasons as clauses, the most important first; empty if the run has passed.
     package var reasons: [String] { reasons(in: [self]) }
 
-    /// The verdict with its reasons.
     package var text: String { text(with: reasons) }
 
     func text(with reasons: [String]) -> String {
@@ -61,7 +60,6 @@ extension ChallengeVerdict.Failure {
         if case .excess(let excess) = self { excess } else { nil }
     }
 
-    /// Returns `failures` in groups of the same kind, in the order of their first appearance.
     fileprivate static func groupedByKind(_ failures: [Self]) -> [[Self]] {
         var groups: [[Self]] = []
         for failure in failures {

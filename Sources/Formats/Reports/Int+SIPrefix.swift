@@ -13,7 +13,6 @@ extension Int {
             prefix = largerPrefix
         }
 
-        // Keep two decimals below 10, and one below 100.
         let scale: Double =
             switch number {
             case ..<10: 100

@@ -1,7 +1,6 @@
 package import Engine
 package import JSON
 
-/// Finds a metric in the JSON report on a run, by its `jsonPath`.
 extension Metric {
     /// The metric's name in JSON and CSV, which is its `jsonPath` without `net`, joined by dots:
     /// `servers.msgs-per-op`.

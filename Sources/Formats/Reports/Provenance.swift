@@ -8,7 +8,6 @@ package struct Provenance: Hashable, Sendable {
     package let version: String
     package let engine: EngineVersion
 
-    /// This program.
     package static let current = Provenance(version: Release.version, engine: .current)
 
     package init(version: String, engine: EngineVersion) {
@@ -28,7 +27,6 @@ package struct Provenance: Hashable, Sendable {
     /// The `version` in a form that can be compared; the running program's if it cannot be parsed.
     package var release: ReleaseNumber { ReleaseNumber(version) ?? .current }
 
-    /// The members with which a stored run begins.
     package var jsonMembers: [(String, JSONValue)] {
         [("version", .string(version))] + engine.jsonMembers
     }

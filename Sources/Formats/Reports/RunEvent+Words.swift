@@ -43,7 +43,6 @@ extension RunEvent {
         }
     }
 
-    /// Returns the verb and the object as one string.
     package func phrase(_ names: NodeNames = NodeNames()) -> String {
         let (verb, object) = verbAndObject(names)
         return object.isEmpty ? verb : "\(verb) \(object)"
@@ -51,7 +50,6 @@ extension RunEvent {
 }
 
 extension DropReason {
-    /// The reason why a message was dropped, in words.
     package var phrase: String {
         switch self {
         case .cut: "lost, the link is cut"

@@ -31,7 +31,6 @@ extension RunReport {
             let earlyEnd: JSONValue = ["stopped-count": JSONValue(stoppedValueCount)]
             report = report.appendingMember(Self.earlyEndKey, earlyEnd)
         }
-        // Some protocols add a member of their own.
         return report.appendingMember(protocolReport.name, protocolReport.json)
     }
 

@@ -50,7 +50,6 @@ extension Scenario {
     /// the scenario can be run again without any other file.
     package var json: JSONValue { PlannedRun(self).json }
 
-    /// The options of version 0.4.0, and the later options that differ from their defaults.
     fileprivate var optionsToStore: JSONObject {
         var object = JSONObject()
         for (option, defaultOption) in zip(settingValues, Self.defaultOptions) {
@@ -62,8 +61,6 @@ extension Scenario {
         return object
     }
 
-    /// Returns true if an option that is newer than version 0.4.0 must be written: it has a value,
-    /// and that is not its default.
     private static func needsStoring(_ option: NamedValue, defaultValue: SettingValue) -> Bool {
         let hasValue = option.value != .absent
         guard hasValue, option.value != defaultValue else { return false }

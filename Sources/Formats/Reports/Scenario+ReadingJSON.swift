@@ -33,7 +33,6 @@ extension Scenario {
         }
     }
 
-    /// Throws if a member is neither an option nor an attachment, or if it occurs twice.
     private static func checkNames(in object: JSONObject) throws {
         var seenNames: Set<String> = []
         for name in object.members.map(\.key) {

@@ -57,7 +57,6 @@ extension Scenario {
         return (try? scenario.withScript(script.text)) ?? scenario
     }
 
-    /// Returns the error that explains why none of `files` is the `stored` file.
     private static func mismatchFailure(for stored: ProtocolFile, among files: [ProtocolFile])
         -> InputFailure
     {

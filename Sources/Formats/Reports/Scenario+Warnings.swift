@@ -9,7 +9,6 @@ extension Scenario {
         overlay.nodeNames.naming(network.substitutingGroupNames(text))
     }
 
-    /// All warnings before a run.
     package var warnings: [String] { topologyWarnings + settingWarnings }
 
     /// The warnings about settings that do not take effect as given.
@@ -22,8 +21,8 @@ extension Scenario {
             warnings.append(adjustment)
         }
 
-        // The note advises `partition n0-n9` for the cut `n0-n9|*`. It is left out for a cut such
-        // as `20%|*`; `partition` takes no percentage.
+        // The `isolationNote` advises `partition n0-n9` for the cut `n0-n9|*`. It is left out for a
+        // cut such as `20%|*`; `partition` takes no percentage.
         let faultsWithoutPercentage = faults.filter { $0.share == nil }
         warnings += faultsWithoutPercentage.compactMap { $0.fault.isolationNote(in: self) }
 
@@ -144,7 +143,6 @@ extension Scenario {
         return followsLinks ? connectivityWarning : nil
     }
 
-    /// Returns for each node the nodes that have a link to it.
     private static func reversingLinks(_ outgoing: [[NodeID]]) -> [[NodeID]] {
         var incoming = [[NodeID]](repeating: [], count: outgoing.count)
         for (source, targets) in outgoing.enumerated() {

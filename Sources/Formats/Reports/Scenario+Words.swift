@@ -26,7 +26,6 @@ extension Scenario {
         environmentPhrases(isBrief: isBrief).map(\.text)
     }
 
-    /// Returns the header's phrases for the faults, the network, the load and the seed.
     private func environmentPhrases(isBrief: Bool) -> [ScenarioPhrase] {
         // Faults come early in a header, because its end may be truncated.
         let faultTexts = isBrief ? briefFaultPhrases : faultPhrases
@@ -119,12 +118,10 @@ extension Scenario {
         return "\(nodeCount) nodes, \(topologyPhrase)"
     }
 
-    /// The name of the topology, or of the protocol if it `picksPeersFromAllNodes`.
     private var topologyPhrase: String {
         picksPeersFromAllNodes ? broadcastProtocol.traits.name : overlay.title
     }
 
-    /// True if the protocol picks random peers regardless of the topology.
     private var picksPeersFromAllNodes: Bool {
         broadcastProtocol.traits.routing == .random
             && broadcastProtocol.traits.sending.knowsAllNodes
@@ -296,7 +293,6 @@ extension Scenario {
 }
 
 extension AntiEntropy.Clock {
-    /// The words before the interval.
     fileprivate var preposition: String {
         switch self {
         case .periodic: "every"

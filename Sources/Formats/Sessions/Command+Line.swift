@@ -17,7 +17,6 @@ extension Command {
             return
         }
 
-        // Any other line must begin with a setting.
         let words = Self.words(of: line)
         let name = words.first ?? ""
         guard Setting(word: name) != nil else { throw Self.unknownCommandError(name) }

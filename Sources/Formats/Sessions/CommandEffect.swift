@@ -14,8 +14,6 @@ package enum CommandEffect: Hashable, Sendable {
     /// `["--rate", "5"]`.
     case settings([String])
 
-    /// Parses `line`, and looks up its nodes with `resolver`, by default that of `scenario`.
-    ///
     /// Throws a `ValidationError` if `line` is malformed, or does not fit the cluster.
     package init(line: String, in scenario: Scenario, resolver: NodeResolver? = nil) throws {
         let resolver = resolver ?? NodeResolver(scenario)
@@ -74,7 +72,7 @@ package enum CommandEffect: Hashable, Sendable {
     var namedSettings: [Setting] {
         guard case .settings(let arguments) = self else { return [] }
 
-        // Pair each argument with the next, and the last with "". A value names no setting.
+        // A value names no setting.
         let nextArguments = arguments.dropFirst() + [""]
         return zip(arguments, nextArguments).compactMap { argument, next in
             let isBuiltInProtocol = argument == "--protocol" && Setting.isBuiltInProtocol(next)

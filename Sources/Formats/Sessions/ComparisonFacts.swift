@@ -53,7 +53,6 @@ extension ComparisonFacts {
         self = facts
     }
 
-    /// Returns the JSON of a `session` with these facts added.
     func added(to session: JSONValue) -> JSONValue {
         let withPredecessor = session.appendingMember("predecessor", predecessor?.json)
         guard let closedChange else { return withPredecessor }

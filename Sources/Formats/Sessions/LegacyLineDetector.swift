@@ -18,7 +18,6 @@ import Engine
 ///
 /// The order of options is not compared.
 struct LegacyLineDetector {
-    /// A command of the session, with the text that would be printed for it.
     private struct PrintedCommand {
         let entry: RunHistory.Entry
         let text: String
@@ -26,7 +25,6 @@ struct LegacyLineDetector {
 
     /// The text of `--do`. Its *marks* are the words before the commands, such as `version=0.8.0`.
     let line: SessionLine
-    /// The options that were given with the line.
     let given: GivenSettings
     /// The scenario and the commands that the line gives today, without any old model.
     let session: Session

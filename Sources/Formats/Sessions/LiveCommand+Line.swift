@@ -13,8 +13,6 @@ extension LiveCommand {
 
     // MARK: Writing
 
-    /// Returns the command as text.
-    ///
     /// `scenario` is the one before the command. For a change of settings, `typedSettings` are the
     /// names that the user gave, which the text keeps if they describe the whole change.
     package func line(over scenario: Scenario, typedSettings: [String] = []) -> String {
@@ -152,11 +150,9 @@ extension LiveCommand {
         return changes
     }
 
-    /// Throws a `ValidationError` if one of the `settings` is fixed for the whole run.
     private static func checkCanChangeWhileRunning(_ settings: [Setting]) throws {
-        // The *pace* (`rest`, `value-interval`) is the schedule by which clients broadcast. It
-        // lacks `canChangeWhileRunning`, so that the dashboard begins a new run for it. But a
-        // script or a session may change it in a running cluster, so it is accepted here.
+        // The pace lacks `canChangeWhileRunning`, so that the dashboard begins a new run for it.
+        // But a script or a session may change it in a running cluster, so it is accepted here.
         func isChangeable(_ setting: Setting) -> Bool {
             setting.canChangeWhileRunning || setting.changesPace
         }
@@ -167,7 +163,6 @@ extension LiveCommand {
                 + "'--\(fixed.name)'")
     }
 
-    /// Throws a `ValidationError` if `line` has changed the number of nodes.
     private static func checkNodeCount(
         of changed: Scenario, after line: String, over scenario: Scenario
     ) throws {

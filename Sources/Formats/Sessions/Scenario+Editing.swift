@@ -89,7 +89,6 @@ extension Scenario {
         return try GivenSettings([topology]).scenario(base: self)
     }
 
-    /// Throws a `ValidationError` if the topology is a complete graph too large for an edit.
     private func checkEditable() throws {
         guard overlay.isImplicitCompleteGraph(nodeCount: nodeCount) else { return }
         throw ValidationError(
@@ -118,7 +117,6 @@ extension Scenario {
     private func isLinkEdit(_ edit: TopologyEdit, leadingTo next: Overlay) -> Bool {
         guard !edit.changesNodes else { return false }
 
-        // Both ends must be nodes of the present cluster.
         let ends = edit.editNumbers.map(overlay.node(withEditNumber:))
         guard ends.allSatisfy({ $0.index < nodeCount }) else { return false }
 

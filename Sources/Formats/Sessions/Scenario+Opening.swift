@@ -84,8 +84,7 @@ extension Scenario {
         beginsWithBroadcast ? .broadcast(at: defaultOrigin) : nil
     }
 
-    /// The number of commands that a run gets before those of the user: 1 if it has a
-    /// `firstBroadcast`, and otherwise 0.
+    /// The number of commands that a run gets before those of the user.
     var firstBroadcastCount: Int { firstBroadcast == nil ? 0 : 1 }
 
     /// The broadcast that starts a new run on the dashboard. It is the `firstBroadcast`, except if

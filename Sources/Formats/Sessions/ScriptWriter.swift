@@ -11,9 +11,7 @@ import Engine
 ///     steps     the command for any run         kill 30 % of the nodes
 ///     entries   the commands for this one run   kill n2, n5 and n7
 struct ScriptWriter {
-    /// The scenario before the first command.
     let initialScenario: Scenario
-    /// The scenario after the commands so far.
     private(set) var currentScenario: Scenario
     /// The commands so far, as a run of `initialScenario` gets them. One command may give several
     /// entries: `restart` gives one for each node.
@@ -66,7 +64,6 @@ struct ScriptWriter {
         return Script(text, lines: lines, steps: steps, end: end)
     }
 
-    /// Adds `command` to `steps` and `entries`, and applies any change of settings that it makes.
     private mutating func append(_ command: ScriptCommand, at moment: WatchedRun.Moment) {
         steps.append(Script.Step(command, at: moment.instant))
         for resolved in command.resolved(in: currentScenario) {
@@ -75,7 +72,6 @@ struct ScriptWriter {
         }
     }
 
-    /// Returns the text of `command` without its time.
     private func line(of command: ScriptCommand, typedSettings: [String]) -> String {
         switch command {
         case .fixed(let command):

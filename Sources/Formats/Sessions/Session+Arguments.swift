@@ -41,7 +41,6 @@ extension Session {
         if commands.contains(where: \.isLongGraph) { return nil }
         let words = prefixWords(isEndless: endlessPreset != nil) + commands
 
-        // For example, `--dissemination hub` is usually spelled `--protocol hub`.
         var arguments = scenario.usualSpelling(of: options)
         if !words.isEmpty { arguments += ["--do", words.joined(separator: " ")] }
         return arguments

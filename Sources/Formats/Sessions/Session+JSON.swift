@@ -23,13 +23,11 @@ extension Session {
         json(extending: report.json).withVerdict(in: challenge, on: [ChallengeEvidence(report)])
     }
 
-    /// Returns the session as JSON, by adding members to the JSON of the `report` on its run.
     package func json(extending report: JSONValue) -> JSONValue {
         guard case .object(var object) = report else { return report }
         object["scenario"] = plannedRun.json
 
-        // A report has a member for a run that was stopped early. Remove it, because a session has
-        // `end` instead.
+        // A session has `end` in place of the report's member for a run that was stopped early.
         object[RunReport.earlyEndKey] = .none
 
         let commands = zip(entries, commandTexts).map { entry, text in

@@ -121,7 +121,6 @@ extension Session {
         }
 
         var entries: [RunHistory.Entry] = []
-        // Each command is parsed for the scenario that the earlier commands have left.
         var current = scenario
         for (index, item) in items.enumerated() {
             let name = "command \(index + 1)"
@@ -141,7 +140,6 @@ extension Session {
                 throw ValidationError("\(name), '\(line)': \(reason)")
             }
 
-            // A switch of protocol gets the legacy behaviour of the file's release too.
             let command = models.reinterpreting(command: parsed, in: current)
             if case .change(let change) = command { change.apply(to: &current) }
             entries.append(RunHistory.Entry(moment: moment, command: command))

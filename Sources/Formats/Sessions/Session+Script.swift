@@ -91,7 +91,6 @@ extension Session {
         while let entry = remaining.first {
             if joinsNodes, let joined = commandForAllNodes(startingWith: remaining) {
                 writer.add(joined, at: entry.moment.instant)
-                // The joined command replaces one entry per node.
                 remaining.removeFirst(scenario.nodeCount)
             } else {
                 writer.add(.fixed(entry.liveCommand), at: entry.moment.instant)
@@ -167,7 +166,7 @@ extension Session {
 extension Scenario {
     /// The scenario with its script in a normal form, so that scripts with the same effect compare
     /// equal: `restart` becomes a `restart` of each node. The script stays as it is if the seed
-    /// chooses its nodes, or the node of the first broadcast (the origin).
+    /// chooses its nodes, or the node of the first broadcast.
     package var withComparableScript: Scenario {
         guard let script, !script.dependsOnSeed, !hasRandomOrigin else { return self }
         return (try? session(scriptText: script.text).scenarioWithExplicitNodes()) ?? self

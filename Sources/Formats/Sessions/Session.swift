@@ -14,7 +14,6 @@ import JSON
 package struct Session: Equatable {
     /// The scenario at the start of the run.
     package let scenario: Scenario
-    /// The commands with their moments, in order.
     package let entries: [RunHistory.Entry]
     /// The latest moment that the run has reached; nil if the session is open-ended.
     package let end: WatchedRun.Moment?
@@ -34,7 +33,6 @@ package struct Session: Equatable {
     /// The oldest behaviour of an earlier release that the run imitates because that release seems
     /// to have printed its `--do` line; nil if there is none.
     private var assumedLegacyModel: LegacyModel?
-    /// The challenge in which the run is judged; nil if there is none.
     package var challenge: BroadcastChallenge?
     package var comparisonFacts = ComparisonFacts()
     /// A warning that the run may not be the one that was saved, for a reason that is known before
@@ -43,7 +41,6 @@ package struct Session: Equatable {
     /// The result with which the run is compared; nil unless another release has saved it.
     private(set) var storedResult: StoredResult?
 
-    /// Creates a session from a run of `scenario` up to `end`.
     package init(
         scenario: Scenario, entries: [RunHistory.Entry], end: WatchedRun.Moment? = nil,
         digest: UInt64? = nil, engine: EngineVersion = .current, isFinished: Bool = false
@@ -178,7 +175,6 @@ package struct Session: Equatable {
         return engine.replayWarning
     }
 
-    /// Returns the session with a `changeWarning`.
     func warning(ofChange warning: String) -> Session {
         var session = self
         session.changeWarning = warning
@@ -193,7 +189,6 @@ package struct Session: Equatable {
         return session
     }
 
-    /// Returns the session with the `result` that its repetition should have.
     func expecting(_ result: StoredResult?) -> Session {
         var session = self
         session.storedResult = result

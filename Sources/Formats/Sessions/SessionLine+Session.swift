@@ -31,7 +31,6 @@ extension SessionLine {
             models.isEmpty ? todaysSession : try session(in: scenario, with: models)
         }
 
-        // 1. A named release.
         if let namedRelease {
             let models = Self.models(of: namedRelease, for: todaysSession, given: given)
             let result = try sessionUnder(models)
@@ -41,7 +40,6 @@ extension SessionLine {
             return result.warning(ofChange: namedRelease.uncheckedNotice)
         }
 
-        // 2. A guessed release.
         if mayGuessRelease {
             let detector = LegacyLineDetector(line: self, given: given, session: todaysSession)
             if let guessedRelease = detector.printingRelease {
@@ -50,11 +48,9 @@ extension SessionLine {
             }
         }
 
-        // 3. Today's release.
         return todaysSession
     }
 
-    /// Returns the models with which `release` ran `session`, except those that `given` overrules.
     private static func models(
         of release: ReleaseNumber, for session: Session, given: GivenSettings
     ) -> [LegacyModel] {
@@ -120,7 +116,6 @@ extension SessionLine {
         return ScriptWriter(scenario, origin: models.origin(in: scenario))
     }
 
-    /// Returns the node that a word such as `origin=n0` names; nil if there is no such word.
     private func originNode(in scenario: Scenario) throws -> NodeID? {
         guard let origin else { return nil }
         let node = try Self.node(named: origin, in: scenario)

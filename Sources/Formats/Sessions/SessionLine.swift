@@ -28,7 +28,7 @@ struct SessionLine {
     /// commas, so they tell `LegacyLineDetector` that a person has typed the line.
     let hasCommaAfterTime: Bool
 
-    /// Splits `text`. Throws a `ValidationError` that says what is wrong.
+    /// Throws a `ValidationError` that says what is wrong.
     init(_ text: String) throws {
         // The words before the commands may come in any order, but each only once.
         var words = CommandWord.split(text)[...]

@@ -34,10 +34,8 @@ package struct SessionOptions: ParsableArguments {
 
     package init() {}
 
-    /// True if `--scenario` or `--do` is given.
     package var areGiven: Bool { scenario != nil || !commands.isEmpty }
 
-    /// True if the commands come from `--do`.
     package var hasCommands: Bool { !commands.isEmpty }
 
     /// Removes the bare words, and returns `options` with the options for which they stand, such as

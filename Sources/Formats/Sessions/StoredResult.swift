@@ -37,7 +37,6 @@ package struct StoredResult: Equatable {
     /// True if `notice(forDigests:)` can tell whether a run is the stored one.
     var hasDigest: Bool { !digests.isEmpty }
 
-    /// The notice for a run that is known to differ.
     var mismatchNotice: String {
         guard let protocolFileName else { return release.mismatchNotice }
         return "this run differs from the saved run: version \(release), or its Python, "

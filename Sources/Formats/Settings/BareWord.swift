@@ -146,7 +146,6 @@ package enum BareWord {
         Overlay.isFilelessTopology(word) || graphFileExtensions.contains(where: word.hasSuffix)
     }
 
-    /// Returns true if `word` is meant as the path of a protocol file.
     package static func isProtocolFile(_ word: String) -> Bool { word.hasSuffix(".py") }
 
     private static func isLessonFile(_ word: String) -> Bool { word.hasSuffix(".md") }

@@ -6,7 +6,6 @@ import Engine
 ///
 /// A *course* is a series of lessons.
 package enum BuiltInNames {
-    /// A kind of name that `list` prints.
     enum Kind: String, CaseIterable {
         case topologies, protocols, presets, courses
 
@@ -63,7 +62,6 @@ package enum BuiltInNames {
 
     static var allNames: [String] { Kind.allCases.flatMap(\.names) }
 
-    /// The `namesSentence` of each kind, one below the other.
     static var allLists: String { Kind.allCases.map(\.namesSentence).joined(separator: "\n") }
 
     /// Like `allLists`, but only for the kinds of names that can choose a scenario.

@@ -1,9 +1,6 @@
 import Engine
 
 /// A setting with a value that the user gave, such as `--latency 50`.
-///
-/// `Setting.parse` creates it, and `GivenSettings` collects all that a command line or a file
-/// gives.
 package struct GivenSetting: Sendable {
     /// The name of the `Setting`, without the dashes.
     package let name: String
@@ -25,7 +22,6 @@ package struct GivenSetting: Sendable {
     var typedOptionName: String?
     /// The files that could be read when the value was parsed. A lesson may not read every file.
     let fileScope = FileScope.current
-    /// Puts the value into a scenario.
     let apply: @Sendable (inout Scenario) -> Void
 
     /// The option on a command line without its value, such as `--no-gossip-relay`.

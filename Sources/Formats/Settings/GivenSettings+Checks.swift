@@ -19,7 +19,6 @@ extension GivenSettings {
         }
     }
 
-    /// Rejects the contradictions that show in `scenario`, to which the settings have been applied.
     func checkConsistency(of scenario: Scenario, skipsInactive: Bool) throws {
         try checkNodeCount(of: scenario, skipsInactive: skipsInactive)
         try checkProtocol(of: scenario)
@@ -44,7 +43,6 @@ extension GivenSettings {
                 + "leave '--node-count' out, or choose another topology.")
     }
 
-    /// Rejects a contradiction that the protocol finds among its own settings.
     private func checkProtocol(of scenario: Scenario) throws {
         let rule = scenario.broadcastProtocol.rule
         if let problem = rule.traits.wording.contradiction?(rule) { throw ValidationError(problem) }
@@ -61,7 +59,6 @@ extension GivenSettings {
                 + "'--time-limit \(limit.inSeconds.compactText)'.")
     }
 
-    /// Rejects a latency map for another number of nodes.
     private func checkLatencyMap(of scenario: Scenario) throws {
         guard let map = scenario.network.latencyMap, map.nodeCount != scenario.nodeCount else {
             return
@@ -94,7 +91,6 @@ extension GivenSettings {
         try checkWorkloadSize(of: scenario)
     }
 
-    /// Rejects a cluster that is too small or too large for its topology.
     private func checkTopologySize(of scenario: Scenario) throws {
         let overlay = scenario.overlay
         let nodeCount = scenario.nodeCount
@@ -147,7 +143,6 @@ extension GivenSettings {
         )
     }
 
-    /// Rejects a workload with too many operations, or with more values than fit into memory.
     private func checkWorkloadSize(of scenario: Scenario) throws {
         // A run that ends at convergence spreads a single value, whatever its rate.
         if scenario.endsAtConvergence { return }
@@ -184,8 +179,8 @@ extension GivenSettings {
             if isRefused { refused.append(given) }
         }
 
-        // `--fanout` is not in the table `Setting.all`. It stands for the protocol's own setting,
-        // such as `--d` for GossipSub, and is refused if the protocol has none.
+        // `--fanout` is not in the table `Setting.all`. It is refused if the protocol has no
+        // setting for which it stands.
         if let fanout = settingsByName[Setting.fanout.name] {
             let ownSetting = try? scenario.fanoutSetting(fanout.text)
             if ownSetting == nil { refused.append(fanout) }

@@ -62,7 +62,6 @@ extension GivenSettings {
         }
     }
 
-    /// Moves the time limit beyond the last statement, unless it is later than that already.
     private func extendTimeLimit(beyond statements: [FaultStatement], in scenario: inout Scenario) {
         guard let limit = scenario.workload.timeLimit,
             let latestTime = statements.map(\.latestTime).max(), latestTime >= limit
@@ -72,7 +71,6 @@ extension GivenSettings {
         scenario.workload.timeLimit = .seconds(wholeSeconds + Self.secondsAfterLastFault)
     }
 
-    /// Rejects random faults of links, such as `--nemesis partition`, in a cluster of one node.
     private func checkNemesis(of scenario: Scenario) throws {
         guard scenario.nodeCount == 1,
             let family = scenario.nemesis.families.first(where: \.needsLinks)

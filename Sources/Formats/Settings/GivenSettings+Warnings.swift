@@ -62,7 +62,6 @@ extension GivenSettings {
         if let reason = scenario.reasonToIgnore(setting.name) {
             return "'\(given.option)' has no effect here: \(reason)"
         }
-        // An inactive setting gets a warning, unless the value was only read from a stored run.
         if !given.isFromStoredRun, let reason = setting.inactiveReason(in: scenario) {
             return "'\(given.option)' has no effect here: \(reason)"
         }
@@ -83,7 +82,6 @@ extension GivenSettings {
 
     // MARK: Ambiguous values
 
-    /// Returns the warnings about values that can be read in two ways.
     package func ambiguityWarnings(in scenarios: [Scenario]) -> [String] {
         var warnings: [String] = []
         for setting in Setting.all {

@@ -18,8 +18,8 @@ package struct GivenSettings: Sendable {
     /// The values of `--set`, such as `fanout=4`, which change settings of a protocol file.
     private(set) var assignments: [String] = []
 
-    /// Creates the collection. If a setting is repeated, the last value wins, but all faults,
-    /// assignments and kinds of random faults are kept.
+    /// If a setting is repeated, the last value wins, but all faults, assignments and kinds of
+    /// random faults are kept.
     package init(_ settings: [GivenSetting] = []) {
         for setting in settings {
             if setting.name == Setting.fault.name {
@@ -64,7 +64,6 @@ package struct GivenSettings: Sendable {
         return settings
     }
 
-    /// The protocol file alone, without any other setting.
     package var protocolOnly: GivenSettings {
         guard let file = settingsByName[Setting.protocolFile.name] else { return GivenSettings() }
         return GivenSettings([file])
@@ -96,7 +95,6 @@ package struct GivenSettings: Sendable {
         return sum
     }
 
-    /// Returns these settings without those called `names`.
     package func removing(_ names: [String]) -> GivenSettings {
         var rest = self
         for name in names { rest.settingsByName[name] = nil }
@@ -199,8 +197,7 @@ package struct GivenSettings: Sendable {
 
         for setting in Setting.all {
             guard let given = settings[setting.name] else { continue }
-            // An inactive setting is refused with advice such as "needs anti-entropy: add …". A
-            // protocol file with a setting of the same name advises `--set` instead.
+            // A protocol file with a setting of the same name advises `--set` instead.
             if let usualAdvice = setting.refusalAdvice(of: given, in: scenario) {
                 if skipsInactive { continue }
                 let advice = scenario.protocolFile?.advice(insteadOf: given) ?? usualAdvice

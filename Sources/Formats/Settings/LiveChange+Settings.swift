@@ -5,8 +5,7 @@ package import Engine
 /// A `LiveChange` replaces a whole part of the scenario, so it covers a `Setting.Group`. For
 /// example, `.network` carries the loss as well, even if the user has changed only the latency.
 ///
-/// A setting is *live* if it `canChangeWhileRunning`. A *pace* is a schedule by which clients
-/// broadcast, in place of requests at random times.
+/// A setting is *live* if it `canChangeWhileRunning`.
 extension LiveChange {
     /// The settings that the change covers, with their new values.
     package var settings: [(setting: Setting, value: SettingValue)] {

@@ -48,7 +48,6 @@ package enum MemberlistNames {
         return optionPrefixes.contains(where: withoutDashes.hasPrefix)
     }
 
-    /// Returns true if `word` names a well-known program that is built on memberlist.
     package static func isMemberlistProgram(_ word: String) -> Bool {
         ["consul", "nomad", "serf", "mimir", "loki", "alertmanager"].contains(word.lowercased())
     }

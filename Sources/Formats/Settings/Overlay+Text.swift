@@ -182,9 +182,7 @@ extension Overlay {
     /// - `~n0>n1` removes a one-way link.
     /// - `=25+node~n7` starts with 25 nodes, adds a node, and removes n7.
     private func withEdits(in text: Substring) throws -> Overlay {
-        // The size with its sign: `=25` in `=25+node`. Empty if there is no size.
         let sizeText = text.prefix { !Self.beginsEdit($0) }
-        // Each match is one edit: `+node` and `~n7` in `+node~n7`.
         let matches = text[sizeText.endIndex...].matches(of: #/[+~][^+~]*/#)
         let edits = try matches.map { try TopologyEdit(word: $0.output) }
 

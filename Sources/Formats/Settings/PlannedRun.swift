@@ -9,7 +9,6 @@ package import Engine
 package struct PlannedRun {
     let scenario: Scenario
     private let sessionCommands: [LiveCommand]
-    /// The commands of the scenario's script and of the session.
     let allCommands: [LiveCommand]
 
     package init(_ scenario: Scenario, commands: [LiveCommand] = []) {
@@ -52,7 +51,6 @@ package struct PlannedRun {
     /// True if the probes of memberlist's failure detector are on at any time.
     var hasProbes: Bool { scenariosPerProtocol.contains(where: \.detectsFailures) }
 
-    /// True if the scenario has faults, or a command brings them about.
     var hasFaults: Bool { scenario.hasFaults || allCommands.contains(where: Self.causesFaults) }
 
     /// The time at which the run may have to end a fault that is still active: its time limit.
@@ -85,7 +83,6 @@ package struct PlannedRun {
         return reliesOnAnnouncements && mayKillNodes
     }
 
-    /// True if the nemesis, a scheduled fault or a command may kill a node.
     private var mayKillNodes: Bool {
         if scenario.nemesis.families.contains(.kill) { return true }
         let scheduled: [LiveCommand] = scenario.faults.map { .strike($0.fault) }

@@ -3,9 +3,8 @@ import Text
 
 /// The protocol of a scenario as users type it: its name, its defaults and its fan-out.
 ///
-/// Most names stand for a dissemination rule, such as `plumtree`. The names of *textbook gossip*,
-/// `push`, `pull` and `push-pull`, stand for several settings: no dissemination, and anti-entropy
-/// with one random peer per round.
+/// Most names stand for a rule, such as `plumtree`. The names of *textbook gossip*, `push`, `pull`
+/// and `push-pull`, stand for several settings: see `BareWord.gossipOptions(called:)`.
 extension Scenario {
     /// The value of `--protocol`: a name, or the path of a file.
     package var protocolName: String {
@@ -63,7 +62,6 @@ extension Scenario {
 
         let impliedScenario = adoptingProtocol(called: name)
         for setting in textbookGossipSettingNames.map(Setting.requireNamed) {
-            // The name stands for this setting, so remove its option, such as `--gossip-mode push`.
             let value = setting.value(self)
             if let range = after.firstRange(of: value.arguments(of: setting.name)) {
                 after.removeSubrange(range)

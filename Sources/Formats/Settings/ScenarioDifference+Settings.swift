@@ -17,8 +17,7 @@ extension ScenarioDifference {
         }
     }
 
-    /// True if a link may have another mean latency on each side. A link's mean is that of the
-    /// whole network, that between two groups of nodes (`latencyMap`), or its own.
+    /// True if a link may have another mean latency on each side.
     package var changesLatencies: Bool {
         scenarios.differs { $0.network.latency.mean }
             || scenarios.differs { $0.network.latencyMap }

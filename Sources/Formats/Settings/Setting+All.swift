@@ -82,7 +82,6 @@ extension Setting {
             set: { $0.workload.valueSize = $1 }),
     ]
 
-    /// Further rows for the clients, which say when they send values.
     static let valueScheduleSettings = [
         Setting(
             "value-interval", .clients, isLive: false,

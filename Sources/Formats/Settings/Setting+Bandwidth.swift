@@ -14,7 +14,6 @@ extension Setting {
             get: { $0.network.linkBandwidth }, set: { $0.network.linkBandwidth = $1 }),
     ]
 
-    /// Returns the option `--name`, which takes a limit such as `10Mbit`, or `none`.
     private static func bandwidthLimit(
         _ name: String, per scope: String, get: @escaping @Sendable (Scenario) -> Int?,
         set: @escaping @Sendable (inout Scenario, Int?) -> Void

@@ -54,7 +54,6 @@ extension Setting {
         }
     }
 
-    /// Returns true if `--protocol` takes `text` as the name of a built-in protocol.
     package static func isBuiltInProtocol(_ text: String) -> Bool {
         // The option parses a built-in name into the setting `dissemination`, and any other text
         // into the setting `protocol`, the path of a file.

@@ -91,7 +91,6 @@ extension Setting {
             return Inactivity(reason: "not until converged", advice: "needs '--until-converged'.")
         })
 
-    /// Returns the reason why `--gossip-peers` is inactive; nil if it is active.
     @Sendable private static func ifNoRandomPeers(_ scenario: Scenario) -> Inactivity? {
         let broadcastProtocol = scenario.broadcastProtocol
         guard broadcastProtocol.canGossipWithNeighbors else {

@@ -8,8 +8,8 @@ import Text
 /// The `set` of `--protocol` and of `--set` does nothing, because `GivenSettings` applies these two
 /// together.
 extension Setting {
-    /// The option `--protocol`. Its value is first tried as the name of a built-in protocol, such
-    /// as `plumtree`, and is otherwise the path of a file.
+    /// Its value is first tried as the name of a built-in protocol, such as `plumtree`, and is
+    /// otherwise the path of a file.
     package static let protocolFile = Setting(
         "protocol", .spreading, isLive: false,
         "The protocol: flood, acked-flood, plumtree, gossipsub, push-pull and more, or a Python file. (default: flood)",
@@ -42,8 +42,8 @@ extension Setting {
         return code.contains("gossip_lab")
     }
 
-    /// The option `--set`. All settings that a file defines share it, because their names are known
-    /// only after the file has run.
+    /// All settings that a file defines share this option, because their names are known only after
+    /// the file has run.
     package static let assignments = Setting(
         "set", .spreading, isLive: false,
         "Change a setting of the protocol file: an attribute of its class. May be repeated.",
@@ -73,7 +73,6 @@ extension Setting {
         """, .flag,
         steps: [],
         neutral: false,
-        // While the flag is off, the scenario reports no value for it (nil), rather than `false`.
         get: { $0.hasLegacyCopying ? true : nil }, set: { $0.hasLegacyCopying = $1 })
 }
 

@@ -99,7 +99,6 @@ extension Setting {
     private static let notGossipSub = Inactivity(
         reason: "not gossipsub", advice: "needs GossipSub: choose '--protocol gossipsub'.")
 
-    /// Returns a reason if GossipSub runs without `--flood-publish`; otherwise nil.
     @Sendable private static func ifNoFloodPublishing(_ scenario: Scenario) -> Inactivity? {
         // Other protocols lack the key. For them, `keyedSetting` gives the reason `notGossipSub`.
         guard let isOn = scenario.broadcastProtocol.rule[GossipSubKeys.floodPublish] else {

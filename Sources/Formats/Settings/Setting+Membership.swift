@@ -106,7 +106,6 @@ extension Setting {
         },
         value: { .duration($0) }, placeholder: "duration")
 
-    /// Returns a reason if the scenario has no probes, or has legacy memberlist; otherwise nil.
     @Sendable private static func ifLegacyOrNoProbes(_ scenario: Scenario) -> Inactivity? {
         guard scenario.detectsFailures else { return noProbes }
         let isLegacy = scenario.broadcastProtocol.rule.usesLegacyMemberlist ?? false
@@ -144,7 +143,6 @@ private enum LifeguardPart: String, CaseIterable {
 }
 
 extension MembershipSettings {
-    /// The parts of Lifeguard that are switched on.
     fileprivate var lifeguardParts: [LifeguardPart] {
         get { LifeguardPart.allCases.filter(has) }
         set {
@@ -152,7 +150,7 @@ extension MembershipSettings {
         }
     }
 
-    /// Returns true if `part` is on. A multiplier of 1 switches its part off.
+    /// A multiplier of 1 switches its part off.
     private func has(_ part: LifeguardPart) -> Bool {
         switch part {
         case .health: maxHealthMultiplier > 1
@@ -180,6 +178,5 @@ extension Scenario {
         membership.gossipToDeadTime = MembershipSettings().gossipToDeadTime
     }
 
-    /// `membership`, the settings of the failure detector; nil if the nodes run no detector.
     fileprivate var probeSettings: MembershipSettings? { detectsFailures ? membership : nil }
 }

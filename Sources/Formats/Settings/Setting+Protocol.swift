@@ -12,7 +12,6 @@ extension Setting {
             set: { $0.broadcastProtocol.switchRule($1) }
         ).parsingFirst(builtInProtocol),
 
-        // The options `--protocol` and `--set`.
         protocolFile, assignments,
 
         Setting(
@@ -48,7 +47,6 @@ extension Setting {
             get: { $0.broadcastProtocol.rule.runsFailureDetector },
             set: { scenario, isOn in
                 scenario.broadcastProtocol.rule.runsFailureDetector = isOn
-                // Without probes, `--legacy-memberlist` is switched off too.
                 if !isOn { scenario.broadcastProtocol = scenario.broadcastProtocol.withoutProbes }
             },
             ifAbsent: Inactivity(
@@ -136,7 +134,6 @@ extension Setting {
 
     static let fanoutSteps = ["1", "2", "3", "5", "8", "13"]
 
-    /// Returns the reason why the protocol cannot collect values into batches; nil if it can.
     @Sendable private static func batchingInactivity(_ scenario: Scenario) -> Inactivity? {
         if scenario.protocolFile != nil {
             return Inactivity(

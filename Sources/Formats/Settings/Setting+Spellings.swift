@@ -19,7 +19,7 @@ extension Setting {
     /// All options that describe a scenario: the table, and the further options declared below.
     static let allOptions = all + [challenge, fanout, nodesAlias] + memberlistAliases
 
-    /// `--nodes` for `--node-count`. Its help text is empty, because the help does not show it.
+    /// Its help text is empty, because the help does not show it.
     private static let nodesAlias = requireNamed("node-count").alias("nodes", "")
 
     /// `--fanout` reads and sets nothing itself: `GivenSettings` passes its value to the setting of
@@ -59,7 +59,6 @@ extension Setting {
         return requireNamed(canonicalName).alias(name, help)
     }
 
-    /// Returns the name under which the help and the reports show the setting called `name`.
     package static func usualName(of name: String) -> String { usualNames[name] ?? name }
 
     /// The settings for which `--fanout` can stand, in the order in which they are tried.
@@ -101,7 +100,6 @@ extension Setting {
     /// Other names that commands accept. Completion and the help offer only the main names.
     private static let synonyms = ["nodes": "node-count", "requests": "rate"]
 
-    /// The settings of all options, by their names without dashes.
     private static let byOption = Dictionary(
         uniqueKeysWithValues: zip(allOptions.map(\.name), allOptions))
 

@@ -29,7 +29,6 @@ extension Setting {
         ("Faults", .faults),
     ]
 
-    /// The special subjects, in the order in which they are shown.
     private static let specialSubjects: [(title: String, names: [String])] = [
         ("Gossip in rounds", names(of: [untilConverged] + rounds + gossipPeerSettings)),
         ("GossipSub", names(of: gossipSub)),

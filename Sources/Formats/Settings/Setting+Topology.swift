@@ -46,7 +46,6 @@ extension Setting {
             return hasGraphFile ? nil : noGraphFile
         })
 
-    /// The reason why a setting about the topology's file has no effect with a built-in topology.
     static let noGraphFile = Inactivity(
         reason: "no graph file", advice: "needs a graph in a file: add '--topology FILE'.")
 }

@@ -47,7 +47,6 @@ package struct Setting: Sendable {
     /// True if the setting can change while a cluster runs. Changes of other settings restart the
     /// run.
     package let canChangeWhileRunning: Bool
-    /// The help in a sentence or two.
     private(set) var help: String
     /// Further help; empty if there is none.
     let discussion: String
@@ -79,13 +78,10 @@ package struct Setting: Sendable {
 
     /// Returns the value in a scenario, which is `.absent` if the scenario has none.
     package let value: @Sendable (Scenario) -> SettingValue
-    /// Parses a value, and returns the setting with it.
     private(set) var parse: @Sendable (String) throws -> GivenSetting
     /// Returns the reason why the setting is inactive in a scenario; nil if it is active.
     let inactivity: @Sendable (Scenario) -> Inactivity?
 
-    /// Creates a setting.
-    ///
     /// - Parameters:
     ///   - isLive: The value of `canChangeWhileRunning`.
     ///   - steps: The values that the menu steps through; by default, the choices of `format`.
@@ -209,7 +205,6 @@ package struct Setting: Sendable {
 
     // MARK: Lookup
 
-    /// Returns the function that parses a value of the setting called `name`.
     package static func parser(of name: String) -> @Sendable (String) throws -> GivenSetting {
         requireNamed(name).parse
     }
@@ -222,7 +217,6 @@ package struct Setting: Sendable {
         return setting
     }
 
-    /// Returns the setting called `name`; nil if the table has none.
     package static func named(_ name: some StringProtocol) -> Setting? { byName[String(name)] }
 
     private static let byName = Dictionary(uniqueKeysWithValues: zip(all.map(\.name), all))

@@ -4,11 +4,10 @@ import Text
 
 /// The conversion between the text and the value of a setting.
 ///
-/// Each `Setting` is declared with a format. For example, `.interval` parses `250ms` into a
-/// `TimeSpan`, and turns that into `SettingValue.duration` for reports and the menu. The parsers
-/// that command-line options share are in `OptionText`.
+/// For example, `.interval` parses `250ms` into a `TimeSpan`, and turns that into
+/// `SettingValue.duration` for reports and the menu.
 struct SettingFormat<Value: Sendable>: Sendable {
-    /// Parses a value. Throws a `ValidationError` that says what is expected.
+    /// Throws a `ValidationError` that says what is expected.
     let parse: @Sendable (String) throws -> Value
     let value: @Sendable (Value) -> SettingValue
     /// The names of all values; empty for numbers.
@@ -19,7 +18,6 @@ struct SettingFormat<Value: Sendable>: Sendable {
     /// numeric. All times are compared in milliseconds, even if they are written in seconds.
     var unit: MetricUnit?
 
-    /// Returns the format of a choice among `values`, each of which is written as its `name`.
     static func choice(among values: [Value], name: @escaping @Sendable (Value) -> String)
         -> SettingFormat
     {
@@ -38,7 +36,6 @@ extension SettingFormat where Value: CaseIterable & RawRepresentable<String> {
 }
 
 extension SettingFormat where Value == Int {
-    /// Returns the format of whole numbers within `range`, such as `25`.
     static func wholeNumber(_ range: ClosedRange<Int>) -> SettingFormat {
         SettingFormat(
             parse: { try OptionText.wholeNumber($0, in: range) }, value: { .integer(UInt64($0)) },

@@ -6,7 +6,6 @@ extension TableRow {
         "source", "src", "from", "origin", "start", "sender", "parent", "tail", "von", "quelle",
         "origen", "origem", "origine",
     ]
-    /// The headings for the second end.
     private static let targetWords: Set = [
         "target", "tgt", "dst", "dest", "destination", "to", "end", "receiver", "recipient",
         "child", "head", "sink", "neighbor", "neighbour", "nach", "ziel", "destino", "cible",

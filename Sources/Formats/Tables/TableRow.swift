@@ -20,15 +20,11 @@ package struct TableRow: Hashable, Sendable {
     /// The field at `index`; empty beyond the last.
     subscript(index: Int) -> String { index < fields.count ? fields[index] : "" }
 
-    /// The indices of the fields that are not empty.
     var nonEmptyIndices: [Int] { fields.indices.filter { !fields[$0].isEmpty } }
 
-    /// Removes the empty fields at the end.
     mutating func removeTrailingEmptyFields() {
         while let last = fields.last, last.isEmpty { fields.removeLast() }
     }
-
-    // The reading of a CSV file whose separator is not known, as in `a;b` or `a,b`.
 
     /// Returns the rows of `text` for each separator that it may have: the one that a first
     /// line such as `sep=;` declares, or else tabs, semicolons, commas and bars.

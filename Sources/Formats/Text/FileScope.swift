@@ -16,7 +16,6 @@ package enum FileScope: Hashable, Sendable {
     /// The scope for the settings that are being parsed.
     @TaskLocal package static var current = FileScope.anywhere
 
-    /// Returns true if the scope has a file called `name`.
     func contains(_ name: String) -> Bool {
         guard let path = try? path(of: name) else { return false }
         return LineFile.exists(at: path)

@@ -11,7 +11,6 @@ struct NodeRangeText {
 
     /// Creates a range from a word such as `n3` or `n0-n8`. Throws a `ValidationError`.
     init(_ word: Substring) throws {
-        // A single node, `n3`, is both the first and the last end.
         let ends = word.split(separator: "-", omittingEmptySubsequences: false)
         guard ends.count <= 2, let first = ends.first.flatMap(NodeID.init(name:)),
             let last = ends.last.flatMap(NodeID.init(name:))

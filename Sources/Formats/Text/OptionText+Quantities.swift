@@ -206,7 +206,6 @@ extension OptionText {
     static func rate(_ text: Substring) -> Double? {
         let parts = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
 
-        // Before the slash is the amount: `10k ops` is 10,000.
         let nouns = ["ops", "op", "requests", "req", "rps", "qps", "Hz"]
         var amountText = parts[0]
         if let noun = nouns.first(where: amountText.hasSuffix) {
@@ -215,7 +214,7 @@ extension OptionText {
         while amountText.last == " " { amountText.removeLast() }
         guard let amount = number(amountText) else { return nil }
 
-        // After the slash is the unit of time. Without a slash, the amount is per second.
+        // Without a slash, the amount is per second.
         guard parts.count == 2 else { return amount }
         guard let unit = Unit(name: parts[1]) else { return nil }
         return unit == .seconds ? amount : amount * 1e9 / Double(unit.nanosecondCount)

@@ -19,7 +19,6 @@ extension String {
                 let scalar = character(String(decoding: name, as: UTF8.self))
             {
                 result += scalar.utf8
-                // Skip the name and its semicolon.
                 rest = rest.dropFirst(name.count + 1)
             } else {
                 result.append(byte)

@@ -67,7 +67,6 @@ extension String {
         return "'" + replacingBytes(of: "'", with: "'\\''") + "'"
     }
 
-    /// A word in which the shell gets the text from `printf`.
     private var printfWord: String {
         // $(…) drops line feeds at the end, so those are written as $'\n'. The rest of the text
         // avoids the syntax $'…', because the shell dash lacks it.

@@ -17,7 +17,6 @@ package struct ReadDeltaCodec: Sendable {
     /// The highest value in a list that is encoded. Higher values would need too much memory.
     private static let highestValue = (1 << 24) - 1
 
-    /// The values in the latest list of each node.
     private var latestLists: [NodeID: ValueSet] = [:]
 
     package init() {}
@@ -78,7 +77,6 @@ package struct ReadDeltaCodec: Sendable {
         return (key, values)
     }
 
-    /// Returns the first list in a reply, and its key; nil if there is none.
     private static func findList(in reply: JSONObject) -> (key: String, elements: [JSONValue])? {
         for member in reply.members {
             if case .array(let elements) = member.value { return (member.key, elements) }

@@ -45,7 +45,6 @@ extension TimedEvent {
 
 /// Appends members, such as `,"node":"n1"`, to a JSON object that already has its first member.
 private struct MemberWriter: TraceEventWriter {
-    /// The names of all nodes; empty if they are n0, n1 ….
     let names: [String]
     var bytes: [UInt8] = []
 
@@ -90,7 +89,6 @@ private struct MemberWriter: TraceEventWriter {
         addList(faults) { writer, fault in JSONValue.string("\(fault)").write(into: &writer.bytes) }
     }
 
-    /// Writes a change of settings in its public form, by converting it to the internal form.
     mutating func write(_ key: String, _ change: ScenarioChange) { write(key, LiveChange(change)) }
 
     mutating func write(_ key: String, _ change: LiveChange) {
@@ -98,7 +96,6 @@ private struct MemberWriter: TraceEventWriter {
         change.json.write(into: &bytes)
     }
 
-    /// Appends a JSON array; `addItem` appends each of `items`.
     private mutating func addList<Item>(
         _ items: some Sequence<Item>, _ addItem: (inout Self, Item) -> Void
     ) {
@@ -116,7 +113,6 @@ private struct MemberWriter: TraceEventWriter {
         addList(nodes) { writer, node in writer.addName(of: node) }
     }
 
-    /// Appends the name of a node, in quotes.
     private mutating func addName(of node: NodeID) {
         if names.isEmpty {
             bytes += "\"\(node)\"".utf8

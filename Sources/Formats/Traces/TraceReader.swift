@@ -22,7 +22,6 @@ package struct TraceReader {
     /// The settings of the run, with the changes so far.
     private var scenario: Scenario
     private let nodesByName: [String: NodeID]
-    /// The number of values that clients have broadcast.
     private var valueCount = 0
     /// The messages in flight, by their numbers.
     private var inFlight: [Int: MessageInFlight] = [:]
@@ -47,8 +46,8 @@ package struct TraceReader {
         return TimedEvent(instant: try members.instant, event: event)
     }
 
-    /// Returns the event whose line has `"event":name`; nil for a line to skip, such as one with an
-    /// unknown name. An unknown reason for a drop or a failure gets a default instead.
+    /// Returns nil for a line to skip, such as one with an unknown name. An unknown reason for a
+    /// drop or a failure gets a default instead.
     private mutating func event(named name: String, _ members: Members) throws -> RunEvent? {
         switch name {
         // Messages.
@@ -115,7 +114,6 @@ package struct TraceReader {
 
     // MARK: Messages
 
-    /// Returns the message that the line describes, and notes that it is in flight.
     private mutating func sentMessage(_ members: Members) throws -> Message {
         let number = try members.number("message")
         let content = try sentContent(members)

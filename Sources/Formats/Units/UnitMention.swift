@@ -11,7 +11,6 @@ struct UnitMention {
     private static let unitLabels: Set = [
         "unit", "units", "einheit", "einheiten", "unité", "unités", "unidad", "unidade", "unità",
     ]
-    /// The words for a latency.
     static let latencyWords: Set = [
         "latency", "latencies", "latenz", "delay", "delays", "rtt", "rtts", "ping", "pings", "trip",
     ]

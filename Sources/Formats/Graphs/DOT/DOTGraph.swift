@@ -10,8 +10,8 @@
 /// A short statement can apply to many nodes or edges, through subgraphs and defaults. So the graph
 /// counts its *work*, in units such as one attribute or member copied, and throws at a limit.
 ///
-/// `DOTParser` calls a method for each statement. Nodes go into `builder` at once. Their attributes
-/// and the edges wait until `finish()`, because later statements can change them.
+/// Nodes go into `builder` at once. Their attributes and the edges wait until `finish()`, because
+/// later statements can change them.
 struct DOTGraph {
     typealias Token = DOTScanner.Token
     typealias Attributes = [String: Token]
@@ -58,7 +58,6 @@ struct DOTGraph {
         var defaults = Defaults()
     }
 
-    /// The identity of a named subgraph.
     private struct SubgraphKey: Hashable {
         /// The index in `subgraphs` of the subgraph around it.
         let parent: Int
@@ -97,7 +96,7 @@ struct DOTGraph {
     private var edges: [Edge] = []
     private var edgeIndices: [EdgeKey: Int] = [:]
 
-    /// The subgraphs. The first is the graph itself.
+    /// The first is the graph itself.
     private var subgraphs = [Subgraph()]
     private var subgraphIndices: [SubgraphKey: Int] = [:]
     /// The newest subgraph with each name, in any parent.
@@ -108,7 +107,7 @@ struct DOTGraph {
 
     private var work = 0
 
-    /// Creates an empty graph. With `keepsEscapes`, nodes have their names as they are written.
+    /// With `keepsEscapes`, nodes have their names as they are written.
     init(keepsEscapes: Bool) { self.keepsEscapes = keepsEscapes }
 
     /// The number of open subgraphs.
@@ -213,7 +212,6 @@ struct DOTGraph {
         }
     }
 
-    /// Returns the attributes that affect the label or the position of a node.
     private static func relevantToNodes(_ attributes: Attributes) -> Attributes {
         attributes.filter { name, _ in
             ["label", "shape", "pos"].contains(name) || NodeAttributes.isCoordinate(name)
@@ -234,8 +232,8 @@ struct DOTGraph {
         for end in ends {
             let targets = try members(of: end)
             let pairCount = sources.count * targets.count
-            // Check the limit of links. The builder gets them only in `finish()`, so it has not
-            // counted the earlier edges either.
+            // The builder gets the links only in `finish()`, so it has not counted the earlier
+            // edges either.
             try builder.checkRoom(forLinks: edges.count + pairCount)
             // Each new edge gets all the attributes, at two units of work for each.
             try countWork(2 * pairCount * withDefaults.count)
@@ -308,7 +306,6 @@ struct DOTGraph {
         for edge in edges { try addLink(for: edge) }
     }
 
-    /// Sets the labels and positions of the nodes, and warns about the first unusable `pos`.
     private mutating func finishNodes() throws(GraphFileError) {
         var firstBadPosition: Token?
         for node in nodes.indices {

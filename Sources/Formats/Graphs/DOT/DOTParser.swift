@@ -1,7 +1,7 @@
 /// A recursive-descent parser for Graphviz's DOT language, such as `graph { a -- b [delay=5] }`.
 ///
-/// `DOTScanner` supplies the tokens, and `DOTGraph` gives the statements their effects. An *end* is
-/// one side of an edge operator: the statement `a -- { b c }` has the ends `a` and `{ b c }`.
+/// An *end* is one side of an edge operator: the statement `a -- { b c }` has the ends `a` and `{ b
+/// c }`.
 struct DOTParser {
     private typealias Token = DOTScanner.Token
 
@@ -39,7 +39,6 @@ struct DOTParser {
 
     // MARK: Tokens
 
-    /// Consumes `token`, and returns it.
     @discardableResult
     private mutating func advance() throws(GraphFileError) -> Token {
         let current = token
@@ -55,14 +54,12 @@ struct DOTParser {
         return true
     }
 
-    /// Consumes `,` or `;` if it comes next. Returns true if it did.
     private mutating func takeSeparator() throws(GraphFileError) -> Bool {
         guard token.kind == .symbol(",") || token.kind == .symbol(";") else { return false }
         try advance()
         return true
     }
 
-    /// Consumes `--` or `->` if it comes next. Returns true if it did.
     private mutating func takeEdgeOperator() throws(GraphFileError) -> Bool {
         guard case .edge(let isArrow) = token.kind else { return false }
         guard isArrow == graph.isDirected else {
@@ -76,8 +73,7 @@ struct DOTParser {
         return true
     }
 
-    /// Reads a name or a value, such as `a` or `"New York"`, which DOT's grammar calls an *ID*.
-    /// `expected` describes it for the error.
+    /// Reads a name or a value, such as `a` or `"New York"`. `expected` describes it for the error.
     @discardableResult
     private mutating func readID(expected: String) throws(GraphFileError) -> Token {
         guard token.isID else { throw syntaxError(expected: expected) }
@@ -136,7 +132,6 @@ struct DOTParser {
         var ends: [DOTGraph.End] = []
         repeat {
             guard let end = try readEnd(isFirst: ends.isEmpty) else {
-                // The statement was an assignment, which has no effect.
                 return
             }
             ends.append(end)

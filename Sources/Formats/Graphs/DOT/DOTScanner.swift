@@ -17,7 +17,6 @@ struct DOTScanner {
             case symbol(Unicode.Scalar)
             /// The edge operator `->` or `--`.
             case edge(isDirected: Bool)
-            /// The end of the file.
             case end
         }
 
@@ -71,7 +70,6 @@ struct DOTScanner {
         position += 1
     }
 
-    /// True at the UTF-8 bytes of a no-break space.
     private var isAtNoBreakSpace: Bool { peek() == "\u{C2}" && peek(1) == "\u{A0}" }
 
     /// True at the UTF-8 bytes of one of “, ” and „.
@@ -119,7 +117,6 @@ struct DOTScanner {
         while let character = peek(), character != "\n" { position += 1 }
     }
 
-    /// Skips a comment such as `/* note */`.
     private mutating func skipBlockComment() throws(GraphFileError) {
         let startLine = line
         position += 2

@@ -1,7 +1,6 @@
 import JSON
 
-/// Recognizes the form of a graph in JSON, and passes its parts to the reader for that form. Each
-/// branch below shows the JSON that it is for.
+/// Recognizes the form of a graph in JSON, and passes its parts to the reader for that form.
 extension GraphJSONParser {
     /// The keys under which a graph has the number of its nodes.
     private static let countKeys = [
@@ -9,7 +8,6 @@ extension GraphJSONParser {
         "vertices",
     ]
 
-    /// Reads `graph` in the first form that matches it.
     mutating func readGraph(_ graph: Element) throws(GraphFileError) {
         let nodes = graph["nodes", "vertices"]
         let links = try findLinks(in: graph)
@@ -87,7 +85,6 @@ extension GraphJSONParser {
         }
     }
 
-    /// Reads a graph that is an array, in the first form that matches it.
     private mutating func readArray(_ array: Element) throws(GraphFileError) {
         let entries = array.children
         if array.isTable {

@@ -27,7 +27,6 @@ extension GraphJSONParser {
         nodes: [Element], nodeNames: [String]?, links: [Element], isYUpwards: Bool
     ) throws(GraphFileError) {
         // The ends are read before the nodes, because they show which key of a node holds its id.
-        // Link i has its source at 2i, and its target at 2i + 1.
         let ends = try allEnds(of: links)
 
         if let nodeNames {

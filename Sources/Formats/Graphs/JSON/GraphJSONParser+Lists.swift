@@ -8,7 +8,6 @@ import JSON
 ///     {"a": {"b": 1.5}, "b": {"a": 1.5}}                              lists with weights
 ///     [{"id": "a", "peers": ["b"]}, {"id": "b", "peers": ["a"]}]      records
 extension GraphJSONParser {
-    /// One item in a list of neighbours.
     private struct Neighbor {
         /// The value at which errors are reported. In an array, it also gives the node's name.
         let element: Element
@@ -208,7 +207,6 @@ extension GraphJSONParser {
         if !someListNamesNode { try checkOuterKeysAreNodes(in: entries) }
     }
 
-    /// Returns true if `list`, an object or an array, has a neighbour that is a known node.
     private func namesSomeNode(_ list: Element) -> Bool {
         if let keys = list.keys { return keys.contains(where: isNode) }
         return list.children.contains { isNode(neighbor(in: $0).element.nodeName) }

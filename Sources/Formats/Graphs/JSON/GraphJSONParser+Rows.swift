@@ -5,8 +5,6 @@ import JSON
 ///     [[0, 1], [1, 2]]                       an edge list: each row is a link
 ///     [[1], [0, 2], [1]]                     neighbour lists: row i has the neighbours of node i
 ///     [[0, 1, 0], [1, 0, 1], [0, 1, 0]]      an adjacency matrix
-///
-/// `JSONTableEvidence` tells which formats fit a table.
 extension GraphJSONParser {
     static let rowFormats: [GraphFormat] = [.edgeList, .neighborList, .matrix]
 
@@ -19,14 +17,12 @@ extension GraphJSONParser {
         _ table: Element, of nodes: Element?, as formats: [GraphFormat], isYUpwards: Bool = false
     ) throws(GraphFileError) {
         let rows = table.children
-        // A null passes as an empty row.
         if let row = rows.first(where: { !$0.isArray && !$0.isNull }) {
             throw makeError("expected an array like the first, found \(row.value.summary)", at: row)
         }
 
         let format = try detectFormat(of: table, among: formats)
         if format == .edgeList {
-            // The links introduce the nodes.
             try readNodeLinkGraph(nodes: [], nodeNames: nil, links: rows, isYUpwards: false)
             return
         }

@@ -37,8 +37,7 @@ struct GraphJSONParser {
     static func parse(
         _ bytes: [UInt8], rowFormat: GraphFormat? = nil
     ) throws(GraphFileError) -> GraphBuilder {
-        // The scanner of Graphviz's language DOT is borrowed to skip the leading comments, which
-        // may be `# note`, `// note` or `/* note */`.
+        // DOT's scanner is borrowed to skip the leading comments.
         var scanner = DOTScanner(bytes)
         try scanner.skipBlanks()
 
@@ -170,7 +169,6 @@ struct GraphJSONParser {
 
     private func line(of element: Element) -> Int { element.line(in: bytes, from: documentStart) }
 
-    /// Returns an error in the line where `element` begins.
     func makeError(_ problem: String, at element: Element) -> GraphFileError {
         GraphFileError(problem, line: line(of: element))
     }
@@ -186,14 +184,12 @@ struct GraphJSONParser {
         builder.warnings.append(.unlistedNodes(names, line: line(of: firstEnd)))
     }
 
-    /// Warns that `count` frames around groups of nodes are left out.
     mutating func warnOfFrames(count: Int, at firstFrame: Element) {
         builder.warnings.append(.unlinkedGroups(count, line: line(of: firstFrame)))
     }
 
     // MARK: Adding nodes
 
-    /// Returns true if a node called `name` has been added.
     func isNode(_ name: String?) -> Bool {
         guard let name else { return false }
         return builder.existingNode(name) != nil

@@ -11,7 +11,6 @@ struct JSONElement {
         let element: JSONElement
     }
 
-    /// A key of an object, with the text of its string or number.
     struct ScalarMember {
         let key: String
         let text: String
@@ -86,7 +85,7 @@ struct JSONElement {
     /// array, so `[0, 1]` gives `(0, 1)`.
     var nodeName: String? { Self.text(of: value, arrayDepth: Self.maximumNameDepth) }
 
-    /// The same as `nodeName`, but also nil if the name is too long for a node.
+    /// Like `nodeName`, but also nil if the name is too long for a node.
     var nodeNameWithinLimit: String? {
         guard let nodeName, nodeName.utf8.count <= GraphBuilder.maximumNameLength else {
             return nil
@@ -162,7 +161,6 @@ struct JSONElement {
             }
         }
 
-        /// Moves past white space, whose ASCII codes are at most that of the space.
         mutating func skipBlanks() {
             while offset < bytes.count, bytes[offset].ascii <= " " { offset += 1 }
         }

@@ -7,8 +7,7 @@ import JSON
 /// or the neighbours of the nodes 0 to 3. So a format is *proven* if the cells have a pattern that
 /// is typical of it, and merely *fits* if it remains plausible.
 ///
-/// In an edge list, each row is a link: two *ends*, and perhaps a weight. In neighbour lists, row i
-/// has the neighbours of node i. In a matrix, null, false, 0 and negative numbers mean no link.
+/// In an edge list, a row has two *ends*, and perhaps a weight.
 struct JSONTableEvidence {
     private let rows: [[JSONElement]]
     /// True if there are as many columns as rows, and each cell is a number, a Boolean or null.
@@ -31,7 +30,6 @@ struct JSONTableEvidence {
     /// True if each row has only the numbers of other rows, each at most once: `[[1, 2], [2], []]`.
     var areListsOfIndices: Bool { indexLists != nil }
 
-    /// The format that the cells prove; nil if they prove none.
     var provenFormat: GraphFormat? {
         if areSymmetricLists { return .neighborList }
         if isSquare && isTypicalMatrix { return .matrix }
@@ -89,7 +87,6 @@ struct JSONTableEvidence {
         }
     }
 
-    /// True if the rows may be neighbour lists.
     private var fitsNeighborLists: Bool {
         let hasEvidenceOfLists = listsReachEveryNode || hasNodeInThirdColumn
         if hasEvidenceOfLists { return true }

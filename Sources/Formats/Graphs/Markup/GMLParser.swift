@@ -42,9 +42,8 @@ struct GMLParser {
 
     private init(bytes: [UInt8]) { self.bytes = bytes }
 
-    /// Returns true if a file is GML. `head` is the start of the file, in lower case. It must have
-    /// `graph [` at the start of a line, or anywhere if the file begins with `creator` or
-    /// `version`.
+    /// Returns true if `head`, the start of a file in lower case, has `graph [` at the start of a
+    /// line, or anywhere if it begins with `creator` or `version`.
     static func recognizes(_ head: String) -> Bool {
         // Matches `graph [ node [` and `graph [ directed 1`. In place of the key, there may be `]`,
         // a comment, or the end of the text.
@@ -265,7 +264,6 @@ struct GMLParser {
         }
     }
 
-    /// Skips the list of `entry`, if it has one.
     private mutating func skip(_ entry: Entry) throws(GraphFileError) {
         let hasList = entry.text == nil
         guard hasList else { return }

@@ -33,14 +33,12 @@ struct MarkupGraph {
 
         init(line: Int) { self.line = line }
 
-        /// Adds an attribute, unless its name is too long.
         mutating func setAttribute(_ name: String, to text: String) {
             guard name.utf8.count <= GraphBuilder.maximumNameLength else { return }
             attributes.append(Attribute(name: name, text: text))
         }
     }
 
-    /// The ends of a link at which an arrowhead is drawn.
     struct Arrowheads {
         var isAtSource = false
         var isAtTarget = false
@@ -72,7 +70,6 @@ struct MarkupGraph {
     var defaultLink = Link(line: 0)
     var warnings: [GraphFileError] = []
 
-    /// Returns a builder with the nodes and links, in which a node is an index.
     func makeBuilder() throws(GraphFileError) -> GraphBuilder {
         if nodes.isEmpty && links.isEmpty { throw GraphFileError("the graph has no nodes") }
         var builder = GraphBuilder()
@@ -95,7 +92,7 @@ struct MarkupGraph {
         return builder
     }
 
-    /// Returns the ids that links name. Throws if a link lacks an end.
+    /// Throws if a link lacks an end.
     private func linkedIDs() throws(GraphFileError) -> Set<IDBytes> {
         var ids: Set<IDBytes> = []
         for link in links {
@@ -124,7 +121,7 @@ struct MarkupGraph {
         return nodes.filter { !isFrame($0) }
     }
 
-    /// Returns the index of each node by its id. Throws if an id is missing or repeated.
+    /// Throws if an id is missing or repeated.
     private static func indexByID(of nodes: [Node]) throws(GraphFileError) -> [IDBytes: Int] {
         var indexByID: [IDBytes: Int] = [:]
         for (index, node) in nodes.enumerated() {

@@ -63,7 +63,6 @@ struct XMLScanner {
         return try nextChild(collectingTextIn: &text)
     }
 
-    /// Returns the next child like `nextChild()`, and appends the text before it to `text`.
     private mutating func nextChild(
         collectingTextIn text: inout String
     ) throws(GraphFileError) -> Tag? {
@@ -112,7 +111,6 @@ struct XMLScanner {
         return text
     }
 
-    /// Skips the rest of the innermost open element.
     mutating func skipContent() throws(GraphFileError) { _ = try readContent() }
 
     // MARK: Tags
@@ -208,7 +206,6 @@ struct XMLScanner {
         return true
     }
 
-    /// Skips and returns a double or single quote, if one is next.
     private mutating func takeQuote() -> Unicode.Scalar? {
         if take("\"") { return "\"" }
         if take("'") { return "'" }

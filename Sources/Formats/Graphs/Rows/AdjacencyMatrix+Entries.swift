@@ -7,7 +7,6 @@ extension AdjacencyMatrix {
     /// Returns an entry such as `1`, `0,5`, `1/3`, `8ms` or `yes` as a number, with 0 for no link;
     /// nil if it is no entry.
     static func entryValue(_ text: String) -> Double? {
-        // The most common entries need no parsing.
         if text == "0" { return 0 }
         if text == "1" { return 1 }
         guard text.utf8.count <= maximumEntryLength else { return nil }

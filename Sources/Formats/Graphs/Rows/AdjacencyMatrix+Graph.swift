@@ -57,7 +57,6 @@ extension AdjacencyMatrix {
         return (links(omitting: nil), GraphFileError("\(takenForWeight), \(advice)"))
     }
 
-    /// Returns the links, leaving out those whose entry is `infinity` if that is not nil.
     private func links(omitting infinity: Double?) -> NeighborListGraph {
         let isMinusOneLink = isLaplacian
         func isLink(_ value: Double) -> Bool {

@@ -15,7 +15,7 @@ extension AdjacencyMatrix {
     static func looksLikeMatrix(_ rows: [TableRow]) -> Bool {
         guard rows.count <= rowLimit else { return false }
 
-        // Split rows such as `0110`, and skip the titles, which have fewer than three fields.
+        // Titles have fewer than three fields.
         let body = withOneEntryPerField(rows).drop { $0.fields.count < 3 }
         guard body.count > 2 else { return false }
 
@@ -79,7 +79,6 @@ extension AdjacencyMatrix {
                     + "numpy.savetxt does", line: row.line)
         }
 
-        // Split rows such as `0110`, unless there are too many rows for any matrix.
         let rows = rows.count > rowLimit ? rows : withOneEntryPerField(rows)
 
         // Skip the titles and the header, which have only text after their first field.

@@ -120,7 +120,6 @@ struct AdjacencyMatrix {
         if hasNumberInCorner && !allowsNumberInCorner { return nil }
         if hasCorner, let unit = UnitMention(text: top[0], line: top.line) { unitMentions = [unit] }
 
-        // 5. Decide if the table could be an edge list too.
         isUnambiguous = hasConclusiveLabels || hasTypicalEntries
     }
 
@@ -187,7 +186,7 @@ struct AdjacencyMatrix {
     ///     b,0,1      b,1,0      1,1,0
     private mutating func readHeader(_ header: TableRow, aboveLabels: Bool) -> [Int]? {
         let size = nodeCount
-        // The header has a heading for each node, and above labels it may begin with a corner.
+        // Above labels, the header may begin with a corner.
         let headings = header.fields.suffix(size).map(Self.name(in:))
         let maximumWidth = aboveLabels ? size + 1 : size
         guard headings.count == size, header.fields.count <= maximumWidth, Self.areNames(headings)

@@ -13,7 +13,6 @@ extension ArraySlice<ListScanner.Token> {
         return hasSecondValue ? nil : self[(start + 1)..<end]
     }
 
-    /// The index of the bracket that opens the literal; nil if there is none.
     private var startOfLiteral: Int? {
         // In an assignment such as `graph = {…}`, it is the first bracket after `=`.
         let equalsSign = firstIndex {

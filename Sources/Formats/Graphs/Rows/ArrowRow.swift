@@ -6,13 +6,12 @@
 struct ArrowRow {
     /// Arrow i is between node i and node i + 1. There is at least one arrow.
     private(set) var arrows: [EdgeListParser.ArrowDirection] = []
-    /// The words of each node's name.
     private var nodeWords: [[String]] = [[]]
     /// The words after the last name, such as `5` and `ms`.
     private var weightWords: ArraySlice<String> = []
     private let row: TableRow
 
-    /// Divides `row` at its arrows. Throws unless each arrow is between two nodes.
+    /// Throws unless each arrow is between two nodes.
     init(_ row: TableRow) throws(GraphFileError) {
         self.row = row
         try splitAtArrows()

@@ -1,9 +1,8 @@
 /// Rows in brackets, as programs print a matrix or a list of links: `[[0 1] [1 0]]`, `[0 1; 1 0]`,
 /// `[(0, 1), (1, 2)]`, or one `[0, 1]` per line.
 ///
-/// This reader only removes the notation. `RowFileParser` decides what the rows mean.
-///
-/// A *title* is a line without brackets above the rows.
+/// This reader only removes the notation. `RowFileParser` decides what the rows mean. A *title* is
+/// a line without brackets above the rows.
 enum BracketedRows {
     private typealias Token = ListScanner.Token
 
@@ -19,7 +18,6 @@ enum BracketedRows {
                 continue
             }
 
-            // Any other line must be a title.
             let hasRoomForTitle = lists.isEmpty && titles.count < RowFileParser.maximumTitleRowCount
             guard hasRoomForTitle, !line.contains(where: { $0.kind == .openingBracket }) else {
                 return nil

@@ -28,7 +28,6 @@ struct EdgeListColumns {
     /// The column with the unit of a number, such as `ms`; nil if there is none.
     private var unitColumn: Int?
     private(set) var header: TableRow?
-    /// The index of the first row with a link.
     private(set) var firstLinkRowIndex = 0
 
     init(of rows: [TableRow]) {
@@ -36,7 +35,6 @@ struct EdgeListColumns {
         if let index = candidates.first(where: { Self.isNamedHeader(at: $0, in: rows) }),
             let ends = rows[index].linkColumns
         {
-            // A named header gives all the columns.
             let headings = rows[index].fields
             source = ends.source
             target = ends.target
@@ -77,7 +75,6 @@ struct EdgeListColumns {
         firstLinkRowIndex = index
     }
 
-    /// Takes the first two columns in use for the ends of the links.
     private mutating func findEnds(in rows: [TableRow]) {
         guard firstLinkRowIndex < rows.count else { return }
 
@@ -87,14 +84,13 @@ struct EdgeListColumns {
         target = columns[1]
     }
 
-    /// Returns the columns in use. They are those that are not empty in:
+    /// Returns the columns that are not empty in:
     ///
     /// 1. The header, if the rows have a separator. A column that only numbers the links is left
     ///    out, so `id,left,right` gives the last two columns.
     /// 2. The first link, if it is below any other header, or fills at most one field.
     /// 3. Otherwise, any of the first links.
     private func columnsInUse(in rows: [TableRow]) -> [Int] {
-        // 1. The header.
         if let header, rows[0].separator != nil {
             var columns = header.nonEmptyIndices
             let beginsWithLinkNumber =
@@ -104,12 +100,11 @@ struct EdgeListColumns {
             return columns
         }
 
-        // 2. The first link.
         let columnsOfFirstLink = rows[firstLinkRowIndex].nonEmptyIndices
         if header != nil || columnsOfFirstLink.count <= 1 { return columnsOfFirstLink }
 
-        // 3. The first links. So `a,,5` above `b,c,7` lacks a node, whereas `a,,b` above `b,,c` has
-        // an unused column.
+        // By rule 3, `a,,5` above `b,c,7` lacks a node, whereas `a,,b` above `b,,c` has an unused
+        // column.
         let sample = rows[firstLinkRowIndex...].prefix(Self.headerSearchRowCount)
         return Set(sample.flatMap(\.nonEmptyIndices)).sorted()
     }
@@ -153,8 +148,7 @@ struct EdgeListColumns {
         return heading.isEmpty ? "\(column + 1)" : heading
     }
 
-    /// Returns the fields of `row` other than its two nodes, named by their heading or else by
-    /// their column number, counted from 1.
+    /// Returns the fields of `row` other than its two nodes, each under `name(ofColumn:)`.
     ///
     /// networkx ends a row with a Python dictionary, whose members are attributes too. The row
     /// `a b 8 {'loss': 1}` has the attribute `3` with the value 8, and `loss` with the value 1.

@@ -16,7 +16,6 @@ extension EdgeListParser {
         let first = rows[0]
 
         if areBrokenLists {
-            // Blame the first later row that is no list, or else the first row.
             let culprit = rows.dropFirst().first { !Self.beginsLikeList($0) } ?? first
             throw GraphFileError(
                 "expected only links, as in 'a b', or only neighbour lists, as in 'a: b, c'",

@@ -7,7 +7,6 @@
 /// then divides a row with arrows, and `EdgeListColumns` finds the nodes in any other file.
 /// `EdgeListParser+Checks` looks for rows that were probably not meant as links.
 struct EdgeListParser {
-    /// The way in which a link goes between the nodes to the left and to the right of an arrow.
     enum ArrowDirection { case forward, backward, bothWays }
 
     /// The symbols that may stand between two nodes. All are called arrows, even the plain dashes.
@@ -82,7 +81,6 @@ struct EdgeListParser {
 
             // `alignedWords` may have found fewer than two names.
             guard names.count > 1, !names.contains("") else { throw missingNodeError(in: row) }
-            // A spreadsheet writes an error such as `#N/A` into a cell whose formula fails.
             if let error = names.first(where: TableRow.spreadsheetErrors.contains) {
                 throw GraphFileError(
                     "'\(error)' is an error of the spreadsheet: correct the cell there",
@@ -94,7 +92,6 @@ struct EdgeListParser {
             let source = try builder.findOrAddNode(names[0])
             let target = try builder.findOrAddNode(names[1])
 
-            // A column such as Gephi's `Type` may say `Directed` or `Undirected`.
             let direction = columns.directionColumn.map { row[$0].lowercased() }
             let isDirected = direction == "directed" || direction == "true"
             try builder.addLink(source, target, isDirected: isDirected)
@@ -226,7 +223,6 @@ struct EdgeListParser {
     private var hasArrowsBetweenLongNames: Bool {
         guard isSplitAtSpaces else { return false }
 
-        // A source is the words before an arrow, and a target is the words after it.
         let sampleRowCount = 100
         var sources: [ArraySlice<String>] = []
         var targets: [ArraySlice<String>] = []

@@ -1,9 +1,8 @@
 /// One node with its neighbours in a graph file: a line, or a member of a dictionary.
 ///
 /// In `a: b, c`, the *key* is `a`, the *sign* is the colon, and the *items* are the three tokens
-/// after it: `b`, the comma and `c`. `KeyedLists` later divides the items into neighbours. A sign
-/// may also be `=` or an arrow, or be missing before a bracket: `a [b, c]`. While a bracket is
-/// open, a *line* continues across line breaks.
+/// after it: `b`, the comma and `c`. A sign may also be `=` or an arrow, or be missing before a
+/// bracket: `a [b, c]`. While a bracket is open, a *line* continues across line breaks.
 ///
 /// A *block* is a line such as `a:` with its items on indented lines below it, as in YAML. A
 /// *title* is a line above the first node, such as `Adjacency list:`.
@@ -13,7 +12,6 @@ struct KeyedEntry {
     /// The `sign` that is recorded for `a:b,c`, which has no space after its colon. It differs from
     /// `:` because such a line is weaker evidence of a list: it may be an address with a port.
     private static let tightColonSign = "::"
-    /// The marks before an item of a list.
     private static let bullets = ["-", "*", "•"]
     /// The words that suggest that a key is a title.
     private static let titleWords: Set = [
@@ -23,7 +21,7 @@ struct KeyedEntry {
 
     /// The text before the sign; nil if the line has no key, or if `key(of:)` finds it too long.
     private(set) var key: String?
-    /// The sign after the key; empty if there is none, as in `a [b, c]`.
+    /// Empty if there is none, as in `a [b, c]`.
     private(set) var sign = ""
     private(set) var items: [Token]
     let line: Int
@@ -55,7 +53,6 @@ struct KeyedEntry {
             if isNearTop, let members = members(ofDictionary: line[...]),
                 mayBeWholeGraph(line[...], below: entries)
             {
-                // If it ends the file, its members are the result.
                 var lookahead = scanner
                 guard let nextLine = lookahead.nextLine() else { return members }
 
@@ -97,8 +94,8 @@ struct KeyedEntry {
     private static func members(ofDictionary line: ArraySlice<Token>) -> [KeyedEntry]? {
         guard let tokens = line.collectionLiteralContents else { return nil }
 
-        // Each sign directly within the brackets must be a *member sign*: `:`, `=` or `=>`. The
-        // token before it must be a word, which is its key. The first key must be the first token.
+        // Each sign directly within the brackets must be a member sign. The token before it must be
+        // a word, which is its key. The first key must be the first token.
         var keyIndices: [Int] = []
         var earliestKeyIndex = tokens.startIndex
         for index in tokens.indices

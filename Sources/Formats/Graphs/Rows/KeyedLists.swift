@@ -48,7 +48,7 @@ struct KeyedLists {
         return arrow == .forward ? .oneWay : .bothWays
     }
 
-    /// Reads the lists; nil if the text has another form.
+    /// Nil if the text has another form.
     init?(_ bytes: [UInt8]) throws(GraphFileError) {
         guard var lineEntries = try KeyedEntry.entries(in: bytes) else { return nil }
         titleRows = Self.removeTitles(from: &lineEntries)
@@ -173,7 +173,6 @@ struct KeyedLists {
     private mutating func readAttributes(
         after name: Token, from rest: inout ArraySlice<Token>
     ) -> [NeighborList.Attribute] {
-        // The neighbour is the key of a dictionary if `:`, `=` or `=>` follows.
         let isKey = rest.first?.isMemberSign ?? false
         if isKey {
             hasNestedKeys = true
@@ -256,7 +255,6 @@ struct KeyedLists {
         let scalars = keys.map { Array($0.unicodeScalars) }
         let prefixLength = commonPrefixLength(of: scalars)
         let remainders = scalars.map { Array($0.dropFirst(prefixLength)) }
-        // The common end is the common start of the reversed texts.
         let suffixLength = commonPrefixLength(of: remainders.map { $0.reversed() })
         return remainders.map { String(String.UnicodeScalarView($0.dropLast(suffixLength))) }
     }

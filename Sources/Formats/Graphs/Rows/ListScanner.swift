@@ -37,7 +37,6 @@ struct ListScanner {
     private static let tightSymbols = ["<->", "-->", "->", "=>", "→", "="]
     /// The types of Go whose braces do not begin a value.
     private static let goTypesWithBraces = ["interface {}", "interface{}", "struct {}", "struct{}"]
-    /// The beginnings of the types of Go that are skipped.
     private static let goTypeStarts = ["map[", "[]"] + goTypesWithBraces
 
     private let bytes: [UInt8]
@@ -109,7 +108,6 @@ struct ListScanner {
         guard "m[is".unicodeScalars.contains(peek()) else { return nil }
 
         var rest = bytes[position...].prefix(GraphBuilder.maximumNameLength)
-        /// Returns the length of the word with which `rest` begins; nil if it is none of `words`.
         func prefixLength(among words: [String]) -> Int? {
             words.first { rest.starts(with: $0.utf8) }?.utf8.count
         }
@@ -141,7 +139,6 @@ struct ListScanner {
         return token
     }
 
-    /// Reads text in quotes, punctuation, or a word.
     private mutating func readText() -> (kind: Token.Kind, text: String) {
         let first = peek()
         if first == "\"" || first == "'", let closingQuote = offset(ofClosing: first) {

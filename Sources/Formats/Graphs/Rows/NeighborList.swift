@@ -5,7 +5,6 @@ struct NeighborList {
 
     struct Neighbor {
         var name: String
-        /// The attributes of the link to this neighbour, such as its weight.
         var attributes: [Attribute] = []
 
         init(_ name: String, weight: String? = nil) {

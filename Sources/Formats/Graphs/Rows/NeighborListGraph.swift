@@ -34,7 +34,6 @@ struct NeighborListGraph {
     private(set) var reciprocalLinkCount = 0
     /// True if some node with a list is the neighbour of another.
     private(set) var hasNeighborWithOwnList = false
-    /// The number of nodes that have a list.
     private let listOwnerCount: Int
     /// The neighbours of each node, without repetitions and self-loops.
     private var neighbors: [[NodeID]] = []
@@ -101,7 +100,6 @@ struct NeighborListGraph {
         }
     }
 
-    /// Returns a number that identifies the link.
     private func linkKey(from source: Int, to target: Int) -> Int {
         source * nodeNames.count + target
     }

@@ -21,7 +21,6 @@ extension NeighborListInterpretation {
         /// `b c`.
         case atPunctuationAndSpaces
 
-        /// The characters at which a cell is split.
         var marks: String {
             switch self {
             case .never: ""
@@ -66,7 +65,7 @@ extension NeighborListInterpretation {
         guard !rows.isEmpty, var best = bestSplitting(of: rows, below: header) else { return nil }
 
         // A header such as `node,neighbors` is conclusive by itself if the rows begin with their
-        // nodes, and some node has several neighbours (a degree above 1).
+        // nodes, and some node has several neighbours.
         let hasHeader = header != nil
         if hasHeader && best.graph.maximumDegree > 1 && best.rowsBeginWithNodes {
             best.evidence = .conclusive
@@ -81,7 +80,6 @@ extension NeighborListInterpretation {
 
     // MARK: Cells
 
-    /// Tries the ways to split the cells of `rows`, and returns the best reading.
     private static func bestSplitting(
         of rows: ArraySlice<TableRow>, below header: TableRow?
     ) -> Self? {

@@ -11,8 +11,6 @@
 /// The rows come as `NeighborList`s, in which the first field is taken for the node and all other
 /// fields for its neighbours. `init(keyed:)` chooses among the first three layouts.
 /// `bestLayout(of:)` builds on it, and also tries the last two.
-///
-/// `RowFileParser` then uses `evidence` to choose between the lists and an edge list.
 struct NeighborListInterpretation {
     /// The strength of the evidence that the rows are lists, and not an edge list; weakest first.
     enum Evidence: Comparable {
@@ -88,7 +86,6 @@ struct NeighborListInterpretation {
         self.init(plain, Evidence.none)
     }
 
-    /// Returns the graphs that result if the lists have degrees, or alternating weights.
     private static func graphsOfOtherLayouts(_ lists: [NeighborList]) -> [NeighborListGraph] {
         let layouts = [lists.withoutDegrees, lists.withAlternatingWeights].compactMap(\.self)
         // A layout that leaves at most one neighbour in each row does not count: `0 1 7` may just
@@ -108,7 +105,6 @@ struct NeighborListInterpretation {
         // 2. The rows have only neighbours. Put a node before each, counting from 0 or from 1.
         // From 0, the rows `1 2`, `0`, `0` become `0 1 2`, `1 0`, `2 0`.
         for firstNumber in [0, 1] {
-            // This is nil if some row does not begin with a number.
             guard let numbered = lists.numbered(from: firstNumber) else { break }
 
             // Now each row has a node, so degrees and weights are found as in step 1. But the

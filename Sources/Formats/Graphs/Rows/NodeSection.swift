@@ -28,7 +28,6 @@ struct NodeSection {
     let remainingRows: [TableRow]
     let evidence: Evidence
 
-    /// Finds the section at the start of `rows`; nil if there is none.
     init?(in rows: [TableRow]) {
         guard let section = Self.betweenHeadings(in: rows) ?? Self.belowAnyCounts(in: rows) else {
             return nil
@@ -75,12 +74,10 @@ struct NodeSection {
     ) {
         guard let first = rows.first else { return nil }
 
-        // 1. Count the nodes.
         let isNodeCountDeclared = declaredNodeCount != nil
         let nodeCount = declaredNodeCount ?? Self.apparentNodeCount(in: rows)
         guard nodeCount >= Self.minimumNodeCount else { return nil }
 
-        // 2. Split the rows.
         let nodes: [TableRow]
         var links: ArraySlice<TableRow>
         let areAllNamesInFirstRow =
@@ -99,7 +96,7 @@ struct NodeSection {
         let hasCountAboveLinks = links.first?.fields == ["\(links.count - 1)"]
         if hasCountAboveLinks { links.removeFirst() }
 
-        // 3. Check that each node is listed once, and that the links name no other node.
+        // Each node must be listed once, and the links may name no other node.
         guard !links.isEmpty, nodes.allSatisfy({ Self.fitsName($0[0]) }) else { return nil }
         let names = Set(nodes.map { $0[0] })
         let isNode = { (text: String) in Self.fitsName(text) && names.contains(text) }
@@ -107,7 +104,7 @@ struct NodeSection {
             links.allSatisfy({ $0.fields.prefix(2).allSatisfy(isNode) })
         else { return nil }
 
-        // 4. The rows fit, but the supposed nodes may still be links.
+        // The rows fit, but the supposed nodes may still be links.
         let isLinkCountRight = hasCountAboveLinks || declaredLinkCount == links.count
         let evidence = Self.evidence(
             for: nodes, isNodeCountDeclared: isNodeCountDeclared,
@@ -124,14 +121,12 @@ struct NodeSection {
         for rows: [TableRow], isNodeCountDeclared: Bool, isLinkCountRight: Bool,
         isNode: (String) -> Bool
     ) -> Evidence? {
-        // As many links remain as the file declares, or the rows are single names: `a`.
         if isLinkCountRight || rows.allSatisfy({ $0.fields.count == 1 }) { return .conclusive }
 
         // A row whose second field is a node too is a link: `0 1`.
         let hasLink = rows.contains { isNode($0[1]) }
         if hasLink { return nil }
 
-        // The file says how many nodes there are, or the rows are like `0 Paris`.
         if isNodeCountDeclared || rows.allSatisfy(isAnnotatedNumber) { return .likely }
 
         // `0 310 720` is a node with its position, or a link with a weight. Shorter rows, such as

@@ -56,7 +56,6 @@ extension RowFileParser {
         // 4. A table, if a key is `edges` or `links`.
         if hasLinkSection(graph.lists) { return false }
 
-        // Of all signs, only an arrow states the direction of the links.
         let hasArrowAfterNodes = keyed.direction != .inferredFromConnectivity
 
         // 5. Lists, if all names are evidently nodes, because each has a list (`a: b / b: a`) or

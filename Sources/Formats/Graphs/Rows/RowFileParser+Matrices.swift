@@ -3,7 +3,6 @@
 /// Three links with weights are a square table too. So a matrix is only *evident* if its rows
 /// cannot well be anything else, or if the user has named the format.
 extension RowFileParser {
-    /// Returns the matrix in `rows`; nil if there is none, or if it is not evident.
     func evidentMatrix(in rows: [TableRow]) -> AdjacencyMatrix? {
         guard allows(.matrix), let matrix = AdjacencyMatrix(in: rows) else { return nil }
         return matrix.isUnambiguous || givenFormat == .matrix ? matrix : nil

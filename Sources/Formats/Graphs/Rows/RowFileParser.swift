@@ -31,7 +31,6 @@ struct RowFileParser {
     /// The rows of a table that was read as an edge list; otherwise empty.
     private var linkRows: [TableRow] = []
 
-    /// Returns the graph, and the format in which it was read.
     static func parse(
         _ bytes: [UInt8], as givenFormat: GraphFormat?
     ) throws(GraphFileError) -> (builder: GraphBuilder, format: GraphFormat) {
@@ -87,7 +86,6 @@ struct RowFileParser {
 
         let rows = try tableRows()
         guard !rows.isEmpty else { return givenFormat ?? .edgeList }
-        // With semicolons, as in 'a;b;1,5', a comma in a latency is likely a decimal mark.
         builder.hasSemicolons = rows[0].separator == ";"
 
         // 2. A matrix: in the rows as they are, split at spaces instead, or without the last rows.
@@ -292,7 +290,6 @@ struct RowFileParser {
     private mutating func addWeightedLinks(
         _ keyed: KeyedLists, evidenceForLists: NeighborListInterpretation.Evidence
     ) throws(GraphFileError) -> Bool {
-        // Only an arrow states a direction. After a colon, as in 'a: b', it has to be inferred.
         let hasArrowAfterNodes = keyed.direction != .inferredFromConnectivity
 
         // Each line must be a node, an arrow, and a list of one name and one number, with a comma

@@ -15,7 +15,6 @@ struct StackedTables {
 
     /// The rows of the edge list, with its header first.
     private(set) var linkRows: [TableRow]
-    /// The rows with a node each.
     private var nodeRows: [TableRow] = []
     /// The header above `nodeRows`, such as `id,lat,lon`; nil if they have none.
     private var nodeHeader: TableRow?
@@ -41,11 +40,8 @@ struct StackedTables {
         let columns = EdgeListColumns(of: linkRows)
         let linkedNames = Self.linkedNames(in: linkRows, columns: columns)
 
-        // The other rows may be a table of nodes with a header. If not, skip their titles, and
-        // guess what the rest is.
         let hasReadNodeTable = readNodeTable(in: otherRows, linkedNames: linkedNames)
         if !hasReadNodeTable {
-            // A title fills one cell, and is no node.
             let titles = otherRows.prefix {
                 $0.nonEmptyIndices.count == 1 && !Self.isName($0[0], in: linkedNames)
             }
@@ -78,12 +74,10 @@ struct StackedTables {
         unitMentions = titles.compactMap { UnitMention(title: $0)?.doubtful }
     }
 
-    /// Adds the nodes, with their labels and positions, and the warnings.
     func addNodes(to builder: inout GraphBuilder) throws(GraphFileError) {
         builder.warnings += warnings
         for mention in unitMentions { builder.units.add(mention) }
         guard let nodeHeader else {
-            // Without headings, two numbers after a name are its position, and words its label.
             try NodeSection.add(nodeRows, to: &builder)
             return
         }
@@ -109,8 +103,8 @@ struct StackedTables {
         let top = rows.prefix(RowFileParser.maximumTitleRowCount + 1)
         let nodeHeaderAtTop = top.firstIndex(where: isNodeHeader)
 
-        // Look for a header such as `source,target`. After a table of nodes, such a header is
-        // expected, and so every row is tested, however far down it is.
+        // After a table of nodes, a header such as `source,target` is expected, however far down it
+        // is.
         let beginsWithNodes = nodeHeaderAtTop != nil
         var start = EdgeListColumns.headerIndex(in: rows, isExpected: beginsWithNodes)
         if start == nil, let nodeHeaderAtTop { start = endOfNodes(in: rows[nodeHeaderAtTop...]) }
@@ -176,7 +170,7 @@ struct StackedTables {
         let header = rows[headerIndex]
         let body = rows[(headerIndex + 1)...]
 
-        // Count the linked names in each column. A coordinate may equal a node's number by chance.
+        // A coordinate may equal a node's number by chance.
         let matchCounts = header.fields.indices.prefix(Self.searchedColumnCount).map { column in
             if NodeAttributes.isCoordinate(header[column]) { return 0 }
             let cells = body.map { $0[column] }
@@ -246,7 +240,6 @@ struct StackedTables {
         pairs.allSatisfy { pair in pair[0] != pair[1] && isName(pair[1], in: names) }
     }
 
-    /// Warns if there is a table of nodes, but a link names a node that is not in it.
     private mutating func warnAboutUnlistedNodes(among linkedNames: Set<String>) {
         guard !nodeRows.isEmpty else { return }
         let listedNames = nodeRows.map { $0[nameColumn] }.filter(Self.canBeName)

@@ -30,8 +30,8 @@ struct StrayTextDetector {
         return GraphFileError("\(error.problem); the line is \(excerpt)", line: error.line)
     }
 
-    /// Makes all checks on the `names` of the nodes that were read, and returns the warnings.
-    /// `linkRows` are the rows of the text if it was read as an edge list, and otherwise empty.
+    /// Makes all checks, and returns the warnings. `linkRows` are the rows of the text if it was
+    /// read as an edge list, and otherwise empty.
     func checkNodeNames(
         _ names: [String], linkRows: [TableRow]
     ) throws(GraphFileError) -> [GraphFileError] {
@@ -50,7 +50,6 @@ struct StrayTextDetector {
         return warnings
     }
 
-    /// Returns the error for stray text: its `cause`, and advice on how to write the file.
     private static func refusal(_ cause: String, line: Int) -> GraphFileError {
         GraphFileError(
             "\(cause): keep only the graph, for example with one link per line, as in 'a b', or as "
@@ -121,7 +120,6 @@ struct StrayTextDetector {
             return nil
         }
 
-        // Each row has one field more than the header, and begins with a number of its own.
         let body = rows.dropFirst()
         guard body.allSatisfy({ $0.fields.count == header.fields.count + 1 }) else { return nil }
         let numbers = body.compactMap { Int($0[0]) }
@@ -325,7 +323,6 @@ struct StrayTextDetector {
     private static func mayBeLinks(_ first: String, _ second: String) -> Bool {
         let firstEnds = words(in: first)
         let secondEnds = words(in: second)
-        // As links, both would need two different ends.
         guard firstEnds.count == 2, firstEnds[0] != firstEnds[1],
             secondEnds.count == 2, secondEnds[0] != secondEnds[1]
         else { return false }
