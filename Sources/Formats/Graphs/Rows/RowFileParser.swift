@@ -14,8 +14,8 @@
 /// Without evidence for another format, the rows are an edge list. Almost any table is a valid edge
 /// list, whereas lists that agree at both ends of every link hardly arise by chance.
 ///
-/// A *reading* of the rows as lists is a `NeighborListInterpretation`. `RowFileParser+KeyedLists`
-/// has the rules for lines such as `a: b, c`, and `RowFileParser+Matrices` those for matrices.
+/// A *reading* of the rows as lists is a `NeighborListInterpretation`. `RowFileParser+Recognition`
+/// has the rules for lines such as `a: b, c`, and for matrices.
 ///
 /// If two formats remain possible, a warning names both, and `--topology-format` silences it. That
 /// is not an error, because small edge lists with small weights often fit two formats, and must
