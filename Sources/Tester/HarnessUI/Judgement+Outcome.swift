@@ -7,7 +7,6 @@ import Harness
 /// The status of an `Outcome` is `kept` (✓), `broken` (✗), or `unmeasured` (—), which here means
 /// "neither", as for a valid run that has exceeded a limit or has a defect.
 extension Judgement {
-    /// The verdict with its reason.
     var outcome: Outcome {
         var text = "\(reason)."
         if let busyMachineWarning { text += " But \(busyMachineWarning)." }
@@ -30,12 +29,10 @@ extension Judgement {
         return decisiveResults.map(challengeOutcome)
     }
 
-    /// Returns the outcome in one challenge, amended for a `toleratedMistake`.
     private func challengeOutcome(of result: ChallengeResult) -> Outcome {
         let outcome = Outcome(result)
         guard let toleratedMistake else { return outcome }
 
-        // A defect replaces any other reason, and gets a ✗.
         let isMistakeADefect = defect != nil
         if isMistakeADefect { return Outcome(outcome.word, "\(toleratedMistake).", .broken) }
 
@@ -45,7 +42,6 @@ extension Judgement {
             return Outcome(outcome.word, "but \(toleratedMistake).", .unmeasured)
         }
 
-        // A run that has not passed keeps the reason for that.
         return outcome
     }
 }

@@ -11,7 +11,6 @@ package func runGossipTUIWithTester() { runGossipTUI(tester: TestOptions.self) }
 /// dashboard only declares `NodeTester` and `RealRun`, so it builds without the tester. Read
 /// `WatchedTest.swift` next. The tests are in `HarnessTests`.
 extension TestOptions: NodeTester {
-    /// Throws if the options do not describe a test that can be run.
     package func check() throws { _ = try plan() }
 
     package func start(storingIn store: String, inRealTime: Bool) throws -> any RealRun {

@@ -30,7 +30,6 @@ struct WatchedTest: RealRun {
         let programVersion: FileVersion?
     }
 
-    /// The contents of a log.
     private struct LoggedRun {
         let plan: TestPlan
         let recording: Recording
@@ -149,10 +148,8 @@ struct WatchedTest: RealRun {
 
     var isPaced: Bool { isLive && realTimeReason == nil }
 
-    /// True if the nodes can be started again.
     var canBeRebuilt: Bool { isLive }
 
-    /// The times of all mistakes, and of the counterexample.
     var mistakeTimes: [Instant] {
         var times = status.mistakes.map(\.at)
         if let counterexample = status.judgement?.counterexample ?? status.counterexample {
@@ -190,7 +187,6 @@ struct WatchedTest: RealRun {
         return Self.notices(forChangeFrom: knownMistakes, to: status.mistakes)
     }
 
-    /// Returns a line for each new mistake, and then for each that the tester has withdrawn.
     private static func notices(forChangeFrom old: [Mistake], to new: [Mistake]) -> [String] {
         if new == old { return [] }
 
@@ -203,7 +199,6 @@ struct WatchedTest: RealRun {
         return announcements + withdrawals
     }
 
-    /// Frees the memory of the first `eventCount` events.
     mutating func forget(before eventCount: Int) { recording.forget(before: eventCount) }
 
     // MARK: Controlling the nodes
@@ -328,7 +323,6 @@ struct WatchedTest: RealRun {
         return facts
     }
 
-    /// Returns the mistakes up to `now`. At the latest moment, returns all of them.
     private func shownMistakes(at now: Instant, isLatest: Bool) -> [RealNodes.Mistake] {
         // The verdict pane shows only the first mistake, so the cause of the verdict comes first.
         let cause = isLatest ? status.judgement?.cause : nil
@@ -371,7 +365,6 @@ struct WatchedTest: RealRun {
         return !isValid
     }
 
-    /// True if the run is over, and the program's file has changed since its start.
     private var hasProgramChanged: Bool {
         // A program that was still being built at the start has no version to compare.
         guard recording.isClosed, let version = live?.programVersion else { return false }

@@ -32,7 +32,7 @@ struct CostAdvisor {
     /// True if the machine, and not the program, may have made values wait at nodes.
     let isMachineBusy: Bool
 
-    /// The recommendation; nil if no changes are known to work.
+    /// Nil if no changes are known to work.
     var recommendation: Recommendation? {
         // Reads lag if they miss a value for longer than the slowest delivery and one more hop, as
         // with a cache. If such a run is too slow, changing its messages may not help.
@@ -40,7 +40,6 @@ struct CostAdvisor {
         let doReadsLag = (stableLatencies.maximum ?? .zero) > longestExpectedLatency
         if doReadsLag && !isFastEnough { return nil }
 
-        // A design is nil if the nodes are not of its family.
         let candidates = PushDesign(self)?.candidates ?? RoundDesign(self)?.candidates ?? []
         let simplest = candidates.filter(isCheapEnough).min { $0.steps.count < $1.steps.count }
         return simplest ?? replacement
@@ -71,7 +70,6 @@ struct CostAdvisor {
 
     // MARK: The cluster
 
-    /// The node that the advice puts at the centre of a star.
     var hubName: String { plan.nodeNames[0] }
 
     /// The number of one-way links in a star.
@@ -125,7 +123,6 @@ extension CostAdvisor {
         return PathLengths(medianHops: (meanHops + maxHops) / 2, maxHops: maxHops)
     }
 
-    /// True if this run has kept the latency limits.
     var isFastEnough: Bool {
         guard let median = stableLatencies.quantile(0.5), let maximum = stableLatencies.maximum
         else { return false }

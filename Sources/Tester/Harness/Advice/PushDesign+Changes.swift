@@ -79,7 +79,7 @@ extension PushDesign {
             reliesOnRetries: !hasAntiEntropy)
     }
 
-    /// Returns the changes in the order of the advice. `interval` is the time between batches.
+    /// Returns the changes in the order of the advice.
     private func steps(for changes: Set<Change>, every interval: TimeSpan) -> [Recommendation.Step]
     {
         var steps: [Recommendation.Step] = []
@@ -103,13 +103,11 @@ extension PushDesign {
 
     // MARK: Safety
 
-    /// True if the run shows nothing that would repair a lost message.
     private var lacksRepair: Bool { !hasAcknowledgements && !hasAntiEntropy }
 
     /// True if pushes are acknowledged already, or must be because nothing else repairs losses.
     private var willAcknowledge: Bool { hasAcknowledgements || lacksRepair }
 
-    /// Returns true if the changed nodes would repair the losses of a partition in time.
     private func isFaultTolerant(after changes: Set<Change>) -> Bool {
         // Nodes without any repair must add acknowledgements. The step for batches includes them.
         if lacksRepair { return changes.contains(.acknowledge) || changes.contains(.batches) }
@@ -120,7 +118,6 @@ extension PushDesign {
         return keepsOwnAntiEntropy ? isOwnAntiEntropySufficient(after: changes) : true
     }
 
-    /// Returns true if the whole sets that the nodes send now would repair losses in time.
     private func isOwnAntiEntropySufficient(after changes: Set<Change>) -> Bool {
         // The time between whole sets is known only if they go evenly to the neighbours, and
         // are *lasting*: they continue in the recovery period.
@@ -140,8 +137,6 @@ extension PushDesign {
 
     // MARK: Predictability
 
-    /// Returns true if the messages and the latency after `changes` can be predicted. Each of the
-    /// next four functions can rule that out.
     private func isPredictable(after changes: Set<Change>) -> Bool {
         !leavesUncountedMessages(changes) && !movesRapidBatchesToStar(changes)
             && !letsWholeSetsOvertake(changes) && !altersTimersOnUnknownPaths(changes)
@@ -234,7 +229,6 @@ extension PushDesign {
         let loadToHub = echoes ? valueCount : ownCount
         let loadFromHub = echoes ? valueCount : valueCount - ownCount
 
-        // Each node but the hub has one link to the hub, and one from it.
         let spokeCount = advisor.starLinkCount / 2
         return Array(repeatElement([loadToHub, loadFromHub], count: spokeCount).joined())
     }

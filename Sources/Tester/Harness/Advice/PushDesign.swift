@@ -70,7 +70,6 @@ struct PushDesign {
         if repeatsValues && !hasAcknowledgements { return nil }
     }
 
-    /// Returns the sum of `count` over all `links`.
     private func total(_ count: (LinkHistory) -> Int) -> Double {
         Double(links.map(count).reduce(0, +))
     }
@@ -145,7 +144,6 @@ struct PushDesign {
         return .milliseconds(Int64(milliseconds))
     }
 
-    /// The kind of retries that explains how often a value was pushed over the same link.
     private var inferredRetries: Retries {
         // Up to 5 % more copies than values count as no retries.
         let copiesPerValue = total(\.pushedCopyCount) / total(\.pushedValues.count)

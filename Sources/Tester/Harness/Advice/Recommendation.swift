@@ -7,24 +7,18 @@ import Text
 ///     1. Use a star: link n0 to every other node, and use no other links. Forward each new …
 ///     2. Do not send a value back to the node that it came from.
 struct Recommendation {
-    /// One change to the nodes.
     enum Step {
         /// Forward values over a star around `hub`. The flags tell nodes to keep a habit: not
         /// sending values back, and sending in batches.
         case star(hub: String, skipsSender: Bool, keepsBatches: Bool)
         /// Use a star for nodes that gossip periodically instead of forwarding each value.
         case starForRounds(hub: String)
-        /// Do not send a value back to the node that it came from.
         case skipSender
-        /// Acknowledge values, and resend them until they are acknowledged.
         case acknowledge
-        /// Give an acknowledgement time to arrive before resending.
         case waitBeforeRetry
-        /// Collect new values, and send them together.
         case batches(every: TimeSpan, areAcknowledged: Bool)
         /// Send the whole set periodically, besides forwarding new values.
         case antiEntropy(every: TimeSpan)
-        /// Contact all peers at this interval.
         case rounds(every: TimeSpan)
         /// Send the whole set periodically, and nothing else.
         case onlyWholeSets(every: TimeSpan)
@@ -37,7 +31,6 @@ struct Recommendation {
     /// have them.
     var reliesOnRetries = false
 
-    /// Returns the advice, with a line for each step. `cost` is the predicted msgs/op.
     func adviceLines(for limits: ChallengeLimits, predictedCost cost: Double) -> [String] {
         let changes = steps.count == 1 ? "this change" : "these \(steps.count) changes"
         var lines = [

@@ -10,7 +10,6 @@ struct RoundDesign {
     private let advisor: CostAdvisor
     /// The number of one-way links that carry rounds.
     private let linkCount: Int
-    /// The time between rounds.
     private let interval: TimeSpan
     /// 2 if each message gets a reply, and otherwise 1.
     private let messagesPerExchange: Double
@@ -60,13 +59,11 @@ struct RoundDesign {
             candidates.append(Recommendation(steps: steps, messageCount: count))
         }
 
-        // The present links with another interval.
         if let longest = advisor.longestInterval(along: advisor.pathLengths) {
             add([.rounds(every: longest)], linkCount: linkCount, every: longest)
         }
         guard !advisor.isStar else { return candidates }
 
-        // A star, with the present interval or with another.
         let star = Recommendation.Step.starForRounds(hub: advisor.hubName)
         if advisor.isFastEnough(along: .star, every: interval) {
             add([star], linkCount: advisor.starLinkCount, every: interval)

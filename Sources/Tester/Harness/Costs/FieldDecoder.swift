@@ -23,7 +23,6 @@ struct FieldDecoder: Sendable {
     private var holdings: [ValueSet]
     /// The number of values that clients have broadcast. Higher numbers are not values.
     private var valueCount = 0
-    /// The messages in flight, by their numbers.
     private var inFlight: [Int: InFlight] = [:]
 
     init(_ fields: [String], nodeNames names: [String]) {
@@ -124,7 +123,6 @@ struct FieldDecoder: Sendable {
 }
 
 extension Message {
-    /// Returns the same message with `values` as its payload.
     fileprivate func carrying(_ values: [ValueID]) -> Message {
         let payload: Payload = values.count == 1 ? .one(values[0]) : .batch(values)
         return Message(

@@ -29,7 +29,6 @@ struct LinkHistory: Sendable {
     /// The time within which a message without `in_reply_to` may be the answer to a request.
     private static let reactionTime = TimeSpan.milliseconds(50)
 
-    /// The values that have come from the peer.
     var receivedValues = ValueSet()
     /// The `receivedValues` that were new to the node.
     var learnedValues = ValueSet()
@@ -53,7 +52,6 @@ struct LinkHistory: Sendable {
     /// The peer's latest requests, the oldest first.
     private var peerRequests: ArraySlice<Request> = []
 
-    /// Records that a request from the peer has arrived.
     mutating func add(_ request: Request) {
         peerRequests.append(request)
         if peerRequests.count > Self.maxRequests { peerRequests.removeFirst() }

@@ -13,18 +13,14 @@ struct MessageHeading: Sendable {
     struct Kind: Hashable, Sendable {
         /// The `type` or, if the body has one, the verb under `says`.
         let name: String
-        /// True if the messages have `in_reply_to`.
         let hasReplyID: Bool
         /// True for a member such as `"ack": true` or `"acks": [7]`.
         let hasAcknowledgementKey: Bool
     }
 
     let kind: Kind
-    /// The message's `msg_id`; nil if it has none.
     let id: Int?
-    /// The message's `in_reply_to`; nil if it has none.
     let inReplyTo: Int?
-    /// The keys of all members.
     let memberKeys: [String]
     /// True if a key for values has a list or null, as in `"messages":[1,2]` or `"messages":null`.
     let hasValueList: Bool
@@ -67,7 +63,6 @@ struct MessageHeading: Sendable {
 }
 
 extension String {
-    /// The type as a report shows it.
     var displayedTypeName: String { isEmpty ? "untyped" : self }
 
     /// True for a type such as `ack`, `gossip_ack` or `GossipAck`.

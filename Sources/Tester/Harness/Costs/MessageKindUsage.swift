@@ -14,9 +14,7 @@ struct MessageKindUsage: Sendable {
     /// The JSON keys, such as `type` and `messages`, of the messages that have spread a value.
     var keysOfSpreadingMessages: Set<String> = []
 
-    /// The number of control messages of this kind that were sent.
     var controlCount = 0
-    /// The number of control messages of this kind that have arrived.
     var deliveredControlCount = 0
     /// The number of replies to this kind's control messages, if the replies are control messages
     /// too. For the kind `ping`, it counts the `pong`s.
@@ -35,10 +33,8 @@ struct MessageKindUsage: Sendable {
 
     var isError: Bool { name == "error" }
 
-    /// True if some message of this kind has spread a value.
     var spreadsValues: Bool { !keysOfSpreadingMessages.isEmpty }
 
-    /// True if the control messages of this kind are acknowledgements.
     var isAcknowledgement: Bool {
         if isReply && !spreadsValues { return true }
 

@@ -19,7 +19,6 @@ package struct MessageReader: Sendable {
     package typealias Reading = (notification: ProcessRun.Notification, outcome: MessageOutcome?)
 
     private(set) var audit: TrafficAudit
-    /// The values that are hidden at some node.
     package private(set) var hiddenValues = ValueSet()
 
     private let nodeNames: [String]
@@ -64,7 +63,6 @@ package struct MessageReader: Sendable {
         return decoded.map { (notification: $0, outcome: record($0)) }
     }
 
-    /// Records a notification. If it reports the delivery of a message, returns the outcome.
     private mutating func record(_ notification: ProcessRun.Notification) -> MessageOutcome? {
         switch notification {
         case .forwarded(let request):
@@ -83,7 +81,6 @@ package struct MessageReader: Sendable {
         }
     }
 
-    /// Records an event, with the JSON `text` of its message. Returns the outcome of a delivery.
     private mutating func recordEvent(_ entry: TimedEvent, text: [UInt8]?) -> MessageOutcome? {
         switch entry.event {
         // Messages between nodes.

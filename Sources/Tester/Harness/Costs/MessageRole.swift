@@ -20,7 +20,6 @@ enum MessageRole: String, CaseIterable, Sendable {
     case empty
     /// The message only confirms another message, even if it lists values.
     case acknowledgement
-    /// The message has the type `error`.
     case error
     /// Any other message that spreads no values, such as a heartbeat.
     case control

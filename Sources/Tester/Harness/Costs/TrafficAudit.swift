@@ -25,7 +25,6 @@ struct TrafficAudit: Sendable {
         var reversed: Link { Link(source: destination, destination: source) }
     }
 
-    /// A message as it is sent.
     struct Transfer: Sendable {
         let link: Link
         let heading: MessageHeading
@@ -53,7 +52,6 @@ struct TrafficAudit: Sendable {
         /// The role on arrival, unless the message proves useful.
         let expectedRole: MessageRole
         let habit: SendingHabit?
-        /// The role under which the message is counted now.
         var role = MessageRole.undelivered
         /// The number of copies that are still in flight. The network may duplicate a message.
         var copyCount = 1
@@ -62,9 +60,7 @@ struct TrafficAudit: Sendable {
     /// The way by which a node has got a value.
     private struct Arrival: Sendable {
         var hopCount = 0
-        /// The time at which the value's origin got it.
         var originTime = Instant.zero
-        /// The time at which this node got it.
         var time = Instant.zero
     }
 
@@ -94,7 +90,6 @@ struct TrafficAudit: Sendable {
     /// The history of each link, as its `source` sees it. The history of n1 → n2 has what n1 has
     /// sent to n2, and also the values and requests that n1 has received from n2.
     private(set) var links: [Link: LinkHistory] = [:]
-    /// The evidence on the purpose of each kind of message, such as `gossip` or `gossip_ok`.
     private(set) var kinds: [MessageKindUsage] = []
     private(set) var deliveries = Deliveries()
     /// The time at which a whole set was last sent; zero if never.
@@ -107,7 +102,6 @@ struct TrafficAudit: Sendable {
     private var kindIndices: [MessageHeading.Kind: Int] = [:]
     /// The nodes and the services, such as the store `lin-kv`, by the index of their IDs.
     private var holders: [Holder]
-    /// The messages in flight, by their numbers.
     private var inFlight: [Int: InFlight] = [:]
     /// The messages by role, with the acknowledgements still counted as `control`.
     private var roleCounts: [MessageRole: Int] = [:]
@@ -121,7 +115,6 @@ struct TrafficAudit: Sendable {
 
     // MARK: Results
 
-    /// The number of messages with each role.
     var countsByRole: [MessageRole: Int] {
         // Acknowledgements are separated only now, because that needs all evidence on their kind.
         var counts = roleCounts
@@ -189,15 +182,13 @@ struct TrafficAudit: Sendable {
 
     // MARK: Sending
 
-    /// Records a message that is sent. Later events refer to it by its `number`.
     mutating func recordSend(_ transfer: Transfer, number: Int) {
         let kindIndex = index(of: transfer.heading.kind)
         // Outside the dictionary, the history changes without being copied.
         var history = links.removeValue(forKey: transfer.link) ?? LinkHistory()
         defer { links[transfer.link] = history }
 
-        // A message that only lists values from its receiver may just acknowledge them. A message
-        // with any other value spreads it.
+        // A message that only lists values from its receiver may just acknowledge them.
         let isSpreading = !transfer.values.allSatisfy(history.receivedValues.contains)
         if isSpreading {
             kinds[kindIndex].keysOfSpreadingMessages.formUnion(transfer.heading.memberKeys)
@@ -220,7 +211,6 @@ struct TrafficAudit: Sendable {
         }
     }
 
-    /// Returns the index in `kinds`, and adds the kind if it is new.
     private mutating func index(of kind: MessageHeading.Kind) -> Int {
         if let index = kindIndices[kind] { return index }
 
@@ -244,7 +234,6 @@ struct TrafficAudit: Sendable {
             kinds[kindIndex].answerCount += 1
             kinds[kindIndex].answerCountsByHabit[habit, default: 0] += 1
         } else {
-            // The request was a control message too.
             kinds[request.kindIndex].controlReplyCount += 1
         }
     }
@@ -332,7 +321,6 @@ struct TrafficAudit: Sendable {
         let isUseful = newValueCount > 0 || message.role == .useful
         let role = isUseful ? .useful : message.expectedRole
 
-        // Move the message from the count of its previous role, at first `undelivered`.
         addToCount(-1, of: message.role, kindIndex: message.kindIndex)
         addToCount(1, of: role, kindIndex: message.kindIndex)
 
@@ -354,7 +342,6 @@ struct TrafficAudit: Sendable {
         var history = links.removeValue(forKey: link.reversed) ?? LinkHistory()
         defer { links[link.reversed] = history }
 
-        // Keep a request, so that the receiver's answer can be matched with it.
         if !kinds[message.kindIndex].isReply {
             let request = LinkHistory.Request(
                 id: message.transfer.heading.id, kindIndex: message.kindIndex, arrivedAt: now,

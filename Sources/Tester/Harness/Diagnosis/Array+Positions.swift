@@ -5,7 +5,6 @@ extension Array {
     /// Returns the elements whose position is after `start` and before `end`. They must be sorted
     /// by position. O(log count).
     func between(_ start: Int, and end: Int, by position: (Element) -> Int) -> ArraySlice<Element> {
-        /// Finds the first element whose position `isLate`, by binary search; `count` if none is.
         func firstIndex(where isLate: (Int) -> Bool) -> Int {
             var low = 0
             var high = count

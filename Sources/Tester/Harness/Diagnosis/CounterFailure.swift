@@ -10,7 +10,6 @@ import Workloads
 /// read is wrong, and its *deviation* is -3. Several sums may be acceptable, because an add without
 /// a reply may or may not have taken effect.
 struct CounterFailure {
-    /// A client's request to add a number.
     struct Add {
         let request: TrafficLog.Message
         let answer: TrafficLog.Message?
@@ -23,7 +22,6 @@ struct CounterFailure {
         var isAcknowledged: Bool { answer?.isOk ?? false }
     }
 
-    /// A client's read, and the sum that it returned.
     struct Read {
         let call: CompletedCall
         let value: Int
@@ -36,10 +34,8 @@ struct CounterFailure {
     /// All reads that returned an integer, in the order of their requests.
     let reads: [Read]
     let finalReads: [Read]
-    /// The sums that a final read may have.
     private let acceptableSums: [ClosedRange<Int>]
 
-    /// The number of a node's latest adds that `openAdds` searches.
     private static var maxSearchedAdds: Int { 200 }
 
     /// Fails unless the run is that of a counter with a wrong final read.
@@ -87,7 +83,6 @@ struct CounterFailure {
     /// All adds, in order.
     var allAdds: [Add] { addsByNode.values.joined().sorted { $0.start < $1.start } }
 
-    /// True if no client has added a negative number.
     var isGrowOnly: Bool { addsByNode.values.joined().allSatisfy { $0.delta >= 0 } }
 
     /// Returns the distance from the nearest acceptable sum: negative if `sum` is too low.

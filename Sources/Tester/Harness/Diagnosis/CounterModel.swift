@@ -9,7 +9,6 @@ import Maelstrom
 /// 5 under the rule `replacing`, and 8 under `adding`. `explainsReads` tests the guess against the
 /// reads of the real node.
 struct CounterModel {
-    /// The rule for merging a received number with the number already known for its owner.
     enum MergeRule {
         case replacing
         case adding
@@ -25,7 +24,6 @@ struct CounterModel {
         let number: Int
     }
 
-    /// A message from another node, with its numbers.
     struct Update {
         let message: TrafficLog.Message
         let entries: [Entry]
@@ -54,7 +52,6 @@ struct CounterModel {
         let owner: String
         let number: Int
 
-        /// The position of the message's arrival.
         var position: Int { message.arrivalOrder ?? 0 }
     }
 
@@ -93,7 +90,6 @@ struct CounterModel {
         return inputs.sorted { $0.position < $1.position }
     }
 
-    /// Returns the initial state of a node, and its state after each input.
     private func replay(_ inputs: [Input], at node: String) -> [State] {
         var numbersByOwner: [String: Int] = [:]
         var total = 0
@@ -111,7 +107,7 @@ struct CounterModel {
         return states
     }
 
-    /// Returns the result of merging a received number. `known` is nil for an owner's first number.
+    /// `known` is nil for an owner's first number.
     private func merge(_ number: Int, into known: Int?) -> Int {
         if known == nil && !startsAtZero { return number }
 

@@ -28,12 +28,10 @@ extension ValueFlow {
         var lastWait = TimeSpan.zero
         /// The time at which a client added the value.
         let start: Instant
-        /// The time at which the value arrived.
         var end: Instant
 
         fileprivate var duration: TimeSpan { end - start }
 
-        /// Extends the delivery by one hop: a message that carries the value on.
         fileprivate mutating func addHop(_ message: Message) {
             lastWait = message.sentAt - end
             end = message.time  // The time of its arrival.

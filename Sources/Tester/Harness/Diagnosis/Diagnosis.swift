@@ -44,7 +44,6 @@ final class Diagnosis {
     let trafficLog: TrafficLog
     /// The indices of each node's neighbours; nil if the nodes received no topology.
     let neighbors: [[NodeID]]?
-    /// The verdict of the checker, which judges the clients' requests and replies.
     let findings: Findings
     /// The number of clients; nil for one at each node.
     let clientCount: Int?
@@ -119,7 +118,6 @@ final class Diagnosis {
             rules = [findMissingReplication, causeOfWrongResult]
         }
 
-        // The rules for `broadcast` and `g-set`, in which clients add values to a set.
         rules += setWorkloadRules
         rules.append(findErrorLoop)
 
@@ -167,7 +165,6 @@ struct CompletedCall {
     let request: TrafficLog.Message
     let answer: TrafficLog.Message
 
-    /// The node that was asked.
     var node: String { request.destination }
     /// The key in the request; null if there is none. Each use parses the request's body.
     var key: JSONValue { request.body["key"] ?? .null }

@@ -21,7 +21,6 @@ struct IdentifierClock {
         }
     }
 
-    /// An identifier that is split into a timestamp and the rest.
     private struct Stamp {
         let call: CompletedCall
         let ticks: Int

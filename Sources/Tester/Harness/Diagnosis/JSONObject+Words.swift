@@ -5,7 +5,6 @@ import Maelstrom
 ///
 /// The body `{"type":"write","msg_id":7,"key":"n","value":3}` becomes `write "n" 3`.
 extension JSONObject {
-    /// The number of characters after which the text of a field is cut off.
     private static var maxFieldLength: Int { 60 }
 
     /// The type with the values of the other fields, such as `write "n" 3` or
@@ -24,7 +23,6 @@ extension JSONObject {
         return fieldTexts.isEmpty ? "ok" : fieldTexts.joined(separator: " ")
     }
 
-    /// The values of the fields that make up the content, as text.
     private var fieldTexts: [String] {
         let content = members.filter { !Self.isReserved($0.key) }
         return content.map { field in
@@ -53,6 +51,5 @@ extension JSONObject {
     /// Returns true for a key that Maelstrom defines for all bodies.
     static func isReserved(_ key: String) -> Bool { key == "type" || isMessageID(key) }
 
-    /// Returns true for a key whose value is the ID of a message.
     static func isMessageID(_ key: String) -> Bool { key == "msg_id" || key == "in_reply_to" }
 }

@@ -121,9 +121,8 @@ struct KeyOperation {
 
 /// An error with which a correct register also answers.
 enum RegisterError {
-    /// Maelstrom's error 20.
     case keyDoesNotExist
-    /// Maelstrom's error 22: a `cas` found another value than it expected.
+    /// A `cas` found another value than it expected.
     case preconditionFailed
 }
 

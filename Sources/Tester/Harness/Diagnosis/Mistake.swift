@@ -15,7 +15,6 @@ package struct Mistake: Hashable, Sendable {
         case ended
         /// A thread has died, and the rest of the program keeps running.
         case threadEnded = "thread-ended"
-        /// A line that is not a message.
         case notAMessage = "not-a-message"
         /// A line whose newline has not come for a second.
         case unfinishedLine = "unfinished-line"
@@ -23,9 +22,7 @@ package struct Mistake: Hashable, Sendable {
         case mixedLines = "mixed-lines"
         /// A reply that did not go to the client that waits for it.
         case misdirectedReply = "misdirected-reply"
-        /// No reply to `init`.
         case notInitialized = "not-initialized"
-        /// Nodes that wait for each other.
         case deadlock
         /// A node that answers no client while it waits for another node.
         case blocked
@@ -33,9 +30,7 @@ package struct Mistake: Hashable, Sendable {
         case droppedRequests = "dropped-requests"
         /// A node that repeats a request although it always fails.
         case futileRequest = "vain-request"
-        /// The node does not read its input.
         case notReading = "not-reading"
-        /// A message to a name that does not exist.
         case unknownReceiver = "unknown-receiver"
         /// A message whose `src` does not exist, or a reply to a client under another's name.
         case unknownSender = "unknown-sender"
@@ -74,11 +69,10 @@ package struct Mistake: Hashable, Sendable {
         case mixedSteps = "mixed-steps"
         /// A reply from a copy that is out of date.
         case staleCopy = "old-copy"
-        /// A duplicate identifier.
         case repeatedIdentifier = "repeated-identifier"
         /// A value that comes back in another form.
         case changedValue = "changed-value"
-        /// A `cas` (compare-and-set) whose comparison is ignored.
+        /// A `cas` whose comparison is ignored.
         case ignoredComparison = "ignored-comparison"
         /// An existing key that a node reports as missing.
         case missingKey = "missing-key"
@@ -98,7 +92,6 @@ package struct Mistake: Hashable, Sendable {
         case uncaughtError = "uncaught-error"
         case errorReply = "error-reply"
         case noReply = "no-reply"
-        /// A reply after the client's time-out.
         case lateReply = "late-reply"
         /// The node reads its input more slowly than messages come.
         case tooMuchInput = "too-much-input"
@@ -108,7 +101,6 @@ package struct Mistake: Hashable, Sendable {
         case forwardingLoop = "forwarding-loop"
         /// Nodes that answer each other's errors with errors.
         case errorLoop = "error-loop"
-        /// The node prints too many lines a second.
         case flood
         /// Values cost more messages than a challenge allows.
         case tooCostly = "too-costly"
@@ -180,10 +172,8 @@ extension Mistake.Kind {
         endlessRetransmission, forwardingLoop, errorLoop,
     ]
 
-    /// True if the mistake explains a wrong result.
     package var isDecisive: Bool { Self.decisive.contains(self) }
 
-    /// True if a rule has inferred the mistake.
     package var isHypothesis: Bool { Self.hypotheses.contains(self) }
 
     /// True if the nodes are correct, but miss a limit of their challenge.
@@ -192,7 +182,6 @@ extension Mistake.Kind {
     /// True if a node with this mistake does not pass, even if Maelstrom finds the run valid.
     var isDefect: Bool { isDecisive || Self.otherDefects.contains(self) }
 
-    /// True if the mistake may be a mere consequence of a decisive mistake.
     var isConsequence: Bool { Self.consequences.contains(self) }
 
     /// The words after the node's name in the sentence that withdraws a mistake of this kind. Only
@@ -206,7 +195,6 @@ extension Mistake.Kind {
     }
 }
 
-/// The mistake as text.
 extension Mistake: CustomStringConvertible {
     /// The mistake without its evidence and its advice, in one line.
     package var sentence: String {
@@ -234,7 +222,6 @@ extension Mistake: CustomStringConvertible {
     package var evidenceLine: String { shownEvidence.joined(separator: " ") }
     package var adviceLine: String { advice.onOneLine }
 
-    /// The finding, at most three lines of evidence, and the advice.
     package var description: String {
         let indentedEvidence = shownEvidence.map { "    \($0)" }
         let withoutFullStop = sentence.dropLast()

@@ -39,7 +39,6 @@ enum ResultRule: CaseIterable {
 }
 
 extension Diagnosis {
-    /// Returns the mistake of the first rule that applies; nil if none does.
     func causeOfWrongResult() -> Mistake? {
         for rule in ResultRule.allCases {
             if let mistake = mistake(by: rule) { return mistake }
@@ -47,7 +46,6 @@ extension Diagnosis {
         return nil
     }
 
-    /// Returns the mistake that a rule finds; nil if it finds none.
     func mistake(by rule: ResultRule) -> Mistake? {
         // The log of a long run lacks the oldest messages, and these might contradict the rule.
         guard trafficLog.isComplete else { return nil }

@@ -10,7 +10,6 @@ import Maelstrom
 /// `all(in:)` replays the requests of a run, so each access also knows the newest value of its key.
 /// That shows whether a read was stale, or how much a write has added.
 struct StoreAccess {
-    /// A key of one service.
     struct StoreKey: Hashable {
         let store: String
         let key: JSONValue
@@ -18,14 +17,12 @@ struct StoreAccess {
 
     /// The services: linearizable, sequentially consistent, and last-write-wins.
     private static let storeNames = ["lin-kv", "seq-kv", "lww-kv"]
-    /// Maelstrom's error code for a key that does not exist.
     private static let missingKeyCode: JSONValue = 20
 
     let request: TrafficLog.Message
-    /// The message with the reply; nil if there is none.
     let answer: TrafficLog.Message?
     let requestBody: JSONObject
-    /// The body of the reply; empty if there is none.
+    /// Empty if there is no reply.
     let replyBody: JSONObject
     /// The newest value of the key when the service got the request; nil if there was none.
     let latestStoredValue: JSONValue?
@@ -53,7 +50,7 @@ struct StoreAccess {
         return requestBody["create_if_not_exists"] == .bool(true)
     }
 
-    /// The value that the request tries to store; nil for a read.
+    /// Nil for a read.
     var attemptedValue: JSONValue? {
         switch request.type {
         case "write": requestBody["value"]

@@ -18,7 +18,6 @@ struct StoredCounter {
     /// The last value of each key.
     let values: [StoreAccess.StoreKey: Int]
 
-    /// Picks the counter's keys from all accesses of a run. `counter` has the clients' additions.
     init(_ allAccesses: [StoreAccess], for counter: CounterFailure) {
         // There may be one key per node, including a key that is never read. So a key counts as
         // read if any key of its family is.

@@ -39,7 +39,6 @@ struct TrafficLog: Sendable {
         /// Nil if the message has not arrived.
         fileprivate(set) var arrivalOrder: Int?
         fileprivate(set) var arrivedAt: Instant?
-        /// The reason why the message was dropped; nil if it was not.
         fileprivate(set) var dropReason: DropReason?
         /// The index of the message that it answers; nil if there is none.
         fileprivate(set) var requestIndex: Int?
@@ -51,13 +50,11 @@ struct TrafficLog: Sendable {
         /// The time of its arrival or, if it has not arrived, at which it was sent.
         var time: Instant { arrivedAt ?? sentAt }
 
-        /// True if the type is that of a successful reply, such as `read_ok`.
         var isOk: Bool { type.hasSuffix("_ok") }
 
         /// True for a reply, and for an acknowledgement that does not name its request.
         var isReply: Bool { inReplyTo != nil || isOk || isBareAcknowledgement }
 
-        /// True if the type is that of an acknowledgement, such as `ack` or `gossip_ack`.
         var isBareAcknowledgement: Bool { type.isAcknowledgementType }
 
         /// The message as one line, such as `n0 → n1: {"type":"add","delta":3}`.
@@ -67,14 +64,12 @@ struct TrafficLog: Sendable {
         var body: JSONObject { (try? JSONValue(parsing: bodyBytes[...]))?.object ?? [:] }
     }
 
-    /// The list of values in a reply to a read.
     struct ReadList: Sendable {
         let values: ValueSet
         /// The length of the list's JSON text.
         let byteCount: Int
     }
 
-    /// The send or the arrival of a message.
     struct Step {
         let position: Int
         let messageIndex: Int
@@ -98,7 +93,6 @@ struct TrafficLog: Sendable {
         let position: Int
     }
 
-    /// The key by which a reply finds its request.
     private struct RequestKey: Hashable {
         let source: String
         let id: Int
@@ -115,7 +109,6 @@ struct TrafficLog: Sendable {
     private(set) var messages: [Message] = []
     /// False if the oldest messages have been discarded.
     private(set) var isComplete = true
-    /// The names of the clients that have sent a request.
     private(set) var clients: Set<String> = []
     private(set) var timing = Timing()
     /// The number of values that clients have added to a set; 0 until `end`.
@@ -198,7 +191,6 @@ struct TrafficLog: Sendable {
         markArrived(index, at: instant)
     }
 
-    /// Records that the message with this number never arrives.
     mutating func recordDrop(number: Int, because reason: DropReason) {
         guard let index = inFlightIndices.removeValue(forKey: number) else { return }
         messages[index].dropReason = reason
@@ -266,13 +258,11 @@ struct TrafficLog: Sendable {
         messages[index].arrivedAt = instant
     }
 
-    /// Discards the older half of the messages, and adjusts all indices.
     private mutating func discardOlderHalf() {
         let discardedCount = messages.count / 2
         messages.removeFirst(discardedCount)
         isComplete = false
 
-        /// Returns the new index of a message; nil if it was discarded.
         func newIndex(_ oldIndex: Int) -> Int? {
             oldIndex < discardedCount ? nil : oldIndex - discardedCount
         }
@@ -317,7 +307,6 @@ struct TrafficLog: Sendable {
         (clientRequestIndices[node] ?? []).suffix(limit).map { messages[$0] }
     }
 
-    /// Returns the first reply to a message; nil if there is none.
     func answer(to message: Message) -> Message? { message.answerIndex.map { messages[$0] } }
 
     /// Returns the position at which a node was next killed; nil if it was not.
@@ -325,7 +314,6 @@ struct TrafficLog: Sendable {
         kills.first { $0.node == node && $0.position > position }?.position
     }
 
-    /// Returns true if a node was killed between two positions.
     func wasKilled(_ node: String, from start: Int, to end: Int) -> Bool {
         kills.contains { $0.node == node && $0.position > start && $0.position < end }
     }

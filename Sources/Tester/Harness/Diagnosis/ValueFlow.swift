@@ -21,7 +21,6 @@ import Maelstrom
 struct ValueFlow {
     typealias Message = TrafficLog.Message
 
-    /// A message that contains values.
     struct Carrier {
         let message: Message
         let values: ValueSet
@@ -45,7 +44,6 @@ struct ValueFlow {
         case ruledOut
     }
 
-    /// A place in the bodies of one type of message, and the evidence about it.
     private struct Field {
         let messageType: String
         let isInList: Bool
@@ -60,17 +58,14 @@ struct ValueFlow {
         var carriesValues = false
     }
 
-    /// The outcome of a replay.
     private struct ReplayResult {
         /// The values that each node or service has received.
         let received: [String: ValueSet]
         let hasRefutedField: Bool
     }
 
-    /// The input of a replay.
     private struct Recording {
         let log: TrafficLog
-        /// The sends and the arrivals of all messages, in order.
         let steps: [TrafficLog.Step]
         /// Element i has the fields of message i; none if a client sent or received it.
         let contents: [[FieldContent]]
@@ -98,7 +93,6 @@ struct ValueFlow {
     /// The indices into `fields` by name, such as `gossip.items.[]`.
     private var fieldIndices: [String: Int] = [:]
 
-    /// The names of the fields that carry values, as far as the run shows.
     var valueFields: [String] {
         fieldIndices.filter { fields[$0.value].carriesValues }.keys.sorted()
     }
@@ -159,7 +153,6 @@ struct ValueFlow {
         if contentIndex == contents.count { contents.append(FieldContent(fieldIndex: fieldIndex)) }
 
         for number in place.numbers {
-            // `number` is nil if it is not whole, and then it cannot be a value.
             if let number, let value = ValueID(ofClient: number), additions[value] != nil {
                 _ = contents[contentIndex].values.insert(value)
                 _ = fields[fieldIndex].seenValues.insert(value)
@@ -169,7 +162,6 @@ struct ValueFlow {
         }
     }
 
-    /// Returns the index of the field to which a place belongs.
     private mutating func findOrAddField(at place: NumberFinder.Place) -> Int {
         let name = place.field
         if let index = fieldIndices[name] { return index }

@@ -35,7 +35,6 @@ extension TrafficLog.Message {
     /// The values in the reply to a client's read, such as `{"type":"read_ok","messages":[3,4]}`.
     /// The list is under `messages` in the broadcast workload, and under `value` in that of a set.
     var shownValues: ValueSet {
-        // The log keeps only the start of a long reply's body, and the whole list separately.
         if let longReadList { return longReadList.values }
 
         let list = (body["messages"] ?? body["value"])?.arrayOrEmpty ?? []

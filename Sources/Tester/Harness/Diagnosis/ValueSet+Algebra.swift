@@ -1,6 +1,5 @@
 import Engine
 
-/// The usual operations of a set, built on `subtracting` and `insert`.
 extension ValueSet {
     func isSubset(of other: ValueSet) -> Bool { subtracting(other).isEmpty }
 

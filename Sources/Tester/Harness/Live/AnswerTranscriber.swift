@@ -17,7 +17,6 @@ struct AnswerTranscriber: Sendable {
     private let workload: any MaelstromWorkload
     /// The number of values that clients have broadcast. Other numbers in a reply are ignored.
     private var valueCount = 0
-    /// The values that replies of each node have shown.
     private var shownValues: [ValueSet]
     /// The pending requests by operation number; only for workloads with keys.
     private var pendingRequests: [Int: JSONObject] = [:]
@@ -37,7 +36,6 @@ struct AnswerTranscriber: Sendable {
         }
     }
 
-    /// Forgets a request that has failed or timed out.
     mutating func abandon(_ operation: ClientOperation) { pendingRequests[operation.number] = nil }
 
     /// Makes all values in the next reply of `node` count as new.
@@ -105,7 +103,6 @@ struct AnswerTranscriber: Sendable {
         let result = workload.historyValue(of: reply, to: request)
         let answer = workload.keyedAnswer(result, to: request.type)
 
-        // Only answers about logs are reduced.
         guard case .messages(let sightings)? = answer else { return answer }
 
         let keptSightings = sightings.filter { sighting in

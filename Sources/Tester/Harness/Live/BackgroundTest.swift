@@ -15,7 +15,6 @@ import Synchronization
 ///
 /// The nodes are killed when this object is deinitialized.
 package final class BackgroundTest: Sendable {
-    /// A snapshot of the run.
     package struct Status: Sendable {
         /// The events since the previous snapshot.
         package var events: [RecordedEvent] = []
@@ -23,7 +22,6 @@ package final class BackgroundTest: Sendable {
         package var mistakes: [Mistake] = []
         /// The time up to which all events are known; zero until all nodes are ready.
         package var now = Instant.zero
-        /// The injected faults in force, such as a partition.
         package var faults: [Fault] = []
         /// True if `ClusterCommand.heal` would end one of the faults.
         package var isHealable = false
@@ -53,11 +51,9 @@ package final class BackgroundTest: Sendable {
     /// The nodes' thread decides when a step ends, because the screen would notice the event too
     /// late.
     package struct Step: Sendable {
-        /// The latest possible end.
         let limit: Instant
         /// The time for which the run continues after the final event.
         let rest: TimeSpan
-        /// Returns true for the event that ends the step.
         let isEnd: @Sendable (RunEvent) -> Bool
 
         /// Creates a step that ends `rest` after an event for which `isEnd` returns true, or at
@@ -72,7 +68,6 @@ package final class BackgroundTest: Sendable {
         }
     }
 
-    /// The rate at which virtual time advances while all nodes sleep.
     enum Pace: Sendable {
         /// A speed in thousandths of real time; 0 pauses.
         case speed(Int)
@@ -112,22 +107,18 @@ package final class BackgroundTest: Sendable {
     /// mistake disarms it, and sets `status.hasPausedAtMistake`, which holds the speed at 0. Then
     /// `takeUpdates` tells the caller, and replaces that flag by an ordinary pause.
     private struct Mailbox: Sendable {
-        /// False if the caller has ended the run.
         var isWanted = true
-        /// The commands that the run has not applied yet.
         var commands: [LiveCommand] = []
         /// Initially real time.
         var pace = Pace.speed(1_000)
         /// The caller's latest setting. Only a change from false to true arms the breakpoint.
         var wantsPauseAtMistake = false
-        /// True if the next mistake pauses the run.
         var isBreakpointArmed = false
         var status = Status()
 
         /// The speed in thousandths of real time; nil for as fast as possible.
         var speed: Int? { status.hasPausedAtMistake ? 0 : pace.speed }
 
-        /// Pauses the run if the breakpoint is armed.
         mutating func noteMistake() {
             guard isBreakpointArmed else { return }
             isBreakpointArmed = false
@@ -142,7 +133,6 @@ package final class BackgroundTest: Sendable {
 
         var isWanted: Bool { mailbox.withLock { $0.isWanted } }
 
-        /// Updates the status and the pace after a turn of `run` that has returned `news`.
         func publish(
             _ news: [ProcessRun.Notification], of run: TestRun,
             using transcriber: inout EventTranscriber
@@ -184,7 +174,6 @@ package final class BackgroundTest: Sendable {
     }
 
     private let shared = SharedState()
-    /// Lets `stop` wait for the run's thread.
     private let work = DispatchGroup()
 
     // MARK: The caller's side
@@ -215,7 +204,6 @@ package final class BackgroundTest: Sendable {
         work.wait()
     }
 
-    /// Queues a command, which the run applies on its next turn.
     package func apply(_ command: LiveCommand) {
         shared.mailbox.withLock { $0.commands.append(command) }
     }
@@ -279,7 +267,6 @@ package final class BackgroundTest: Sendable {
         }
     }
 
-    /// Runs turns until the run is over or no longer wanted, and then publishes its verdict.
     private static func perform(_ run: TestRun, _ shared: SharedState) {
         var transcriber = EventTranscriber(run.record.plan)
         run.reportFirstAnomaly(checkInterval: .milliseconds(5), reportsCause: true)

@@ -93,7 +93,6 @@ package struct EventTranscriber: Sendable {
         case .completed(let operation):
             return answers.completion(entry, of: operation, message)
         case .learned(let node, _, _) where exitedNodes.contains(node):
-            // The simulated network does not know that the node has exited.
             return nil
         case .nodes(let nodes, let change):
             return faultEvent(change, of: nodes, at: entry.instant)
@@ -113,7 +112,6 @@ package struct EventTranscriber: Sendable {
 
         switch change {
         case .restarted:
-            // A restart also affects nodes that have exited.
             for node in nodes { exitedNodes.remove(node) }
             return RecordedEvent(.nodes(nodes, change), at: instant)
         case .killed:

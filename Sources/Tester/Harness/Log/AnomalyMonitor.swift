@@ -5,8 +5,7 @@ import Platform
 import Synchronization
 import Workloads
 
-/// Detects the first `Anomaly` in the history, such as a stale read, while a test of real nodes is
-/// in progress.
+/// Detects the first `Anomaly` in the history while a test of real nodes is in progress.
 ///
 /// The run's thread hands over the clients' events with `observe`, and polls `firstAnomaly` or
 /// `isProvenInvalid`. The monitor checks in its own thread, because checking could delay the nodes'
@@ -18,11 +17,9 @@ final class AnomalyMonitor: Sendable {
         let message: ClientMessage?
     }
 
-    /// The state that the two threads share.
     private struct State: Sendable {
         /// The events that no check has taken yet.
         var pendingEvents: [ClientEvent] = []
-        /// The number of all events so far, pending or not.
         var eventCount = 0
         var isChecking = false
         /// The earliest time of the next check, on `clock`.
@@ -66,7 +63,6 @@ final class AnomalyMonitor: Sendable {
     /// operation can disprove (`isCertain`); nil if there is none yet.
     var firstAnomaly: Anomaly? { state.withLock { $0.firstAnomaly } }
 
-    /// True if the run can no longer be valid.
     var isProvenInvalid: Bool { state.withLock { $0.isProvenInvalid } }
 
     /// Waits for a check in progress.
@@ -92,7 +88,6 @@ final class AnomalyMonitor: Sendable {
         if startsCheck { queue.asyncWithSignalStack { self.check(at: now) } }
     }
 
-    /// Judges the history so far, publishes the result, and schedules the next check.
     private func check(at now: Instant) {
         let events = state.withLock { state in
             defer { state.pendingEvents = [] }

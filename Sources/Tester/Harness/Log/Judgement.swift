@@ -41,7 +41,7 @@ package struct Judgement: Hashable, Sendable {
     package fileprivate(set) var counterexample: Counterexample?
     /// The mistake that explains the verdict; nil if there is none.
     package fileprivate(set) var cause: Mistake?
-    /// The mistakes to report, one of each kind, the worst first.
+    /// One of each kind, the worst first.
     package fileprivate(set) var mistakes: [Mistake] = []
     package fileprivate(set) var stableLatencies = LatencyHistogram(ofMilliseconds: [])
 
@@ -94,7 +94,6 @@ package struct Judgement: Hashable, Sendable {
 }
 
 extension TestRecord {
-    /// The verdict in words, with the mistakes and the results in the challenges.
     package var judgement: Judgement {
         let verdict = self.verdict
         let cause = likelyCause

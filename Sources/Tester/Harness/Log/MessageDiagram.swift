@@ -24,8 +24,8 @@ struct MessageDiagram {
 
     init(_ plan: TestPlan) { hasValues = plan.workload.spreadsValues }
 
-    /// Adds an event. `text` is the body of a message between nodes, and `message` is a client's
-    /// request or the reply to it.
+    /// `text` is the body of a message between nodes, and `message` is a client's request or the
+    /// reply to it.
     mutating func record(_ entry: TimedEvent, text: [UInt8]?, _ message: ClientMessage?) {
         switch entry.event {
         case .sent, .invoked, .completed, .failed, .timedOut:

@@ -22,7 +22,6 @@ extension MessageReader {
         self.init(plan, fields: findings?.valueFields ?? [])
     }
 
-    /// Returns the member `traffic` of the log's last line; nil if there is none.
     private static func trafficFindings(loggedAt path: String) throws -> TrafficFindings? {
         var lines = try LineReader(path: path)
         var lastLine: LineReader.Line?
@@ -30,7 +29,6 @@ extension MessageReader {
         return TrafficFindings(try lastLine?.json?.value(at: "traffic"))
     }
 
-    /// Passes everything that the log at `path` reports, such as a sent message, to this reader.
     mutating func readLog(at path: String) throws {
         var lines = try LineReader(path: path)
         guard let header = try lines.next()?.json else { return }

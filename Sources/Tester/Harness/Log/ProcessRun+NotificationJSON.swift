@@ -64,7 +64,7 @@ extension ProcessRun.Notification {
 }
 
 extension Mistake {
-    /// Returns the log line for the mistake. `event` is `"mistake"` or `"withdrawn"`.
+    /// `event` is `"mistake"` or `"withdrawn"`.
     func json(as event: String = "mistake") -> JSONValue {
         [
             "at-us": JSONValue(at.microseconds),

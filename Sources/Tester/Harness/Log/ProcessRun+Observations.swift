@@ -36,7 +36,6 @@ extension ProcessRun {
         return symptoms
     }
 
-    /// Returns true if the run has failed, the nodes have a defect, or a client got no reply.
     private func needsExplanation(_ record: TestRecord, symptoms: [Observation]) -> Bool {
         if record.hasEndedInFailure { return true }
         if record.defect != nil || symptoms.contains(where: \.isDefect) { return true }
@@ -107,10 +106,8 @@ extension ProcessRun {
         return found
     }
 
-    /// True once all nodes have been ready, which is when the simulated network is created.
     private var isPastSetup: Bool { simulation != nil }
 
-    /// The nodes that have neither exited nor been paused, and whose output is still read.
     private var runningNodes: [String] {
         let indices = plan.nodeNames.indices.filter { nodeIndex in
             guard let program = programs[nodeIndex] else { return false }

@@ -90,7 +90,7 @@ struct ResultsEDN {
         length = text.utf8.count
     }
 
-    /// Creates a collection. On a single line, `separator` stands between its elements.
+    /// On a single line, `separator` stands between the elements.
     private init(_ elements: [Element], open: String, separator: String, close: String) {
         var length = open.utf8.count + close.utf8.count
         length += max(0, elements.count - 1) * separator.utf8.count
@@ -131,7 +131,7 @@ struct ResultsEDN {
 
     // MARK: Writing
 
-    /// Returns the text. A collection that is too long for a line has one element per line.
+    /// A collection that is too long for a line has one element per line.
     func text() -> String {
         var text = ""
         write(at: 0, into: &text)
@@ -144,7 +144,6 @@ struct ResultsEDN {
         case .scalar(let scalar):
             text += scalar
         case .collection(let open, let close, let elements):
-            // Without an indent, the elements and all that they contain stay on one line.
             let indent = indentOfElements(whenAt: column)
             let space = indent.map { "\n" + String(repeating: " ", count: $0) } ?? " "
             let isMap = open == "{"

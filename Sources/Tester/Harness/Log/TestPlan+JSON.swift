@@ -30,7 +30,6 @@ extension TestPlan {
             members.append(("consistency-models", .array(names)))
         }
 
-        // The other options are omitted if they have their default values.
         members += options.nonDefaultNumericOptions.map { ($0.name, JSONValue($0.value)) }
         if let topologyFormat { members.append(("topology-format", .string(topologyFormat))) }
         if isStressed { members.append(("stress", true)) }
@@ -49,7 +48,7 @@ extension TestPlan {
         return JSONValue(members: members)
     }
 
-    /// Reads the header of a log. Throws a `ValidationError` if it is wrong.
+    /// Throws a `ValidationError` if the header is wrong.
     init(_ header: JSONValue) throws {
         guard let workload = header.value(at: "workload")?.string.flatMap(Workloads.named) else {
             throw ValidationError("its workload is not one of \(Workloads.names)")

@@ -45,8 +45,6 @@ extension TestRecord {
         }
     }
 
-    /// Returns the measurements that limits apply to: the messages per operation, and the quantiles
-    /// of the stable latency.
     private func limitedMetrics(with findings: Findings) -> [Metric: Double] {
         var metrics: [Metric: Double] = [:]
         metrics[.messagesPerOperation] = measurements.traffic.messagesPerOperation
@@ -142,7 +140,6 @@ extension TestRecord {
         return "\(total): \(trafficFindings.breakdownText(per: valueCount))"
     }
 
-    /// The lines of advice on how to keep the limits.
     private var adviceOnLimits: [String] {
         var lines = trafficFindings?.advice ?? []
 

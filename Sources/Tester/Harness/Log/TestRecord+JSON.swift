@@ -18,7 +18,6 @@ extension TestRecord {
     package var json: JSONValue {
         let net = measurements.traffic.json(
             forwardCount: forwardCount, outcomes: trafficFindings?.outcomes)
-        // The results begin with the versions of the program and of its engine.
         var members = Provenance.current.jsonMembers
         members += [
             ("scenario", plan.scenario.json),
@@ -86,7 +85,7 @@ extension TestRecord {
 
     // MARK: Reading the end line
 
-    /// Reads the run's outcome from the last line of its log. Any member may be missing.
+    /// Any member of the line may be missing.
     mutating func readEndLine(_ line: JSONValue) {
         finish(
             failure: line.value(at: "failure")?.string, nodeExits: line.stringElements(at: "ends"),
@@ -156,7 +155,6 @@ extension Observation {
 }
 
 extension JSONValue {
-    /// Returns the microseconds under `key`; nil if there is no integer.
     fileprivate func timeSpan(at key: String) -> TimeSpan? {
         value(at: key)?.integer.map { .microseconds(Int64($0)) }
     }

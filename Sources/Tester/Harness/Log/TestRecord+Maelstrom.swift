@@ -21,7 +21,6 @@ extension TestRecord {
         return ResultsEDN(JSONValue(members: members)).text()
     }
 
-    /// The contents of `jepsen.log`: the command, the mistakes, and Maelstrom's last lines.
     var jepsenLogText: String {
         let command = (["gossip-lab", "test"] + plan.commandLine).shellCommand
 
@@ -34,7 +33,6 @@ extension TestRecord {
         return lines.joined(separator: "\n")
     }
 
-    /// The lines with which Maelstrom ends: the results, and the verdict in a sentence.
     package var maelstromClosingText: String { "\(resultsEDNText)\n\n\n\(closingSentence)" }
 
     private var closingSentence: String {

@@ -17,15 +17,12 @@ extension TestRecord {
         /// The run as far as its log has been read.
         package private(set) var record: TestRecord
         private var trace: TraceReader
-        /// Restores the values of each read, which the log stores as a change to the same node's
-        /// previous read.
         private var readDeltas = ReadDeltaCodec()
 
         /// Returns true if `line` is the header of a test log, and not of a simulation's trace.
         package static func canRead(_ line: JSONValue) -> Bool { line.value(at: "nodes") != nil }
 
-        /// Creates a reader from the header of a log. `change` may override the options for the
-        /// verdict, such as the consistency models.
+        /// `change` may override the options for the verdict, such as the consistency models.
         package init(
             _ header: JSONValue, judgedBy change: (inout WorkloadOptions) -> Void = { _ in }
         ) throws {

@@ -25,7 +25,7 @@ package import Workloads
 /// `+Challenges` applies the limits, and `Judgement` puts both into words. `+JSON` and `+Maelstrom`
 /// write the results, and `Reader` reads a log.
 package struct TestRecord: Sendable {
-    /// The plan of the run. Options that an old log lacks have their default values.
+    /// Options that an old log lacks have their default values.
     package let plan: TestPlan
     private var judge: Judge
     /// The verdict after the last event; nil before it.
@@ -38,9 +38,7 @@ package struct TestRecord: Sendable {
     /// The time of the latest event.
     package private(set) var end = Instant.zero
     private var phase = RunPhase.operating
-    /// The number of messages that nodes have forwarded under a client's name.
     package private(set) var forwardCount = 0
-    /// The counts of injected kills and pauses for each node.
     package private(set) var outageCounts: [NodeChange: [NodeID: Int]] = [:]
     private var finalReads = FinalReads()
     /// Entry i holds the nodes and services to which node i has sent a message.
@@ -77,8 +75,7 @@ package struct TestRecord: Sendable {
     /// logs, and without messages or values.
     package internal(set) var trafficFindings: TrafficFindings?
 
-    /// Creates the record of a run without events. A record that `isReadFromLog` is partial until
-    /// `finish`.
+    /// A record that `isReadFromLog` is partial until `finish`.
     init(_ plan: TestPlan, isReadFromLog: Bool = false) {
         self.plan = plan
         isCutOff = isReadFromLog
@@ -134,7 +131,6 @@ package struct TestRecord: Sendable {
         return Mistake(kind, of: name, at: entry.instant, flaw.finding, advice: flaw.advice)
     }
 
-    /// Adds a mistake, removes one that has proved false, or counts a forwarded message.
     mutating func record(_ notification: ProcessRun.Notification) {
         switch notification {
         case .mistake(let mistake): mistakes.append(mistake)
@@ -152,11 +148,8 @@ package struct TestRecord: Sendable {
         finalVerdict ?? verdict(isPartial: isCutShort)
     }
 
-    /// Computes the verdict on everything so far. With `isPartial`, a missing value does not count
-    /// as lost, because it may still be in flight.
+    /// With `isPartial`, a missing value does not count as lost, because it may still be in flight.
     func verdict(isPartial: Bool) -> Verdict {
-        // A reply that was too long to be read is an obstacle to checking: the findings are
-        // unknown.
         let longReply = mistakes.first { $0.kind == .longReply }
         let obstacle = longReply.map { "\($0.clause), which is too long to be read" }
         return judge.verdict(
@@ -211,7 +204,6 @@ package struct TestRecord: Sendable {
         return finalReads.firstMissingValue(below: measurements.traffic.broadcastCount)
     }
 
-    /// True if a fault has cut a link between nodes.
     package var hasCutLinks: Bool { measurements.disturbances.hasCutLinks }
 
     // MARK: How the run has ended
@@ -233,6 +225,5 @@ package struct TestRecord: Sendable {
     /// 255 without a verdict.
     package var exitStatus: Int32 { isJudged ? verdict.validity.exitStatus : 255 }
 
-    /// True if the run was not ended early, and yet has no valid verdict.
     var hasEndedInFailure: Bool { exitStatus != 0 && !isPartial }
 }

@@ -2,7 +2,6 @@ import Engine
 import Formats
 import Text
 
-/// The error that an unoptimized tester was too slow for a run.
 package struct TesterTooSlow: Error {
     package let reason: String
 }
@@ -39,7 +38,6 @@ extension TestRun {
         return "\(reason), which was \"\(result.name) \(result.overallVerdict.text)\""
     }
 
-    /// True if lost time casts doubt on the result, or if the run has only just missed its limits.
     private var isResultSensitiveToDelays: Bool {
         let judgement = record.judgement
         if judgement.busyMachineWarning != nil { return true }

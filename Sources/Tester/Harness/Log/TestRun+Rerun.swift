@@ -11,19 +11,15 @@ import Workloads
 package struct Rerun: Sendable {
     /// The suspected cause of the first run's result.
     package enum Cause: Sendable {
-        /// Tracing has denied an operation to a node.
         case tracingRefusal
         /// A node did not reply to `init` or `topology`. Tracing is to blame only if the node
         /// replies in the second run.
         case failedStartup
-        /// The machine was busy.
         case busyMachine
     }
 
-    /// The settings of the second run, whose nodes are not traced.
     package let plan: TestPlan
     package let cause: Cause
-    /// True if the first run was in real time, too.
     var followsRealTime = false
 
     /// The sentences that announce the second run. They give no verdict, since the second run may
@@ -54,7 +50,6 @@ extension TestPlan {
     }
 }
 
-/// Decides whether a finished run is repeated.
 extension TestRun {
     /// The longest wait of a node for a CPU that is no excuse for a failure.
     ///
@@ -120,10 +115,8 @@ extension TestRun {
         return Rerun(plan: plan.untraced(because: nil), cause: .busyMachine)
     }
 
-    /// True if a node has not replied to a setup request, such as `init` or `topology`.
     private var isSetupUnanswered: Bool { !processRun.clients.tracker.pendingSetupCalls.isEmpty }
 
-    /// True if a node exited after the tracer refused an operation, which calls for a rerun.
     var failedDueToTracing: Bool {
         !processRun.programs.exitsByNode.isEmpty && processRun.machine.tracingRefusal != nil
     }

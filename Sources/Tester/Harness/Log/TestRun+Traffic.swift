@@ -18,7 +18,6 @@ extension TestRun {
         var findings = TrafficFindings(hasHiddenValues: !messageReader.hiddenValues.isEmpty)
         var audit = messageReader.audit
 
-        // If the known fields do not explain the reads, try those that the diagnosis has inferred.
         let doKnownFieldsExplainReads = messageReader.explainsShownValues
         if !doKnownFieldsExplainReads {
             // After Ctrl-C, there is no time to search all messages for values.

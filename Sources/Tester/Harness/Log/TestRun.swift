@@ -30,13 +30,11 @@ package final class TestRun {
     let processRun: ProcessRun
     package let store: RunStore
     package private(set) var record: TestRecord
-    /// The time at which the log was last written to the disk.
     private var flushedAt = Instant.zero
-    /// Shortens each read in the log to its difference from the node's previous read.
     private var readDeltas = ReadDeltaCodec()
     private var diagram: MessageDiagram
     private(set) var messageReader: MessageReader
-    /// The monitor that detects the first anomaly; nil if no caller needs it.
+    /// Nil if no caller needs it.
     private var anomalyMonitor: AnomalyMonitor?
     /// The time at which the run was stopped because it could no longer be valid; nil otherwise.
     package private(set) var provenInvalidAt: Instant?
@@ -46,7 +44,6 @@ package final class TestRun {
     /// True if the ended run has no verdict, because this tester is too slow for it. The record's
     /// `failure` has the reason.
     package private(set) var needsOptimizedTester = false
-    /// True if a cause may be named before the end of the run.
     private var namesCausesEarly = false
     /// The causes that were named before the end of the run, and that the end may still refute.
     private var provisionalCauses: [Mistake] = []
@@ -96,7 +93,6 @@ package final class TestRun {
 
     package var state: ProcessRun.State { processRun.state }
 
-    /// The time since the first operation.
     package var now: Instant { processRun.now }
 
     /// Makes `runTurn` report the first anomaly as soon as it is found, with checks at least
@@ -131,8 +127,6 @@ package final class TestRun {
         return news
     }
 
-    /// If the plan `failsFast`, stops the run once it can no longer be valid. Otherwise explains
-    /// the first anomaly, and then drops the monitor.
     private func reactToAnomaly() -> [ProcessRun.Notification] {
         guard let monitor = anomalyMonitor else { return [] }
 
@@ -226,8 +220,8 @@ package final class TestRun {
         return news
     }
 
-    /// Appends the line of an event to the log. `text` is the body of a message between nodes, and
-    /// `message` a client's request or its reply.
+    /// `text` is the body of a message between nodes, and `message` a client's request or its
+    /// reply.
     private func logEvent(
         _ entry: TimedEvent, text: [UInt8]?, _ message: ClientMessage?, nodeNames: [String]
     ) {
@@ -238,7 +232,6 @@ package final class TestRun {
         }
     }
 
-    /// Returns the JSON text that belongs to an event in the log; nil if there is none.
     private func loggedBody(
         of event: RunEvent, text: [UInt8]?, _ message: ClientMessage?
     ) -> [UInt8]? {
@@ -285,8 +278,7 @@ package final class TestRun {
         news += diagnose()
         processRun.programs.killAll()
 
-        // A full disk is not a node's fault, so check the disk before any node is blamed. A valid
-        // run without mistakes keeps its verdict, with a note that its log is incomplete.
+        // A valid run without mistakes keeps its verdict, with a note that its log is incomplete.
         let areNodesBlamed = !record.mistakes.isEmpty || record.hasEndedInFailure
         if areNodesBlamed, discardIfDiskIsFull() { news.removeAll(where: \.blamesNode) }
 
@@ -369,7 +361,6 @@ package final class TestRun {
 }
 
 extension Mistake {
-    /// Returns true if one of `others` has the same kind and the same node.
     fileprivate func hasMatch(in others: [Mistake]) -> Bool {
         others.contains { $0.kind == kind && $0.node == node }
     }

@@ -32,7 +32,6 @@ package struct HistoryOptions: ParsableArguments {
 
     package init() {}
 
-    /// The options that were given.
     var givenOptions: [WorkloadOption] {
         var given: [WorkloadOption] = []
         if consistencyModels != nil { given.append(.consistencyModels) }

@@ -11,7 +11,6 @@ struct IgnoredTestOptions: ParsableArguments {
     @Flag var noSsh = false
     @Option var sshPrivateKey: String?
 
-    /// A warning for each option that was given.
     var warnings: [String] {
         givenNames.map { "'--\($0)' has no meaning here: nodes are processes of this machine." }
     }

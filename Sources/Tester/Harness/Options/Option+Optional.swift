@@ -8,13 +8,12 @@ import Formats
 ///
 /// `valueName` is the placeholder in the help, here the `file` of `--bin <file>`.
 extension Option {
-    /// Creates an option with any text.
     package init(text valueName: String, _ help: String, completion: CompletionKind? = nil)
     where Value == String? {
         self.init(help: ArgumentHelp(help, valueName: valueName), completion: completion)
     }
 
-    /// Creates an option with a whole number. A number outside `range` is an error.
+    /// A number outside `range` is an error.
     package init(numberIn range: ClosedRange<Int>, _ help: String) where Value == Int? {
         self.init(help: ArgumentHelp(help, valueName: "n")) {
             try OptionText.wholeNumber($0, in: range)

@@ -10,14 +10,11 @@ import Workloads
 /// A challenge supplies defaults that other options override. `--challenge 5b --rate 50` has the
 /// workload, nodes and clients of 5b, at another rate.
 extension TestOptions {
-    /// The seeds from which one is drawn if `--seed` is not given.
     private static var randomSeeds: ClosedRange<UInt64> { 0...999_999 }
 
     /// The numbers that `--concurrency` accepts, in both of its forms: `10` and `10n`.
     private static var concurrencyRange: ClosedRange<Int> { 1...10_000 }
 
-    /// Returns the plan that the options describe.
-    ///
     /// Throws a `ValidationError` that says what is wrong and what would be right.
     package func plan() throws -> TestPlan {
         let challenge = try chosenChallenge()
@@ -60,7 +57,6 @@ extension TestOptions {
 
     // MARK: Challenge and workload
 
-    /// Returns the challenge of `--challenge 3b`; nil if the option is not given.
     func chosenChallenge() throws -> Challenge? {
         guard let name = challenge else { return nil }
         guard let challenge = Challenge.named(name) else {
@@ -91,8 +87,6 @@ extension TestOptions {
 
     // MARK: Options that depend on others
 
-    /// Throws if the topology's graph needs another number of nodes, or if `--fault` or
-    /// `--latency-map` is given for nodes that are not called n0, n1 …
     private func checkNodesFitNetwork(_ names: [String], graphNodeCount: Int?) throws {
         if let graphNodeCount, graphNodeCount != names.count {
             throw ValidationError(
@@ -110,7 +104,6 @@ extension TestOptions {
         }
     }
 
-    /// Throws if an option says how to read a file that is not given.
     private func checkRequiredFilesAreGiven(hasGraphFile: Bool) throws {
         let hasLatencyTable = latencyMap != nil || linkLatency != nil
         if roundTrip && !hasLatencyTable {
@@ -143,7 +136,6 @@ extension TestOptions {
         return scenario
     }
 
-    /// Returns the given options that are settings of a scenario.
     private func givenSettings() throws -> GivenSettings {
         // As in Maelstrom, only the last `--nemesis` counts.
         var settings = [
@@ -194,7 +186,6 @@ extension TestOptions {
         return share
     }
 
-    /// Returns true for `--seq-kv correct`; false if the option is not given.
     private func hasMonotonicSeqKV() throws -> Bool {
         guard let seqKv else { return false }
         guard seqKv == "correct" else {
@@ -231,7 +222,6 @@ extension TestOptions {
         return ["n1", "n2", "n3", "n4", "n5"]
     }
 
-    /// Returns the first `count` of the names n0, n1, n2 …
     private static func numberedNames(count: Int) -> [String] {
         (0..<count).map { "n\($0)" }
     }
@@ -252,7 +242,6 @@ extension TestOptions {
         return lines.map { line in String(line.prefix { $0 != "#" }) }
     }
 
-    /// Throws unless there are names, and they are all distinct and allowed.
     private static func checkNodeNames(_ names: [String]) throws {
         guard !names.isEmpty else {
             throw ValidationError("the list of nodes has no names: give some, such as n1,n2,n3.")
@@ -272,8 +261,6 @@ extension TestOptions {
         }
     }
 
-    /// Returns true for the name of a client (`c1`), that of one of the tester's services
-    /// (`lin-kv`), and a name with a slash (`a/b`).
     private static func isForbiddenNodeName(_ name: String) -> Bool {
         let isClient = name.hasPrefix("c") && Int(digits: name.dropFirst()) != nil
         let isService = Services.addresses.contains(name)

@@ -12,8 +12,7 @@ import Text
 /// For `--protocol flood`, each node runs `maelstrom-broadcast --protocol flood`. `--set`,
 /// `--fanout` and `--legacy-copying` are passed on to that node.
 extension TestOptions {
-    /// Returns the path of the program. Throws a `ValidationError` if there is none that can be
-    /// run.
+    /// Throws a `ValidationError` if there is no program that can be run.
     func programPath() throws -> String {
         guard let bin else {
             guard `protocol` != nil else { throw noProgramError }
@@ -47,8 +46,6 @@ extension TestOptions {
         }
     }
 
-    /// The error for a command without `--bin` and `--protocol`. If the first argument names a
-    /// file, it suggests the option: "name the program with '--bin'. Did you mean '--bin node.py'?"
     private var noProgramError: ValidationError {
         guard let word = arguments.first, ProgramFile(path: word) != .missing else {
             return ValidationError(
@@ -150,7 +147,6 @@ extension TestOptions {
         }
     }
 
-    /// The options that configure the protocol, as the node takes them.
     private var protocolSettingArguments: [String] {
         var words: [String] = []
         for assignment in set { words += ["--set", assignment] }

@@ -7,7 +7,6 @@ extension TestOptions {
     /// Characters that resemble the `-` of an option, such as the en dash.
     private static let typographicDashes: Set<Character> = ["‐", "‑", "‒", "–", "—", "―", "−"]
 
-    /// All warnings, such as "'--max-txn-length' has no meaning for this workload."
     package var warnings: [String] {
         var warnings = idle.warnings
         if let virtualEnvironmentWarning { warnings.append(virtualEnvironmentWarning) }

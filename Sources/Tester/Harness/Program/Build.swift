@@ -112,7 +112,6 @@ package struct Build: Hashable, Sendable {
 
 /// The end of what a build prints, collected from a non-blocking pipe.
 private struct BuildOutput {
-    /// The maximum number of bytes kept from the end of the output.
     private static var maxByteCount: Int { 1 << 20 }
 
     private let pipe: Int32

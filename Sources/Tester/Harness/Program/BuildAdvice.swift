@@ -7,7 +7,6 @@ import Formats
 /// `--build 'cc -pthread -o node main.c' --bin ./node`. The advice is a guess from the names of
 /// files. It says `NAME` where the user must fill in the name of the program.
 struct BuildAdvice: CustomStringConvertible {
-    /// The shell command after `--build`.
     private let command: String
     /// The words after `--bin`, quoted for a shell. The program's own arguments follow a `--`, so
     /// that the tester does not take them for options: `"$(which java)" -- -jar "$PWD/node.jar"`.
@@ -65,14 +64,12 @@ struct BuildAdvice: CustomStringConvertible {
         case ("zig", "run"), ("nim", "r"), ("crystal", "run"), ("dart", "run"):
             return operands.first.flatMap(ofFile)
         case ("java", let fileOrClass):
-            // Both `java Main.java` and `java Main` lead to the file `Main.java`.
             return ofFile(at: fileOrClass.hasSuffix(".java") ? fileOrClass : "\(fileOrClass).java")
         default:
             return nil
         }
     }
 
-    /// Returns the advice for a folder with a project in Rust or Go; nil for others.
     private static func ofProject(in folder: String) -> BuildAdvice? {
         if exists("\(folder)/Cargo.toml") { return cargo(in: folder) }
 
@@ -156,7 +153,6 @@ struct BuildAdvice: CustomStringConvertible {
         return BuildAdvice(words.shellCommand)
     }
 
-    /// Returns the advice for the Cargo project whose `src` is `folder`; nil if there is none.
     private static func cargo(withSourcesIn folder: String) -> BuildAdvice? {
         guard lastComponent(of: folder) == "src" else { return nil }
         let project = folder == "src" ? "." : String(folder.dropLast("/src".count))

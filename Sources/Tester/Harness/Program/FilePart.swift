@@ -6,7 +6,6 @@ import SystemPackage
 ///     FilePart(of: path, atMost: 512)                                     // the start
 ///     FilePart(of: path, atMost: 512) { length in max(0, length - 512) }  // the end
 struct FilePart {
-    /// The file offset of the first byte.
     private(set) var offset: Int64 = 0
     private(set) var bytes: [UInt8] = []
 

@@ -18,7 +18,6 @@ final class LocalMachine: Machine {
         let id: pid_t
         let input: Int32
         let output: Int32
-        /// The file to which the program's standard error is appended.
         let errorPath: String
 
         init(_ program: started_program, errorPath: String) {
@@ -28,7 +27,6 @@ final class LocalMachine: Machine {
             output = program.output
         }
 
-        /// Sends a signal to the process group that the program leads.
         func signalGroup(_ signal: Int32) { kill(-id, signal) }
 
         deinit {
@@ -41,20 +39,19 @@ final class LocalMachine: Machine {
     static let workingFolder = "/tmp"
 
     private let reaper: ProcessReaper
-    /// The programs' virtual clock; nil in real time.
+    /// Nil in real time.
     private let virtualClock: VirtualClock?
     /// The reason why the system does not support virtual time; nil if it does, or if real time was
     /// requested.
     private let systemObstacle: String?
-    /// True if the programs run at low scheduling priority.
     private let isLowPriority: Bool
     /// The latest process of each node; nil if none could be started.
     private var processes: [Process?]
     /// The real time for which `takeStacks` waits for the programs to print their stack traces.
     var stackDumpTimeout = TimeSpan.milliseconds(900)
 
-    /// Creates a machine for `count` programs. `name` distinguishes them from the programs of other
-    /// runs. `isPaced` allows virtual time to be slowed down or paused.
+    /// `name` distinguishes the programs from those of other runs. `isPaced` allows virtual time to
+    /// be slowed down or paused.
     init(
         programCount count: Int, name: String, usesVirtualTime: Bool = false, isPaced: Bool = false,
         isLowPriority: Bool = false

@@ -81,7 +81,6 @@ protocol Machine: AnyObject {
     /// if the program has closed its input.
     func write(_ line: [UInt8], from start: Int, to nodeIndex: Int) -> Int?
 
-    /// Returns true if a program has not read everything that was written to it.
     func hasUnreadInput(_ nodeIndex: Int) -> Bool
 
     /// Sends a signal to a running program's process group.
@@ -106,7 +105,6 @@ extension Machine {
     func totalCPUWait(of nodeIndex: Int) -> TimeSpan { starvedCPUWait(of: nodeIndex) }
 }
 
-/// A signal to a program.
 enum ProgramSignal {
     case kill
     case pause

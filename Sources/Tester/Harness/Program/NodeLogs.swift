@@ -8,13 +8,12 @@ import SystemPackage
 /// carries all messages. To limit the files, the tester calls `truncateIfTooLong` for each of them
 /// ten times a second.
 package enum NodeLogs {
-    /// Returns the folder of the logs. `store` is the folder with all files of one run.
+    /// `store` is the folder with all files of one run.
     static func folder(in store: String) -> String { "\(store)/node-logs" }
 
-    /// Returns the path of a node's log in `folder`, which comes from `folder(in:)`.
+    /// `folder` comes from `folder(in:)`.
     static func path(of node: String, in folder: String) -> String { "\(folder)/\(node).log" }
 
-    /// The size in bytes at which a log is truncated.
     static let maxByteCount: Int64 = 64 << 20
 
     /// Keeps only the first `limit / 2` bytes of the file at `path` if it exceeds `limit`, and
@@ -44,7 +43,6 @@ package enum NodeLogs {
         return end.offset
     }
 
-    /// Adds bytes to the end of the file at `path`, if that is possible.
     static func append(_ bytes: some Sequence<UInt8>, to path: String) {
         guard let file = try? FileDescriptor.open(FilePath(path), .writeOnly, options: .append)
         else { return }
@@ -66,7 +64,6 @@ package enum NodeLogs {
 
     private static let footerStart = "--- End of the stacks, which begin at byte "
 
-    /// Returns the line after the stacks whose heading is at the byte `offset`.
     static func stacksFooter(from offset: Int64) -> String { "\n\(footerStart)\(offset). ---\n" }
 
     /// Returns the length of the file at `path` without the stacks at its end.

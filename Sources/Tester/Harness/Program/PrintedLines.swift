@@ -10,7 +10,6 @@ import Maelstrom
 /// The outline grows as the pieces of the line arrive, so that finding the line's receiver never
 /// needs megabytes to be parsed at once.
 struct PrintedLines {
-    /// The length above which lines have an outline, in bytes.
     static let outlineThresholdBytes = 1 << 20
 
     /// A line with its outline. The outline is nil for a short line, and for a line above
@@ -54,7 +53,6 @@ struct PrintedLines {
         splitter.next() ?? (isAtEnd ? splitter.takeUnterminatedLine() : nil)
     }
 
-    /// Adds the bytes of `line` that the outline has not been given yet.
     private mutating func extendOutline(to line: ArraySlice<UInt8>) {
         outline.append(line.dropFirst(outlinedLength))
         outlinedLength = line.count
@@ -63,6 +61,5 @@ struct PrintedLines {
     /// The unfinished line; empty if it is too long to keep.
     var unfinishedLine: ArraySlice<UInt8> { splitter.unfinishedLine(atMost: .max) }
 
-    /// The length of the unfinished line so far, in bytes.
     var unfinishedLength: Int { splitter.unfinishedLength }
 }

@@ -13,11 +13,9 @@ struct ProcessReaper: ~Copyable {
     private let process: pid_t
     /// Our end of the pipe to the reaper.
     private let pipe: Int32
-    /// The environment entry by which the reaper finds the programs.
     let mark: String
 
-    /// Starts the reaper for the programs of the run called `name`. Throws if the system does not
-    /// allow another process.
+    /// Throws if the system does not allow another process.
     init(name: String) throws(ProgramFailure) {
         let mark: String = "GOSSIP_RUN=\(name)"
         var pipe: Int32 = -1

@@ -6,15 +6,12 @@ import Platform
 /// The system's error alone can mislead: a script whose interpreter is missing gets the same
 /// `ENOENT` as a missing program. So we also look at the program's file.
 package struct ProgramFailure: Error, CustomStringConvertible {
-    /// The system's error number.
     let code: Int32
-    /// True if the program itself was not there.
     private let isMissing: Bool
-    /// The program's first line, if it names an interpreter, as in `#!/usr/bin/env python3`.
     private let shebang: Shebang?
 
-    /// Creates the failure for a system error. `program` is the path of the program being started;
-    /// nil if the error occurred in the preparations, such as opening the program's log.
+    /// `program` is the path of the program being started; nil if the error occurred in the
+    /// preparations, such as opening the program's log.
     init(code: Int32, program: String? = nil) {
         self.code = code
         isMissing = program.map { ProgramFile(path: $0) == .missing } ?? false

@@ -16,28 +16,21 @@ final class RunningProgram {
     private var nextLineIndex = 0
     /// The number of bytes written of the line at `nextLineIndex`.
     private var offsetInLine = 0
-    /// The number of queued bytes that are not written yet.
     private(set) var queuedByteCount = 0
-    /// The number of bytes written to the program so far.
     private(set) var writtenByteCount = 0
-    /// The output that has been read, but not yet taken as lines.
     private var printed = PrintedLines()
-    /// The program's termination; nil while it runs.
+    /// Nil while the program runs.
     private(set) var termination: Termination?
     /// True until the owner sets it to false, to ignore the program's further output.
     var wantsOutput = true
-    /// True if the program has closed its standard output.
     private(set) var hasClosedOutput = false
     /// True if the program was killed, perhaps in the middle of a line.
     private var isKilled = false
-    /// True if the program has printed anything.
     private(set) var hasPrinted = false
     /// The offset at which this program's standard error begins in its file. A restarted node
     /// appends to the file of its previous program.
     let stderrStartOffset: Int64
 
-    /// Starts a program for the node at `nodeIndex`. `command` is its path and arguments. Its
-    /// standard error is appended to the file at `errorPath`.
     init(
         _ command: [String], on machine: any Machine, at nodeIndex: Int, errorPath: String
     ) throws(ProgramFailure) {
@@ -49,7 +42,6 @@ final class RunningProgram {
 
     // MARK: Signals
 
-    /// Sends a signal to the program's process group.
     func send(_ signal: ProgramSignal) {
         guard termination == nil else { return }
         if signal == .kill { isKilled = true }
@@ -113,10 +105,8 @@ final class RunningProgram {
         }
     }
 
-    /// True if the program has not read everything that was sent to it.
     var hasUnreadInput: Bool { queuedByteCount > 0 || machine.hasUnreadInput(nodeIndex) }
 
-    /// True if input is queued for a running program.
     var hasQueuedInput: Bool { queuedByteCount > 0 && termination == nil }
 
     // MARK: Output
@@ -144,6 +134,5 @@ final class RunningProgram {
     /// The length of the whole unfinished line so far, in bytes.
     var unfinishedLength: Int { printed.unfinishedLength }
 
-    /// True if the output is open and not ignored.
     var isReadable: Bool { wantsOutput && !hasClosedOutput }
 }

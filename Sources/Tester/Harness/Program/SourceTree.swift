@@ -42,12 +42,10 @@ struct SourceTree: Sendable {
         Set(text.split(whereSeparator: \.isWhitespace))
     }
 
-    /// The folders at which the search for sources starts.
     private var folders: [String]
     /// The files that the command names, whatever their extension.
     private var namedFiles: [String] = []
 
-    /// Creates the tree of sources below `root` and in the paths that `command` names.
     init(buildCommand command: String, in root: String = ".") {
         folders = [root]
         for name in Self.possibleInputs(in: command) {

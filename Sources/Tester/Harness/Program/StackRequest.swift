@@ -26,13 +26,11 @@ final class StackRequest {
     private let nodeIndex: Int
     private let errorPath: String
     private let workers: [Worker]
-    /// The workers that got SIGQUIT.
     private var askedWorkers: [Worker] = []
     /// The length of the log before the request, which is the offset at which the dump begins.
     private var logStart: Int64 = 0
     /// The bytes on standard output since the request, where the JVM prints its stacks.
     private var output: [UInt8] = []
-    /// True if the JVM has printed its last thread.
     private var hasJavaThreads = false
     /// True if the latest read found nothing more on standard output.
     private var isOutputDrained = false
@@ -171,7 +169,6 @@ final class StackRequest {
 
     // MARK: Result
 
-    /// Completes the log, and returns the dump with at most `byteLimit` bytes of text.
     private func finish(byteLimit: Int) -> StackDump {
         // Copy the JVM's stacks from standard output to the log. The lines that begin with a brace
         // are the node's JSON messages, and are left out.

@@ -22,7 +22,6 @@ struct SystemProcess {
         let isRunnable: Bool
         /// The system call in which it is blocked; nil if there is none, or if it is not known.
         let systemCall: ThreadState.Activity?
-        /// The number of times that it has blocked so far.
         let blockCount: Int
         /// The time that it has run so far.
         let processorTime: TimeSpan
@@ -50,7 +49,6 @@ struct SystemProcess {
 
     var selfAndDescendants: [SystemProcess] { [self] + children.flatMap(\.selfAndDescendants) }
 
-    /// The name of its program.
     var name: String { words(in: "comm").joined(separator: " ") }
 
     /// The runtime. Python and JavaScript are recognized by the executable's name, such as
@@ -89,7 +87,7 @@ struct SystemProcess {
     /// Returns the threads that have not ended.
     func sampleThreads() -> [ThreadSample] { threadIDs.compactMap(sample(ofThread:)) }
 
-    /// Returns a sample of `thread`; nil if it has ended.
+    /// Returns nil if `thread` has ended.
     private func sample(ofThread thread: Int32) -> ThreadSample? {
         // 'State: S (sleeping)'. R is runnable, and Z a zombie, which has ended.
         let status = words(in: "task/\(thread)/status")
@@ -147,7 +145,6 @@ struct SystemProcess {
         return Array(bytes[..<count])
     }
 
-    /// Returns the words of one of the process's files, split at spaces and control characters.
     private func words(in name: String) -> [String] {
         bytes(in: name).split { $0 <= UInt8(ascii: " ") }.map {
             String(decoding: $0, as: UTF8.self)

@@ -1,4 +1,3 @@
-/// A program's exit status or fatal signal.
 enum Termination: Hashable, Sendable {
     case exited(status: Int)
     case killed(signal: Int)

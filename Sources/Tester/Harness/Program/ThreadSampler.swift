@@ -8,7 +8,6 @@ struct ThreadSampler {
     private typealias ThreadSample = SystemProcess.ThreadSample
 
     private let workers: [StackRequest.Worker]
-    /// The threads of each worker in the first sample.
     private let firstSamples: [[ThreadSample]]
 
     /// Takes the first sample.
@@ -61,7 +60,6 @@ struct ThreadSampler {
             return thread.systemCall.map { ThreadState(id: id, activity: $0, isSteady: isSteady) }
         }
 
-        // A thread spins if it has used the CPU between the samples, and has never blocked.
         if let earlier, earlier.isRunnable, isSteady, thread.processorTime > earlier.processorTime {
             return ThreadState(id: id, activity: .spinning, isSteady: isSteady)
         }

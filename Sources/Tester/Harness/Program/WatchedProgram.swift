@@ -10,7 +10,6 @@ package final class WatchedProgram: Sendable {
     /// The versions of existing files, by path.
     private typealias Versions = [String: FileVersion]
 
-    /// A build command, and the files that it reads.
     private struct Recipe {
         let build: Build
         let sources: SourceTree
@@ -19,14 +18,12 @@ package final class WatchedProgram: Sendable {
     private struct State {
         /// The known versions: those at the start, or at the latest build or reported change.
         var versions: Versions = [:]
-        /// The earliest time at which `hasChanged` scans again.
         var nextScan = ContinuousClock.now
         /// True once `hasChanged` has found a difference from `versions`. It then scans no more.
         var hasDetectedChange = false
         /// The files that look like sources, but that the build writes.
         var generated: Set<String> = []
 
-        /// Makes `versions` the known ones, with which later scans compare.
         mutating func accept(_ versions: Versions) {
             self.versions = versions
             nextScan = .now
@@ -34,13 +31,12 @@ package final class WatchedProgram: Sendable {
         }
     }
 
-    /// The most times that one call of `build` runs the command.
     private static var maxBuildCount: Int { 3 }
 
     private let program: String
     /// The program, and the files among its arguments, such as the script of an interpreter.
     private let programFiles: [String]
-    /// The build command and its sources; nil if the author builds the program.
+    /// Nil if the author builds the program.
     private let recipe: Recipe?
     private let state = Mutex(State())
 
@@ -58,7 +54,6 @@ package final class WatchedProgram: Sendable {
         state.withLock { $0.versions = versions }
     }
 
-    /// Returns true if there are source files below `folder`.
     package static func hasSources(in folder: String) -> Bool {
         // An empty command names no paths, so only `folder` is searched.
         !SourceTree(buildCommand: "", in: folder).paths.isEmpty
@@ -174,7 +169,6 @@ package final class WatchedProgram: Sendable {
         return hasBuildCommand || isRunnable(versions)
     }
 
-    /// Returns true if the program is executable, and the files among its arguments exist.
     private func isRunnable(_ versions: Versions) -> Bool {
         guard case .executable = ProgramFile(path: program) else { return false }
         return programFiles.allSatisfy { versions[$0] != nil }

@@ -6,7 +6,6 @@ enum ZIPArchive {
     /// Version 1.0 of the format.
     private static var version: Int { 10 }
 
-    /// Returns the archive of a file called `name`.
     static func bytes(of content: [UInt8], named name: [UInt8]) -> [UInt8] {
         let sharedFields = sharedFields(of: content, named: name)
 
@@ -37,7 +36,6 @@ enum ZIPArchive {
         return file + directory + end
     }
 
-    /// Returns the fields that the file's header and its entry in the directory share.
     private static func sharedFields(of content: [UInt8], named name: [UInt8]) -> [UInt8] {
         [
             twoBytes(version),  // The version that is needed to read the file.

@@ -6,8 +6,8 @@ import Workloads
 /// The names of a run's clients, and their *calls*: the requests that wait for a reply.
 ///
 /// Clients are called `c0`, `c1` …. Each waits for one reply at a time, and numbers its requests
-/// from 1. A request belongs either to an *operation* of the test, such as a read, or to the
-/// *setup* of a node (`init` and `topology`).
+/// from 1. A request belongs either to an operation or to the setup of a node (`init` and
+/// `topology`).
 ///
 /// A *slot* is a place that successive clients fill. The workload has a fixed number of slots. When
 /// a request of `c3` ends, as by a time-out, the caller may have `c3` *replaced*: a new client, say
@@ -17,7 +17,6 @@ import Workloads
 ///     idle ──begin──▶ waiting ──end──▶ idle
 ///                        └─end(isReplaced: true)─▶ leaving ──its slot's next begin──▶ retired
 struct ClientTracker {
-    /// An operation that a client carries out.
     struct Job {
         let operation: ClientOperation
         /// The type of the operation, such as `read`.
@@ -27,7 +26,6 @@ struct ClientTracker {
         let clientIndex: Int?
     }
 
-    /// A request that waits for its reply.
     struct PendingCall {
         /// The client's name, such as `c3`.
         let clientName: String
@@ -52,9 +50,7 @@ struct ClientTracker {
     private struct Client {
         var lastMessageID = 0
         var pending: PendingCall?
-        /// The message IDs of requests that timed out.
         var timedOutIDs: Set<Int> = []
-        /// True if a new client will make this slot's next request.
         var isLeaving = false
     }
 
@@ -63,11 +59,8 @@ struct ClientTracker {
         let call: PendingCall
     }
 
-    /// The classification of a message to a client.
     enum Disposition {
-        /// A reply to the pending request.
         case reply(PendingCall)
-        /// A reply to a request that timed out.
         case late
         /// Any other message. `pending` is the client's pending request, if it has one.
         case unexpected(pending: PendingCall?)
@@ -77,7 +70,6 @@ struct ClientTracker {
         case unknown
     }
 
-    /// The clients that are not retired, by name.
     private var clients: [String: Client] = [:]
     /// The retired clients, each with the IDs of its requests that timed out.
     private var retiredClients: [String: Set<Int>] = [:]
@@ -138,7 +130,6 @@ struct ClientTracker {
         }
     }
 
-    /// The pending setup requests, such as `init` and `topology`.
     var pendingSetupCalls: [PendingCall] {
         clients.values.compactMap(\.pending).filter { $0.job == nil }
     }
@@ -169,7 +160,6 @@ struct ClientTracker {
         clients[name] != nil || retiredClients[name] != nil
     }
 
-    /// True if `name` belongs to a client that is not retired.
     func isActiveClient(_ name: String) -> Bool { clients[name] != nil }
 
     /// Classifies a message to the client called `name`, such as
@@ -191,7 +181,6 @@ struct ClientTracker {
     /// The earliest deadline, whose request may already be answered; nil if there is none.
     var nextDeadline: Instant? { deadlines.first?.instant }
 
-    /// Sets the deadline for the reply to `call`.
     mutating func setDeadline(for call: PendingCall, to instant: Instant) {
         // All clients have the same time-out, so this nearly always appends.
         let predecessor = deadlines.lastIndex { $0.instant <= instant }

@@ -8,11 +8,9 @@ package struct Counterexample: Hashable, Sendable {
     package let summary: String
     /// The steps, each with its time, its client and the node.
     package let lines: [String]
-    /// The conclusion, and the advice.
     package let advice: String
     /// The time of the last step.
     package let at: Instant
-    /// The nodes that take part.
     package let nodes: NodeSet
 
     /// The summary, the steps and the advice, each line with a line break at its end.

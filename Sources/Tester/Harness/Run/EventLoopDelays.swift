@@ -26,7 +26,6 @@ struct EventLoopDelays {
     /// The delay that a turn may have on an idle machine.
     private static let tolerance = TimeSpan.milliseconds(5)
 
-    /// The delays in order.
     private var delays: [Delay] = []
 
     /// Records a turn that took `delay` longer than it meant to wait, unless that is tolerable.
@@ -54,10 +53,8 @@ struct EventLoopDelays {
         return MachineLateness(total: max(sum(of: \.length), peak), peak: peak)
     }
 
-    /// The time that the run's clock has left out.
     var suspension: TimeSpan { sum(of: \.suspension) }
 
-    /// The time that the run's clock has counted, although the tester did not run.
     var stall: TimeSpan { sum(of: \.stall) }
 
     /// Returns the most suspension within any stretch of the run that is `period` long.

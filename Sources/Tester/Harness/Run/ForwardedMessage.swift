@@ -9,7 +9,6 @@ package import Maelstrom
 /// As in Maelstrom, these messages have no latency, and cross partitions. They are written to the
 /// log, but are not events of the simulation's trace.
 package struct ForwardedMessage: Sendable {
-    /// The name of the node that sent it.
     package let node: String
     /// The name of the client in `src`.
     package let client: String
@@ -19,8 +18,6 @@ package struct ForwardedMessage: Sendable {
     package let at: Instant
 }
 
-/// The forwarded messages of a run.
-///
 /// The simulation carries such a message like a client's request, of which it knows only the
 /// number. Requests have no negative numbers, so forwarded messages get -1, -2 ….
 final class ForwardTracker {
@@ -38,7 +35,6 @@ final class ForwardTracker {
         return number
     }
 
-    /// Removes and returns the message in flight with this number; nil if there is none.
     func take(_ number: Int) -> ForwardedMessage? { messagesInFlight.removeValue(forKey: number) }
 
     /// Returns the node or service to which a client's pending request was forwarded; nil if it was

@@ -30,7 +30,6 @@ final class InvalidLineReporter {
 
     // MARK: Lines that are no messages
 
-    /// Rejects a line that could not be parsed as a message, with the finding that fits `error`.
     func reject(_ nodeIndex: Int, _ error: PrintedLineError, _ line: ArraySlice<UInt8>) {
         // `{…}{…}` and later an empty line: two threads have printed their messages first, and
         // their newlines afterwards.
@@ -60,7 +59,7 @@ final class InvalidLineReporter {
         reporter.reject(nodeIndex, .notAMessage, finding, line, advice: advice)
     }
 
-    /// Returns the advice for a line that is no message. Each rule shows a line that it is for.
+    /// Each rule shows a line that it is for.
     private func advice(on error: PrintedLineError, in line: ArraySlice<UInt8>, from nodeIndex: Int)
         -> String
     {
@@ -95,7 +94,6 @@ final class InvalidLineReporter {
 
     // MARK: Merged lines
 
-    /// Keeps a node's first merged line for a later report.
     func keepMergedLine(_ line: ArraySlice<UInt8>, from nodeIndex: Int) {
         // A copy does not hold on to the output buffer.
         if firstMergedLines[nodeIndex] == nil { firstMergedLines[nodeIndex] = Array(line)[...] }

@@ -25,7 +25,6 @@ struct MessageBodies {
     private static let overheadPerMessage = 200
 
     private var bodies: [Int: Body] = [:]
-    /// The bytes in flight, by the index of their sender.
     private var sizeOfSender: [Int: Int] = [:]
     private var totalSize = 0
 
@@ -44,10 +43,8 @@ struct MessageBodies {
         changeSize(by: body.size, ofSender: body.senderIndex)
     }
 
-    /// Records a duplicate of a message.
     mutating func addCopy(_ number: Int) { bodies[number]?.copyCount += 1 }
 
-    /// Records that a copy was delivered or dropped. The body is freed with the last copy.
     mutating func removeCopy(_ number: Int) {
         guard let body = bodies[number] else { return }
         if body.copyCount > 1 {

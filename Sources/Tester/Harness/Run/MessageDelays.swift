@@ -5,7 +5,6 @@ import Engine
 /// Now and then, a message begins a *hold*: for a random time, the messages on its link are held
 /// back. Holds come in three *classes*, of up to 2, 20 and 200 ms.
 struct MessageDelays {
-    /// The maximum duration of each class of hold.
     private static let maxDurations: [TimeSpan] = [2, 20, 200].map { .milliseconds($0) }
     /// One message in this many begins a hold, unless its sender's last hold is too recent.
     private static let messagesPerHold = 5
@@ -23,7 +22,7 @@ struct MessageDelays {
     /// Each sender has its own random stream, so that scheduling does not change its draws.
     private var senders: [Sender]
 
-    /// Creates the delays for `senderCount` nodes and services.
+    /// `senderCount` counts both nodes and services.
     init(seed: UInt64, senderCount: Int) {
         // Start at 1, because the simulated network uses stream 0 of the same purpose.
         senders = (1...senderCount).map {

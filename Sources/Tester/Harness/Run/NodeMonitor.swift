@@ -32,7 +32,6 @@ final class NodeMonitor {
         let writtenByteCount: Int
     }
 
-    /// The time between two checks of all nodes.
     private static let interval = TimeSpan.milliseconds(100)
 
     private let plan: TestPlan
@@ -47,7 +46,6 @@ final class NodeMonitor {
     private var inputBacklogs: [Int: InputBacklog] = [:]
     /// The lines that each node has printed since its output rate was last measured.
     private var recentLineCounts: [Int: Lines] = [:]
-    /// The number of requests that each node has not answered in time.
     private(set) var timeoutCounts: [Int: Int] = [:]
 
     init(
@@ -70,7 +68,6 @@ final class NodeMonitor {
         timeoutCounts = [:]
     }
 
-    /// Returns true if the nodes are due for a check, which is at most once per `interval`.
     func beginCheckIfDue(at now: Instant) -> Bool {
         guard now >= nextCheckTime else { return false }
         nextCheckTime = now + Self.interval
@@ -99,7 +96,6 @@ final class NodeMonitor {
             return
         }
 
-        // If the line is new or has grown, the one-second wait begins now.
         guard let earlier = unfinishedLines[nodeIndex], earlier.byteCount == byteCount else {
             unfinishedLines[nodeIndex] = UnfinishedLine(byteCount: byteCount, since: now)
             return
@@ -126,7 +122,6 @@ final class NodeMonitor {
             return
         }
 
-        // If the backlog is new or has shrunk, the two-second wait begins now.
         guard let earlier = inputBacklogs[nodeIndex],
             queuedByteCount >= earlier.queuedByteCount
         else {
@@ -159,19 +154,16 @@ final class NodeMonitor {
         return count
     }
 
-    /// True if a node has let a request time out, or has received more than it could read.
     var areNodesOverloaded: Bool {
         !timeoutCounts.isEmpty || reporter.firstMistakes[.tooMuchInput] != nil
     }
 
     // MARK: Nodes that flood
 
-    /// Counts a line that a node has printed, for `checkOutputRate`.
     func countLine(from nodeIndex: Int) {
         recentLineCounts[nodeIndex, default: Lines(since: machine.time)].count += 1
     }
 
-    /// Truncates a node's standard error log if it is too long, and reports that.
     func checkErrorLogSize(of nodeIndex: Int) {
         guard NodeLogs.truncateIfTooLong(programs.stderrPath(of: nodeIndex)) else { return }
         let megabytes = NodeLogs.maxByteCount >> 20

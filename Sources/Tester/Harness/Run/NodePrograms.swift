@@ -16,7 +16,6 @@ final class NodePrograms {
     private let command: [String]
     private let machine: any Machine
     private let clock: RunClock
-    /// The folder for the logs.
     private let errorFolder: String
 
     /// The program of each node; nil if it could not be restarted.
@@ -30,7 +29,6 @@ final class NodePrograms {
     /// The time that each node waited for a CPU while it started; empty until
     /// `beginMeasuringCPUWaits`.
     private var initialCPUWaits: [TimeSpan] = []
-    /// The number of lines made for the input of all nodes.
     private var inputLineCount = 0
 
     init(_ plan: TestPlan, on machine: any Machine, clock: RunClock, errorFolder: String) {
@@ -55,12 +53,10 @@ final class NodePrograms {
             command, on: machine, at: nodeIndex, errorPath: stderrPath(of: nodeIndex))
     }
 
-    /// Records that a node's program has exited on its own.
     func recordExit(of nodeIndex: Int, _ termination: Termination) {
         exitsByNode[nodeIndex] = "\(termination)"
     }
 
-    /// Kills all programs, and waits until they have terminated.
     func killAll() {
         for program in all { program?.send(.kill) }
         for program in all { program?.checkTermination(waits: true) }

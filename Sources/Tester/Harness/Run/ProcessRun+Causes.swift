@@ -22,8 +22,6 @@ extension ProcessRun {
             clientCount: plan.clientCount)
     }
 
-    /// Returns the latest time at which a node was killed, restarted, paused or resumed; nil if
-    /// none was.
     private func timeOfLastNodeFault(until end: Instant) -> Instant? {
         var times = Array(programs.latestFaultTimes.values)
         // A pause that has not ended lasts to the end of the run.

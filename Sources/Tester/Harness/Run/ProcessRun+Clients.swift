@@ -36,7 +36,6 @@ extension ProcessRun {
         return nil
     }
 
-    /// True if new operations are final reads.
     private var isInFinalReads: Bool {
         simulation?.phase == .recovering && plan.workload.hasFinalReads
     }
@@ -62,7 +61,6 @@ extension ProcessRun {
         }
     }
 
-    /// Logs a reply, and queues a notification of it if the plan asks for that.
     private func record(_ reply: NodeReply) {
         let text = reply.body.bytes
 
@@ -79,7 +77,6 @@ extension ProcessRun {
         }
     }
 
-    /// Continues or ends an operation after its client received a reply.
     private func receive(
         _ reply: NodeReply, to call: ClientTracker.PendingCall, of job: ClientTracker.Job
     ) {
@@ -105,7 +102,6 @@ extension ProcessRun {
         queueSimulationEvents()
     }
 
-    /// Sends the operation's next request, or ends the operation if it has none.
     private func takeNextStep(
         after reply: NodeReply, to call: ClientTracker.PendingCall, of job: ClientTracker.Job
     ) {
@@ -178,7 +174,6 @@ extension ProcessRun {
         simulation?.fail(job.operation, isRefused ? .refused : .unclear)
     }
 
-    /// Times out all requests that are due by `deadline`.
     func timeOutRequests(dueBy deadline: Instant) {
         while let (call, job) = clients.timeOutNextRequest(dueBy: deadline) {
             planNextFinalRead(after: job)

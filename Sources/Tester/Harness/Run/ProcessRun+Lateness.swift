@@ -18,7 +18,6 @@ import Engine
 /// A run passes only if it keeps the limits with these hidden amounts added.
 extension ProcessRun {
     /// Returns the time that the finished run has lost, and the amounts that this may hide.
-    /// `cpuWait` is the longest time that a node is known to have waited for a CPU.
     func lateness(_ diagnosis: Diagnosis, traffic: TrafficCounts, cpuWait: TimeSpan)
         -> MachineLateness
     {

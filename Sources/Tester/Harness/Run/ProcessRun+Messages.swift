@@ -40,7 +40,6 @@ extension ProcessRun {
         }
     }
 
-    /// Gives a message to its receiver, a node or a service.
     private func arrive(_ text: [UInt8], from source: NodeID, at destination: NodeID) {
         guard let service = serviceIndex(of: destination) else {
             if isNode(source) { storms.recordDelivery(from: source, to: destination) }
@@ -163,7 +162,6 @@ extension ProcessRun {
         }
     }
 
-    /// Handles the events and the inputs of one advance of the simulation.
     private func process(_ events: [TimedEvent], andPerform inputs: [LiveSimulation.DueInput]) {
         // 1. Begin the operations whose start an event reports.
         let immediateEnds = events.compactMap { beginOperation($0) }
@@ -204,11 +202,9 @@ extension ProcessRun {
         }
     }
 
-    /// Queues the simulation's latest events as notifications for the owner of the run.
     func queueSimulationEvents() { record(simulation?.takeTrace() ?? []) }
 
-    /// Queues a notification for each event, with the message that belongs to it, and keeps count
-    /// of the copies in `messageBodies`.
+    /// Queues a notification for each event, and keeps count of the copies in `messageBodies`.
     private func record(_ events: [TimedEvent]) {
         for entry in events {
             var text: [UInt8]?

@@ -14,12 +14,10 @@ extension ProcessRun {
     private static let endsUnrelatedToErrors: [Termination] = [
         .exited(status: 0), .killed(signal: 9), .killed(signal: 11),
     ]
-    /// The advice for an exit whose cause is unknown.
     private static let ruleAgainstExits = "A node must run until it is killed."
 
     // MARK: Periodic checks
 
-    /// Checks all nodes, if a check is due.
     func monitorNodes() {
         let now = now
         guard monitor.beginCheckIfDue(at: now) else { return }
@@ -69,7 +67,6 @@ extension ProcessRun {
 
     // MARK: Exits
 
-    /// Reports a program that has exited on its own.
     func checkForExit(of program: RunningProgram, at nodeIndex: Int) {
         program.checkTermination()
         guard let termination = program.termination else { return }
@@ -97,7 +94,6 @@ extension ProcessRun {
         return plan.isUnattended && haveAllExited && !restartsNodes
     }
 
-    /// True if the plan has faults that kill and restart nodes.
     private var restartsNodes: Bool {
         let hasRandomKills = plan.scenario.nemesis.families.contains(.kill)
         if hasRandomKills { return true }
@@ -120,7 +116,6 @@ extension ProcessRun {
         return exits.map { nodeIndex, termination in "\(plan.nodeNames[nodeIndex]) \(termination)" }
     }
 
-    /// Reports the uncaught errors of all programs that are still running.
     private func reportThreadErrors() {
         for (nodeIndex, program) in programs.all.enumerated() {
             guard let program, program.termination == nil else { continue }
@@ -178,8 +173,7 @@ extension ProcessRun {
         reporter.report(.ended, nodeIndex, finding, evidence: evidence, advice: advice)
     }
 
-    /// Returns the most specific advice for a program that has exited. `unknownReply` is a reply
-    /// whose type the program's last error calls unknown.
+    /// `unknownReply` is a reply whose type the program's last error calls unknown.
     private func adviceOnExit(log: ErrorLog, unknownReply: TrafficLog.Message?) -> String {
         if state == .starting, missesRelativePath(in: log) {
             return

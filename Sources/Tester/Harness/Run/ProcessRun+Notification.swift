@@ -2,7 +2,6 @@ package import Engine
 package import Workloads
 
 extension ProcessRun {
-    /// A notification from the run: an event or a finding.
     package enum Notification: Sendable {
         /// An event of the simulation. If it concerns a message between nodes, `text` is the body.
         /// If it concerns a client's operation, the `ClientMessage` is the request or the reply.
@@ -12,12 +11,10 @@ extension ProcessRun {
         case counterexample(Counterexample)
         /// A mistake that has proved false.
         case withdrawn(Mistake)
-        /// A message that a node sent in a client's name.
         case forwarded(ForwardedMessage)
         /// A message to or from a client, if `TestPlan.reportsClientMessages` is true.
         case clientMessage(from: String, to: String, body: [UInt8])
 
-        /// True if the notification says that a node is at fault.
         var blamesNode: Bool {
             switch self {
             case .mistake, .counterexample: true

@@ -71,7 +71,6 @@ extension ProcessRun {
         return try PrintedMessage(parsing: line)
     }
 
-    /// Passes a message on by the table above, if `checkSender` accepts it.
     private func route(_ message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>) {
         if message.hasTrailingText { invalidLines.keepMergedLine(line, from: nodeIndex) }
         guard checkSender(of: message, from: nodeIndex, line) else { return }

@@ -7,7 +7,6 @@ import Text
 /// Lines are *similar* if they have the same *key*, their `ErrorLog.deduplicationKey`, as `retry 3`
 /// and `retry 17` do.
 extension ProcessRun {
-    /// The maximum number of observations of standard error.
     private static let observationLimit = 3
     /// The number of bytes that are read at each end of a long log.
     private static let logPartLength: Int64 = 1 << 17
@@ -35,7 +34,6 @@ extension ProcessRun {
         }
     }
 
-    /// Returns the last lines in the logs of the nodes, and their keys.
     private func lastLines(ofNodesAt nodeIndices: [Int], excluding quotedText: String)
         -> (excerpts: SharedExcerpts, keys: Set<LineKey>)
     {
@@ -52,14 +50,11 @@ extension ProcessRun {
         return (excerpts, keys)
     }
 
-    /// Returns a few errors and warnings of each node, except those with one of the `shownKeys`.
     private func errorsAndWarnings(
         ofNodesAt nodeIndices: [Int], unlike shownKeys: Set<LineKey>, excluding quotedText: String
     ) -> SharedExcerpts {
         var excerpts = SharedExcerpts()
         for nodeIndex in nodeIndices {
-            // An entry is an error or a warning with its stack trace. Its key is that of the line
-            // that names the error.
             let log = errorLog(of: nodeIndex)
             let newEntries = log.distinctEntries.filter { entry in
                 !shownKeys.contains(log.deduplicationKey(of: entry))
@@ -111,9 +106,7 @@ extension ProcessRun {
 
     // MARK: Stacks
 
-    /// The maximum number of observations of stacks.
     private static let stackObservationLimit = 3
-    /// The maximum number of nodes that are asked for their stacks.
     private static let stackRequestLimit = 32
 
     /// Collects the stacks of those nodes at `nodeIndices` that still run, and kills these nodes.
@@ -140,13 +133,10 @@ extension ProcessRun {
     }
 }
 
-/// The key of a line, which is equal for similar lines.
 private typealias LineKey = [UInt8]
 
-/// Excerpts from the nodes' logs. Nodes with similar lines share an excerpt.
 private struct SharedExcerpts {
     struct Excerpt {
-        /// A value that is equal for similar excerpts.
         let key: [LineKey]
         /// The lines of the first of the nodes.
         let lines: [String]

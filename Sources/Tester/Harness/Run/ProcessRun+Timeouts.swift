@@ -51,8 +51,6 @@ extension ProcessRun {
         }
     }
 
-    /// Returns true if a time-out needs no report: the node's silence or unusable reply was already
-    /// reported, or a recent fault may explain it.
     private func isTimeoutExcused(at nodeIndex: Int) -> Bool {
         if reporter.hasReported(.noReply, of: nodeIndex) { return true }
         if reporter.hasReported(.unexpectedReply, of: nodeIndex) { return true }
@@ -71,8 +69,6 @@ extension ProcessRun {
     private static let addressAdvice =
         "In a reply, 'dest' is the 'src' of the request, and 'src' the node's own name."
 
-    /// Returns a reply to `request` that went to the wrong receiver; nil if there is none.
-    ///
     /// * Symptom: the request has timed out.
     /// * Evidence: after it, the node sent a reply with its ID to somebody else. That reply answers
     ///   no known request.

@@ -9,7 +9,6 @@ import Workloads
 /// A reply is *misrouted* if a node sends c1 the reply to a request of c2. That request of c2 is
 /// the reply's *owner*.
 extension ProcessRun {
-    /// The number of a node's latest requests to search for the owner of a reply.
     private static let maxSearchedRequests = 200
     /// The age below which an unanswered request may be the owner of a misrouted reply.
     private static let maxOwnerAge = TimeSpan.seconds(10)
@@ -19,7 +18,6 @@ extension ProcessRun {
 
     // MARK: Replies that no client waits for
 
-    /// Reports a reply to a request that has timed out, unless a fault may have delayed it.
     func reportLateReply(_ reply: NodeReply) {
         if programs.hasRecentFault(at: reply.nodeIndex) { return }
         if reportIfMisrouted(reply) { return }
@@ -55,7 +53,6 @@ extension ProcessRun {
             evidence: [reply.line.excerpt()], advice: advice)
     }
 
-    /// Rejects a reply to a retired client whose request had timed out.
     func rejectReplyAfterTimeout(_ reply: NodeReply) {
         reporter.reject(
             reply.nodeIndex, .lateReply, "answered \(reply.client) after that client had given up",
@@ -218,7 +215,6 @@ extension ProcessRun {
         return plan.workload.expectedErrorCodes.contains(number)
     }
 
-    /// Returns a sentence on how an error with this code affects the operation's outcome.
     private func effectOfError(_ code: JSONValue?, on job: ClientTracker.Job, isDefinite: Bool)
         -> String
     {

@@ -40,18 +40,14 @@ package final class ProcessRun {
         /// The run could not start or continue, for this reason. There is no verdict.
         case abandoned(String)
 
-        /// True before the end.
         package var isActive: Bool { self == .starting || self == .running }
 
-        /// The reason why the run was abandoned; nil if it was not.
         var failure: String? {
             if case .abandoned(let reason) = self { reason } else { nil }
         }
     }
 
-    /// The time that the nodes have to answer `init`.
     private static let initializationTimeout = TimeSpan.seconds(10)
-    /// The time that the nodes have to answer `topology`.
     private static let topologyTimeout = TimeSpan.seconds(5)
 
     package let plan: TestPlan
@@ -60,12 +56,10 @@ package final class ProcessRun {
     let programFileCheck: ProgramFileCheck
     /// The names of the nodes and then of Maelstrom's services, such as `n0`, `n1`, `lin-kv`.
     let addresses: [String]
-    /// The ID of each address, which is its index in `addresses`.
     let idsByAddress: [String: NodeID]
 
     /// The run never returns to an earlier state.
     package private(set) var state = State.starting
-    /// True once all nodes have answered their first `init`.
     private var areNodesInitialized = false
     /// The time of the run up to which all output of the nodes has been read.
     private(set) var outputReadUntil = Instant.zero
@@ -127,7 +121,6 @@ package final class ProcessRun {
         queueSimulationEvents()
     }
 
-    /// Ends the run without a verdict.
     func abandon(because reason: String) {
         state = .abandoned(reason)
         clock.abandonSetup()
@@ -174,7 +167,6 @@ package final class ProcessRun {
     /// Returns everything that has happened since the last call, in order.
     package func takeUpdates() -> [Notification] { reporter.takeNotifications() }
 
-    /// Returns the time until the simulation's next event or a client's next deadline.
     private func timeUntilNextEvent(atMost limit: TimeSpan) -> TimeSpan {
         var wait = limit
         if let event = simulation?.nextInstant { wait = min(wait, max(.zero, event - now)) }
@@ -231,7 +223,6 @@ package final class ProcessRun {
         deliverDueMessages()
     }
 
-    /// Begins or ends the stress.
     func setStress(_ isOn: Bool) {
         simulation?.hasBursts = isOn
         stress.setActive(isOn, isRecovering: simulation?.phase == .recovering)
@@ -270,7 +261,6 @@ package final class ProcessRun {
         startSimulation()
     }
 
-    /// Sends `init` to a node that has just started.
     func sendInit(to nodeIndex: Int) {
         let ownName = JSONValue.string(plan.nodeNames[nodeIndex])
         let allNames = JSONValue.array(plan.nodeNames.map { .string($0) })
@@ -316,7 +306,6 @@ package final class ProcessRun {
         state = .running
     }
 
-    /// Returns true if the node's program is running, and its output is still read.
     private func canAnswer(_ node: NodeID) -> Bool {
         guard let program = programs[node.index] else { return false }
         return program.wantsOutput && program.termination == nil
@@ -350,7 +339,6 @@ package final class ProcessRun {
 }
 
 extension JSONObject {
-    /// The JSON text of the object.
     var bytes: [UInt8] {
         var bytes: [UInt8] = []
         JSONValue.object(self).write(into: &bytes)

@@ -15,14 +15,13 @@ import Maelstrom
 ///
 /// The parser also remembers what each node's latest read has shown, to tell which values are new.
 struct ReadListParser {
-    /// A line that is split into a list and the rest.
     struct Parts {
         /// The line with its only list emptied: `{…,"messages":[]}}`.
         let rest: [UInt8]
         /// The text between the brackets: `0,1,…,199`.
         let list: [UInt8]
 
-        /// The minimum length of a line to split, in bytes.
+        /// In bytes.
         private static var minLineLength: Int { 512 }
         /// The maximum length of the text before the list, and of the text after it, in bytes.
         private static var maxMarginLength: Int { 200 }
@@ -63,7 +62,6 @@ struct ReadListParser {
 
     /// The latest list that was parsed for each node, by the node's index.
     private var latestLists: [Int: ParsedList] = [:]
-    /// The values that each node's latest read has shown, for `takeNewValues`.
     private var shownValues: [Int: ValueSet] = [:]
 
     /// Returns the values in a node's list, such as `0,1,2` or `2, 0, 1`; nil unless they are

@@ -5,9 +5,9 @@ import Workloads
 
 /// The clients of a run, and their operations in progress.
 ///
-/// The simulation decides when an *operation*, such as a broadcast, begins. The workload then
-/// answers with one `ClientStep` at a time: send a request, or end. Most operations need one
-/// request. An operation ends in one of three ways:
+/// The simulation decides when an operation begins. The workload then answers with one `ClientStep`
+/// at a time: send a request, or end. Most operations need one request. An operation ends in one of
+/// three ways:
 ///
 /// * It succeeds.
 /// * It is *refused*: it has certainly had no effect.
@@ -20,7 +20,6 @@ final class RunClients {
     typealias Job = ClientTracker.Job
     typealias Call = ClientTracker.PendingCall
 
-    /// The way in which an operation goes on after a reply.
     enum Continuation {
         /// The operation needs another request, which has begun and must be sent.
         case followUp(Call)
@@ -30,7 +29,6 @@ final class RunClients {
 
     private let workload: any MaelstromWorkload
     private let clock: RunClock
-    /// The logic that chooses the requests of each operation.
     private var logic: any WorkloadClients
 
     /// The clients' names and calls. The call of an operation always has a deadline, and the call
@@ -44,7 +42,6 @@ final class RunClients {
     private var unreportedMessages: [Int: ClientMessage] = [:]
     /// The number of values that clients have broadcast or added to a set. They count from 0.
     private(set) var valueCount = 0
-    /// The number of operations that clients have begun.
     private(set) var operationCount = 0
 
     init(_ plan: TestPlan, clock: RunClock) {
@@ -53,7 +50,6 @@ final class RunClients {
         logic = plan.workload.makeClients(plan.setup)
     }
 
-    /// The time that a client waits for a reply.
     var timeout: TimeSpan { logic.timeout }
 
     /// The time-out as text: `5 s`.
@@ -69,7 +65,6 @@ final class RunClients {
 
     // MARK: Setup requests
 
-    /// Begins a request that belongs to no operation: `init` or `topology`.
     func beginSetupCall(_ request: ClientRequest, at node: NodeID) -> Call {
         tracker.begin(request, at: node)
     }
@@ -79,7 +74,6 @@ final class RunClients {
         tracker.end(call, isReplaced: call.request.type == "init")
     }
 
-    /// Returns true if the node has not answered `init` yet.
     func awaitsInitialization(_ nodeIndex: Int) -> Bool {
         tracker.pendingSetupCalls.contains {
             $0.node.index == nodeIndex && $0.request.type == "init"

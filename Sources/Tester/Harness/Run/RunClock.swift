@@ -28,7 +28,6 @@ final class RunClock {
     private(set) var endOfLongSuspension = longAgo
     private(set) var eventLoopDelays = EventLoopDelays()
 
-    /// Starts the clock. The first step of the setup may take `setupTimeout`.
     init(on machine: any Machine, setupTimeout: TimeSpan) {
         self.machine = machine
         start = machine.time
@@ -73,7 +72,6 @@ final class RunClock {
 
     var isSetupOverdue: Bool { machine.time > setupDeadline }
 
-    /// Gives the next step of the setup `timeout` from now.
     func beginSetupStep(timeout: TimeSpan) { setupDeadline = machine.time + timeout }
 
     /// Sets time zero, so that the setup does not count towards the run.

@@ -39,7 +39,6 @@ final class RunReporter {
         pendingNotifications.append(notification)
     }
 
-    /// Returns the notifications since the last call, in order.
     func takeNotifications() -> [ProcessRun.Notification] {
         defer { pendingNotifications.removeAll(keepingCapacity: true) }
         return pendingNotifications
@@ -47,7 +46,6 @@ final class RunReporter {
 
     // MARK: Mistakes
 
-    /// Reports a mistake that the node at `nodeIndex` has just made.
     func report(
         _ kind: Mistake.Kind, _ nodeIndex: Int, _ finding: String, evidence: [String] = [],
         advice: String
@@ -58,8 +56,6 @@ final class RunReporter {
                 kind, of: node, at: clock.timeOfRun, finding, evidence: evidence, advice: advice))
     }
 
-    /// Reports a mistake whose finding and advice are in `remark`. The evidence is the `line` that
-    /// the node printed.
     func report(
         _ kind: Mistake.Kind, _ nodeIndex: Int, _ remark: ReplyMistake,
         _ line: ArraySlice<UInt8>? = nil
@@ -68,7 +64,6 @@ final class RunReporter {
         report(kind, nodeIndex, remark.finding, evidence: evidence, advice: remark.advice)
     }
 
-    /// Queues a notification of a mistake, unless its kind was already reported for the node.
     func report(_ mistake: Mistake) {
         let isNew = reportedKinds[mistake.node, default: []].insert(mistake.kind).inserted
         guard isNew else { return }
@@ -99,14 +94,12 @@ final class RunReporter {
         notLeaderErrors.append(mistake)
     }
 
-    /// Returns true if a mistake of this kind has been reported for the node.
     func hasReported(_ kind: Mistake.Kind, of nodeIndex: Int) -> Bool {
         reportedKinds[nodeNames[nodeIndex]]?.contains(kind) ?? false
     }
 
     // MARK: Rejections
 
-    /// Reports a mistake, and silences the node. `line` is quoted as evidence.
     func reject(
         _ nodeIndex: Int, _ kind: Mistake.Kind, _ finding: String, _ line: ArraySlice<UInt8>? = nil,
         advice: String

@@ -16,7 +16,6 @@ final class StormDetector {
     private var usedLinks: Set<Int> = []
     /// An earlier `deliveredCount`, from which the next message rate is measured.
     private var latestSample = (count: 0, time: Instant.zero)
-    /// True once `check` has found a storm.
     private(set) var hasEndedRun = false
 
     init(nodeCount: Int) { self.nodeCount = nodeCount }

@@ -10,7 +10,7 @@ final class Stress {
     private let machine: any Machine
     private let clock: RunClock
 
-    /// The source of the holds; nil unless the stress is active.
+    /// Nil unless the stress is active.
     private var delays: MessageDelays?
     /// The idle time that the machine's virtual clock had skipped when the recovery period began;
     /// nil before that, and without stress. If the total then hardly grows, the nodes were still
@@ -26,7 +26,6 @@ final class Stress {
         if plan.isStressed { machine.allowStalls(seed: seed) }
     }
 
-    /// Begins or ends the holds and the stalls. `isRecovering` is true in the recovery period.
     func setActive(_ isActive: Bool, isRecovering: Bool) {
         let wasActive = delays != nil
         if wasActive && isRecovering { idleTimeSkippedBeforeRecovery = machine.skippedTime }

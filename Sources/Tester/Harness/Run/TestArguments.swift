@@ -16,10 +16,8 @@ package struct TestArguments: Hashable, Sendable {
 
     package init(_ words: [String]) { self.words = words }
 
-    /// The whole shell command.
     package var command: String { Launcher.lab.command(["test"] + words) }
 
-    /// The words before `--`.
     private var ownWords: ArraySlice<String> { words.prefix { $0 != "--" } }
 
     /// Returns true if `option` is given, as in `--seed 7` or `--seed=7`.

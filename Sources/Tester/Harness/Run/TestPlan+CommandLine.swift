@@ -49,7 +49,6 @@ extension TestPlan {
         return ["-w", "-n"] + names.map { "--\($0)" }
     }
 
-    /// The options that describe the test, apart from its program.
     private var testWords: [String] {
         var words = ["-w", workload.name]
         words += nodeWords
@@ -69,7 +68,6 @@ extension TestPlan {
         return ["--nodes", nodeNames.joined(separator: ",")]
     }
 
-    /// The seed, and the scenario's settings that differ from Maelstrom's defaults.
     private var scenarioWords: [String] {
         let defaults = Scenario.maelstromDefault
 
@@ -97,7 +95,6 @@ extension TestPlan {
         return ["--concurrency", isMultiple ? "\(clientCount / nodeCount)n" : "\(clientCount)"]
     }
 
-    /// The options for how the tester treats and judges the nodes, such as `--stress`.
     private var testerWords: [String] {
         var words: [String] = []
         if let availability { words += ["--availability", "\(availability)"] }
@@ -110,7 +107,6 @@ extension TestPlan {
         return words
     }
 
-    /// The `options` that differ from their defaults.
     private var workloadOptionWords: [String] {
         var words: [String] = []
         if options.consistencyModels != WorkloadOptions().consistencyModels {

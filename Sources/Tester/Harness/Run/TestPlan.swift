@@ -12,9 +12,7 @@ package import Workloads
 ///
 /// A plan is a plain record that its maker fills in. `+JSON` stores it as the header of a log.
 package struct TestPlan: Sendable {
-    /// The path of the program that each node runs.
     package private(set) var program: String
-    /// The arguments of the program.
     package var arguments: [String] = []
     package private(set) var nodeNames: [String]
     package private(set) var workload: any MaelstromWorkload
@@ -28,7 +26,6 @@ package struct TestPlan: Sendable {
     package var scenario: Scenario
     /// The format that the user gave for the topology's file; nil for none.
     var topologyFormat: String?
-    /// The options that only some workloads have, such as the consistency models to check.
     package var options = WorkloadOptions()
     /// The share of operations that must succeed; nil if there is no requirement.
     package var availability: Double?
@@ -37,8 +34,7 @@ package struct TestPlan: Sendable {
     package var isForgiving = false
     /// True if clients of the service `seq-kv` never see it go back in time (monotonic reads).
     package var hasMonotonicSeqKV = false
-    /// True if the seed disturbs the schedule (see `Stress`). Threads are stalled only if the nodes
-    /// are traced.
+    /// Threads are stalled only if the nodes are traced (see `Stress`).
     package var isStressed = false
     /// The command that builds the program; nil for none, and in a plan from a run's log.
     package var build: Build?
@@ -69,12 +65,9 @@ package struct TestPlan: Sendable {
     var isSecondAttempt = false
     /// True if the run ends as soon as it can no longer be valid.
     package var failsFast = false
-    /// True if the nodes run at low scheduling priority.
     package var isLowPriority = false
-    /// True if the run's notifications include the messages of clients.
     package var reportsClientMessages = false
 
-    /// Creates the plan of a run of `workload` with a node for each of `names`.
     package init(
         program: String, names: [String], workload: any MaelstromWorkload, scenario: Scenario
     ) {
@@ -93,7 +86,6 @@ package struct TestPlan: Sendable {
     /// The program and its arguments; empty for an old log that does not name them.
     package var command: [String] { program.isEmpty ? [] : [program] + arguments }
 
-    /// True if the program is the node that this package builds.
     var runsOwnNode: Bool { program.hasSuffix("maelstrom-broadcast") }
 
     /// True if the program is our node with a protocol file.
@@ -110,7 +102,6 @@ package struct TestPlan: Sendable {
         var values: [String] = []
         let nextArguments = arguments.dropFirst() + [""]  // Nothing follows the last argument.
         for (argument, next) in zip(arguments, nextArguments) {
-            // In both spellings, `words` begins with `--protocol`, `flood.py`.
             let words = argument.split(separator: "=", maxSplits: 1).map(String.init) + [next]
             if words.count > 1 && words[0] == "--protocol" { values.append(words[1]) }
         }
@@ -119,10 +110,8 @@ package struct TestPlan: Sendable {
 
     // MARK: Nodes and clients
 
-    /// The names of all nodes, and of the key-value services that they may use, such as `lin-kv`.
     package var addresses: [String] { nodeNames + Services.addresses }
 
-    /// The configuration of the clients.
     var setup: WorkloadSetup { WorkloadSetup(scenario, options) }
 
     var clientCount: Int { scenario.workload.clientCount ?? nodeNames.count }
@@ -151,10 +140,8 @@ package struct TestPlan: Sendable {
         return challenge.requiresPartitions && nodeNames.count > 1
     }
 
-    /// A new judge for the run.
     var judge: Judge { Judge(workload, options, clientCount: clientCount) }
 
-    /// Returns true if the run may name a mistake of this kind.
     func mayReport(_ kind: Mistake.Kind) -> Bool {
         guard kind.isHypothesis, let allowedHypotheses else { return true }
         return allowedHypotheses.contains(kind)

@@ -18,7 +18,6 @@ struct TesterLoad {
     /// The share below which the tester's own work cannot be the reason for a delay.
     private static let negligibleShare = 0.1
 
-    /// True if the tester has computed for nearly a whole period.
     private(set) var isSaturated = false
 
     private var totalWork = TimeSpan.zero
@@ -44,7 +43,6 @@ struct TesterLoad {
         processorTimeAfterWait = processorTime
     }
 
-    /// Returns true if the tester has computed too little to disturb a run of this `duration`.
     func isNegligible(in duration: TimeSpan) -> Bool {
         totalWork.inSeconds < Self.negligibleShare * duration.inSeconds
     }

@@ -129,7 +129,6 @@ extension MinimalRun {
         return (newRun, isProof: failed[0].hasConclusiveAnomaly)
     }
 
-    /// Returns the plan with the program of `fullPlan` and the scenario of this run.
     private func planOfThisRun(shrunkFrom fullPlan: TestPlan) -> TestPlan {
         // `changed(to:)` is needed to adapt the node names to the number of nodes. It copies only a
         // part of `scenario.workload`, so the next line sets the whole scenario.

@@ -12,18 +12,15 @@ import Maelstrom
 final class ReferenceMachine: Machine {
     /// The stand-in for a node's process.
     private struct Program {
-        /// The requests that it has not executed yet.
         var input: [PrintedMessage] = []
         /// The replies that have not been read yet, as lines of text.
         var output: [UInt8] = []
         var isPaused = false
-        /// The way in which the process ended; nil while it is alive.
         var termination: Termination?
 
         var isRunning: Bool { !isPaused && termination == nil }
     }
 
-    /// The time from a request to its reply.
     private static let responseTime = TimeSpan.microseconds(100)
 
     private(set) var time = Instant.zero
@@ -47,7 +44,6 @@ final class ReferenceMachine: Machine {
         return line.count - start
     }
 
-    /// Lets the nodes in `readers` answer, and advances the time. Returns the nodes with output.
     /// `writers` is ignored, because a write never blocks here.
     func wait(forOutputOf readers: [Int], writableAt writers: [Int], atMost limit: TimeSpan)
         -> [Int]

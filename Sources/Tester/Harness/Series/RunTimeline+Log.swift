@@ -18,7 +18,6 @@ extension RunTimeline {
         var forwards: [TimelineEntry] = []
     }
 
-    /// Reads the record and the timeline of a run of real nodes from the lines of its log.
     static func read(_ lines: [JSONValue]) throws -> (record: TestRecord, timeline: RunTimeline) {
         var reader = try TestRecord.Reader(lines.first ?? .null)
         let contents = try readContents(of: lines.dropFirst(), with: &reader)
@@ -44,7 +43,6 @@ extension RunTimeline {
         return (record, timeline)
     }
 
-    /// Passes all `lines` to the `reader`, and collects those that a timeline may show.
     private static func readContents(
         of lines: ArraySlice<JSONValue>, with reader: inout TestRecord.Reader
     ) throws -> LogContents {
@@ -73,7 +71,6 @@ extension RunTimeline {
         return operation.action != .read
     }
 
-    /// The kind of a client's request that has not ended yet.
     private enum OpenRequest {
         case earlyRead
         case other

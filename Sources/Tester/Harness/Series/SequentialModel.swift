@@ -15,14 +15,12 @@ struct SequentialModel {
     private let workload: any MaelstromWorkload
     /// The sum of a counter, or the latest unique ID that a `generate` request got.
     private var number = 0
-    /// The elements of a set.
     private var elements: [JSONValue] = []
     /// The register, list or log of each key.
     private var values: [JSONValue: JSONValue] = [:]
 
     init(workload: any MaelstromWorkload) { self.workload = workload }
 
-    /// Executes a request, and returns the body of the reply.
     mutating func reply(to request: JSONObject) -> JSONObject {
         var reply: JSONObject = ["in_reply_to": request["msg_id"] ?? .null]
         if let code = errorCode(for: request) {

@@ -17,7 +17,6 @@ extension TestPlan {
     /// The number of seeds that `partitioned` tries. At least one in about 50 is suitable.
     private static let seedCountForFinalSeparation: UInt64 = 1_000
 
-    /// The same test without scheduled or random faults.
     package var withoutFaults: TestPlan {
         var plan = self
         plan.scenario.faults = []
@@ -59,7 +58,6 @@ extension TestPlan {
         for offset in 0..<Self.seedCountForFinalSeparation {
             probe.scenario.seed = scenario.seed &+ offset
 
-            // Run the test with correct, built-in nodes, to see which partitions this seed gives.
             guard let record = probe.referenceRecord else { continue }
             let hasLongFinalSeparation = !record.lacksPartitions
             guard hasLongFinalSeparation else { continue }

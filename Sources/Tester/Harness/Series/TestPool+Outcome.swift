@@ -19,7 +19,6 @@ extension TestPool {
         package var failure: String { "not passed (\(kind))" }
     }
 
-    /// The result of one run.
     package struct Outcome: Hashable, Sendable {
         package let seed: UInt64
         /// The exit status that a command with only this run would have had; 0 for success.
@@ -27,11 +26,8 @@ extension TestPool {
         /// The kinds of failure in a few words, the most important first; empty for a valid run,
         /// unless it must pass and does not.
         package let failures: [String]
-        /// The folder of the run.
         package let path: String
-        /// The idle time that virtual time skipped.
         package var skippedTime = TimeSpan.zero
-        /// The reason for falling back from virtual to real time; nil if there was no fallback.
         package var virtualTimeObstacle: String?
         /// True if the run had a deliberately disturbed schedule, and took real time. Repetitions
         /// then need real time too, because virtual time may hide a race condition.
@@ -41,29 +37,22 @@ extension TestPool {
         package var errorLine: String?
         /// The reason why the run does not pass, even if it is valid; nil if there is none.
         package var objection: Objection?
-        /// The families of random faults that the run had.
         package var faultFamilies: [Nemesis.Family] = []
-        /// True if the challenge requires partitions, and the run has not had them.
         package var lacksPartitions = false
         /// True if a partition has separated nodes for long enough to count.
         package var wasPartitioned = false
         /// The result in the challenge that the user named; nil if the user named none.
         package var challengeResult: ChallengeResult?
-        /// The reasons why the run is not judged in its challenge.
         package var reasonsNotJudged: [ChallengeVerdict.Gap] = []
         /// True if the replies are wrong in a way that no short run or small cluster excuses.
         var hasConclusiveAnomaly = false
 
-        /// The most important kind of failure; nil if the run has not failed.
         package var failure: String? { failures.first }
 
-        /// True if the run is valid, has no objection (which includes exceeding a challenge's
-        /// limits), and has no reason that keeps it from being judged in its challenge.
         package var isPassed: Bool {
             failure == nil && objection == nil && reasonsNotJudged.isEmpty
         }
 
-        /// False if the program did not even start.
         package var hasStarted: Bool { failure != TestRecord.neverReadyKind }
 
         /// True if a search for a smaller failing run makes sense. It does not if the program did
@@ -75,8 +64,6 @@ extension TestPool {
 }
 
 extension TestPool.Outcome {
-    /// Creates the result of a run that has ended. If `mustPass` is true, a valid run with an
-    /// objection fails.
     package init(_ run: TestRun, mustPass: Bool) {
         let record = run.record
         let path = run.store.path

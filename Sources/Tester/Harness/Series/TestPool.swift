@@ -23,27 +23,22 @@ import Synchronization
 /// A run that a busy machine has spoiled may get a rerun too, unless it is a *low-priority* run,
 /// whose nodes have a low scheduling priority. Such a run is discarded.
 package final class TestPool: Sendable {
-    /// The state that the threads share.
     private struct SharedState {
         var finishedCount = 0
         var failedCount = 0
-        /// True if a run has fallen back from virtual to real time.
         var hasFallenBack = false
         var reasonForRealTime: String?
         /// The reason why the program cannot be run, or the store cannot be used.
         var obstacle: String?
-        /// True if the obstacle is that this tester is not optimized.
         var needsOptimizedTester = false
         var wasBusy = false
     }
 
-    /// The plans of one call to `run`, which its threads work through.
     private final class Batch: Sendable {
         let plans: [TestPlan]
         let shouldContinue: @Sendable () -> Bool
         /// The outcome of each plan; nil until its run has finished.
         let outcomes: Mutex<[Outcome?]>
-        /// All threads of the batch.
         let threads = DispatchGroup()
         private let remainingIndices: Mutex<Range<Int>>
 
@@ -54,7 +49,6 @@ package final class TestPool: Sendable {
             remainingIndices = Mutex(plans.indices)
         }
 
-        /// Returns the index of the first plan that no thread has taken; nil if there is none.
         func takeNextIndex() -> Int? { remainingIndices.withLock { $0.popFirst() } }
 
         func startThread(named label: String, _ body: @escaping @Sendable () -> Void) {
@@ -76,7 +70,6 @@ package final class TestPool: Sendable {
         self.mustPass = mustPass
     }
 
-    /// The numbers of finished and failed runs.
     package var counts: (finished: Int, failed: Int) {
         shared.withLock { ($0.finishedCount, $0.failedCount) }
     }
@@ -128,7 +121,6 @@ package final class TestPool: Sendable {
         return (batch.outcomes.withLock(\.self), isVirtualTime ? .zero : lateness)
     }
 
-    /// Takes plans from the batch and runs them, until none is left or the pool must stop.
     private func work(through batch: Batch, isVirtualTime: Bool) {
         while batch.shouldContinue(), obstacle == nil, let index = batch.takeNextIndex() {
             let plan = batch.plans[index]
@@ -219,7 +211,6 @@ package final class TestPool: Sendable {
         }
     }
 
-    /// Remembers for later runs whether this finished run had to do without virtual time.
     private func noteNeedForRealTime(in run: TestRun, of plan: TestPlan) {
         let hasFallenBack = run.record.virtualTimeObstacle != nil
         if hasFallenBack { shared.withLock { $0.hasFallenBack = true } }
@@ -232,7 +223,6 @@ package final class TestPool: Sendable {
         }
     }
 
-    /// Counts a run, and returns its result.
     private func countOutcome(of run: TestRun) -> Outcome {
         let outcome = Outcome(run, mustPass: mustPass)
         shared.withLock {

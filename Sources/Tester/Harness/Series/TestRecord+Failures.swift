@@ -9,12 +9,10 @@ import Workloads
 /// A *kind* of failure is a few words without the details of one run, such as `a wrong sum` or
 /// `no answer to any read`. Two runs fail in the same way if they share a kind.
 extension TestRecord {
-    /// The kind of failure of a program that does not even start.
     static let neverReadyKind = "nodes did not get ready"
 
     private var isAcceptedByMaelstrom: Bool { exitStatus == 0 }
 
-    /// True if the run could not start or continue.
     private var wasAborted: Bool { failure != nil }
 
     /// The kinds of failure, the most important first; empty for a valid run.
@@ -38,7 +36,6 @@ extension TestRecord {
 
         if verdict.validity == .invalid { return kinds }
 
-        // The run is neither valid nor invalid: the checker could not decide.
         return kinds.isEmpty ? ["no clear verdict"] : kinds.map { "\($0), no clear verdict" }
     }
 

@@ -21,7 +21,7 @@ package struct TestShrinker: Sendable {
         let outcome: TestPool.Outcome
     }
 
-    /// The maximum number of rounds of the search. Each round uses different seeds.
+    /// Each round of the search uses different seeds.
     private static let maxRounds: UInt64 = 4
     /// The distance between the first seeds of two rounds.
     private static let seedsPerRound: UInt64 = 100
@@ -43,19 +43,15 @@ package struct TestShrinker: Sendable {
 
     /// The plan of the recorded run, with the options for all new runs.
     private var plan: TestPlan
-    /// The kind of failure to reproduce.
     private let failureKind: String
     /// True if the time limit must not shrink, because a correct node might then fail, too.
     private let keepsTimeLimit: Bool
     private let pool: TestPool
 
-    /// The number of runs that the search has made so far.
     package var runCount: Int { pool.counts.finished }
 
-    /// The reason why nothing can be run; nil if it can.
     package var reasonForNoRuns: String? { pool.obstacle }
 
-    /// The reason why the nodes of new runs are no longer traced; nil while they are.
     package var reasonForRealTime: String? { pool.reasonForRealTime }
 
     /// The reason why a search that was not stopped has found no minimal run, as a clause.
@@ -183,7 +179,6 @@ package struct TestShrinker: Sendable {
         return (smallest, latestFailure)
     }
 
-    /// True if the run has too many requests to read quickly.
     private func isLong(_ scenario: Scenario) -> Bool { scenario.requestCount > 6 }
 
     /// Returns the first of `candidates` that fails in the same way with most seeds, or repeatedly
@@ -260,7 +255,6 @@ package struct TestShrinker: Sendable {
         return trials.count == seedCount ? trials : []
     }
 
-    /// Returns true if most of several new runs of `scenario` fail in the same way.
     private func failsRepeatedly(
         _ scenario: Scenario, while shouldContinue: @escaping @Sendable () -> Bool
     ) -> Bool {
@@ -295,7 +289,6 @@ package struct TestShrinker: Sendable {
         return best
     }
 
-    /// Performs the final runs, which measure the failure rate and supply the run to show.
     private func finalRuns(
         of scenario: Scenario, while shouldContinue: @escaping @Sendable () -> Bool
     ) -> [TestPool.Outcome] {
@@ -322,7 +315,6 @@ package struct TestShrinker: Sendable {
         return found
     }
 
-    /// Returns true if the run has finished, and fails in the same way as the recorded run.
     private func failsAlike(_ outcome: TestPool.Outcome?) -> Bool {
         outcome?.failures.contains(failureKind) ?? false
     }
@@ -365,7 +357,6 @@ extension TestShrinker {
         self.init(reader.record, storingIn: store, isLowPriority: isLowPriority)
     }
 
-    /// Returns the error for a log that is empty, or lacks its end.
     package static func cutOffLog(in path: String, isEmpty: Bool = false) -> InputFailure {
         InputFailure(
             "the log in '\(path)' is \(isEmpty ? "empty" : "cut off"), so the run has no verdict. "
@@ -375,8 +366,6 @@ extension TestShrinker {
 }
 
 extension Scenario {
-    /// Returns true if shrinking `other` to this scenario has changed its size, its faults or its
-    /// network.
     fileprivate func isReduced(from other: Scenario) -> Bool {
         nodeCount < other.nodeCount || workload.rate < other.workload.rate
             || workload.timeLimit != other.workload.timeLimit || faults != other.faults

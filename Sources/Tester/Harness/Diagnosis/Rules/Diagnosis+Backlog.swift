@@ -8,7 +8,7 @@ import Text
 /// time ends, a node with a backlog is still sending old values. A node that clears its outbox has
 /// the same symptom, but is ruled out because it falls silent once the clients stop.
 ///
-/// Here, a *batch* is a carrier (see `ValueFlow`) with only those values that are new on its link.
+/// Here, a *batch* is a carrier with only those values that are new on its link.
 extension Diagnosis {
     /// A link on which values were still waiting at the final reads.
     struct Backlog {

@@ -24,11 +24,8 @@ extension Diagnosis {
     ) -> Observation {
         let calls = calls.sorted { $0.start < $1.start }
 
-        // First, select the requests that nodes sent while they handled the calls.
         var selection = selectMessages(during: calls, mentioning: terms)
 
-        // Then look at all that the nodes involved sent to each other in that time, such as gossip,
-        // and add up to three of these messages that mention the terms.
         let exchanged = messagesBetweenNodes(of: calls, and: selection)
         selection.add(furtherMessages(among: exchanged, besides: selection, mentioning: terms))
 
@@ -63,7 +60,6 @@ extension Diagnosis {
             let ownCalls = calls.filter { $0.node == node }
             return !ownCalls.isEmpty && !ownCalls.contains(where: hasCoordinated)
         }
-        // The sentence is left out if nodes talk to nobody but clients in the whole run.
         var doesAnyNodeMessagePeerOrService: Bool { !nonClientMessages.isEmpty }
         if !uncoordinated.isEmpty, doesAnyNodeMessagePeerOrService {
             sentences.append(

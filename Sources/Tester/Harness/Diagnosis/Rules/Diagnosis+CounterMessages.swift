@@ -6,8 +6,7 @@ import Text
 /// Observations on a wrong counter whose nodes keep the sum in memory, and send each other numbers.
 ///
 /// Say a client adds the delta 4 at n1, and n1 sends n0 the update `{"type":"share","by":4}`. The 4
-/// is an entry of the field `by` (see `CounterModel`). Its owner is n1, the node at which the 4 is
-/// presumed to have been added.
+/// is an entry of the field `by`, and its owner is n1.
 ///
 /// The *adding model* is the guess that a node adds up all entries of one field. `fitCounterModel`
 /// returns it only if it reproduces all reads of the nodes that end up wrong.
@@ -222,7 +221,6 @@ extension Diagnosis {
         for update in counterUpdates[node] ?? [] where update.message.arrivalOrder != nil {
             let message = update.message
             for entry in model.entries(of: update) where entry.number != 0 {
-                // Count the adds of this delta that the owner had got when the message was sent.
                 let addCount = (counter.addsByNode[entry.owner] ?? []).count {
                     $0.delta == entry.number && $0.start < message.sendOrder
                 }
@@ -246,7 +244,6 @@ extension Diagnosis {
 }
 
 extension CounterFailure.Read {
-    /// Returns true if this read began after `earlier` had ended, and returned less.
     fileprivate func showsDecrease(since earlier: Self) -> Bool {
         earlier.call.end < call.start && value < earlier.value
     }

@@ -57,7 +57,6 @@ extension Diagnosis {
         return observationsOfPeerMessages(before: read, counter)
     }
 
-    /// Returns data that was lost in a service, and the messages of the first wrong final read.
     private func generalDetails(of read: CounterFailure.Read) -> [Observation?] {
         [
             observationOfLostData(),
@@ -116,7 +115,6 @@ extension Diagnosis {
         return line
     }
 
-    /// Returns the first quantity that every wrong read equals; nil if there is none.
     private func quantityThatAllWrongReadsEqual(_ counter: CounterFailure) -> Quantity? {
         let wrongReads = counter.wrongReads
         let deltas = counter.allAdds.map(\.delta)
@@ -165,12 +163,10 @@ private struct Quantity {
     let name: String
     let valueAtNode: (String) -> Int
 
-    /// Creates a quantity that depends on the node that reads.
     init(_ name: String, atNode valueAtNode: @escaping (String) -> Int) {
         self.name = name
         self.valueAtNode = valueAtNode
     }
 
-    /// Creates a quantity that is the same for all nodes.
     init(_ name: String, _ value: Int) { self.init(name) { _ in value } }
 }

@@ -1,7 +1,6 @@
 import Engine
 import Maelstrom
 
-/// The rule that explains a client's time-out by a deadlock between nodes.
 extension Diagnosis {
     /// Finds nodes that wait for each other, and leave their clients without a reply meanwhile.
     ///

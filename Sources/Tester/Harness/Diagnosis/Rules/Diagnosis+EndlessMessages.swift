@@ -8,9 +8,7 @@ import Workloads
 /// the last second, long after it has arrived. In one rule, the replies do not name their requests.
 /// In the other, a value circulates among the nodes, as in n0 → n1 → n2 → n0.
 extension Diagnosis {
-    /// The fewest copies that count as an endless retransmission.
     private static var minCopiesOfRequest: Int { 5 }
-    /// The fewest copies that count as a forwarding loop.
     private static var minCopiesInLoop: Int { 10 }
     /// The number of messages whose timing is examined.
     private static var timingSampleSize: Int { 10 }
@@ -54,8 +52,6 @@ extension Diagnosis {
     /// Finds nodes that forward values which they already have: `n0 forwards a value each time it
     /// arrives, also when it knows it: it has sent 7 to n1 80 times, and values circulate for
     /// ever`.
-    ///
-    /// The rule is for workloads such as `broadcast`, in which clients add values to a set.
     ///
     /// - Symptom: a node repeats a message with a value until the run ends.
     /// - Evidence: no node sends the value to a peer more often than it has received the value.
@@ -138,7 +134,6 @@ extension ValueFlow {
         }
     }
 
-    /// Returns true if `value` was forwarded at once after more than half of its `arrivals`.
     fileprivate func mostlyForwardsAtOnce(_ value: ValueID, after arrivals: ArraySlice<Message>)
         -> Bool
     {

@@ -4,8 +4,6 @@ import Text
 
 /// Rules about values of a set that do not get through, because nodes fail to forward or to resend
 /// them. For example, on a line n0 – n1 – n2, a value of n0 reaches n2 only if n1 forwards it.
-///
-/// The rules follow the values through the carriers of the `ValueFlow`.
 extension Diagnosis {
     // MARK: No relay
 
@@ -172,7 +170,6 @@ extension Diagnosis {
     }
 }
 
-/// The direction from one node or service to another.
 private struct DirectedLink: Hashable {
     let from: String
     let to: String

@@ -2,7 +2,6 @@ import Checkers
 import Engine
 import Maelstrom
 
-/// An identifier that a client received, with the `call` (request and reply) that produced it.
 struct IssuedIdentifier {
     let call: CompletedCall
     let value: JSONValue
@@ -186,7 +185,6 @@ extension Diagnosis {
         return duplicates
     }
 
-    /// Returns true if one node gave out both identifiers, and was killed between the replies.
     private func isAcrossRestart(_ duplicate: DuplicateID) -> Bool {
         duplicate.isFromOneNode
             && trafficLog.wasKilled(

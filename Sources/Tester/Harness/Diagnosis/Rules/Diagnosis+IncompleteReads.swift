@@ -7,7 +7,6 @@ import Workloads
 ///
 /// If n0 finally reads `[1, 2, 3]` and n1 reads `[1, 3]`, the read of n1 is *incomplete*.
 extension Diagnosis {
-    /// The final read of a node that lacks values.
     struct IncompleteRead {
         let read: CompletedCall
         let missingValues: ValueSet

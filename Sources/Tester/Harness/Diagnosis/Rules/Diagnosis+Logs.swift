@@ -9,7 +9,6 @@ extension Diagnosis {
 
     // MARK: Wrong polls
 
-    /// The offset that a poll asked for, and the offset with which its reply began.
     private struct PollStart {
         let poll: LogPoll
         let requested: Int
@@ -75,7 +74,6 @@ extension Diagnosis {
             return nil
         }
         let adjacentOffsets = zip(poll.offsets, poll.offsets.dropFirst())
-        // Quote the first place where the offsets descend.
         guard let (offset, next) = adjacentOffsets.first(where: >) else { return nil }
 
         let lists = polls.map(\.offsets)
@@ -136,7 +134,6 @@ extension Diagnosis {
 
     // MARK: Wrong offsets
 
-    /// An acknowledged send, and the offset at which a poll showed its message.
     private struct PolledSend {
         let send: LogSend
         let polledOffset: Int

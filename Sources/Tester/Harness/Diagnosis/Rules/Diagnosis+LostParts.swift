@@ -30,7 +30,6 @@ extension Diagnosis {
                 !isRetried(access)
             else { continue }
 
-            // If the key was written soon afterwards, the evidence shows that write too.
             let laterAccesses = accesses.dropFirst(index + 1).prefix(Limit.nearbyAccesses)
             let lateWrite = laterAccesses.first {
                 $0.storeKey == access.storeKey && $0.isAcceptedChange
@@ -80,15 +79,12 @@ extension Diagnosis {
             let old = oldValue.leaves()
             let new = newValue.leafSet
 
-            // A leaf is restored if the old value lacks it, but an even older value had it.
             var restored: Set<StoredLeaf> = []
             if canDetectRestoredParts {
                 restored = new.subtracting(old).intersection(pastLeaves[change.storeKey] ?? [])
             }
             pastLeaves[change.storeKey, default: []].formUnion(old)
 
-            // A leaf that merely got a new value does not count as dropped, unless that value is a
-            // restored one.
             let dropped = StoredLeaf.dropped(from: old, in: new, restoring: restored)
             if !dropped.isEmpty, !isCommittingOffsets(change) {
                 return observation(of: change, dropping: dropped)

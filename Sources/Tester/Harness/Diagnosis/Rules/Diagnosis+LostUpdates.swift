@@ -16,9 +16,6 @@ extension Diagnosis {
     /// The number of the clients' latest requests to a node that are searched for an open commit.
     private static var searchedClientRequests: Int { 50 }
 
-    /// Returns the first sign that data in a service was lost; nil if there is none. The
-    /// signs are a lost update, a stored value that names a missing key, and a change that drops
-    /// parts of a list or an object.
     func observationOfLostData() -> Observation? {
         overlappingUpdates() ?? danglingReference() ?? droppedParts()
     }
@@ -175,7 +172,6 @@ extension Diagnosis {
 }
 
 extension StoreAccess {
-    /// Returns true if the reply had arrived when the request of `other` was sent.
     fileprivate func wasAnswered(before other: StoreAccess) -> Bool {
         (answer?.arrivalOrder ?? .max) < other.request.sendOrder
     }

@@ -21,11 +21,9 @@ extension Diagnosis {
     /// The number of lines, one for each message, that is divided among the calls.
     private static var messageLineBudget: Int { 12 }
 
-    /// Of the messages that nodes sent during a call, only this many are examined.
     private static var maxMessagesPerCall: Int { 2_000 }
     /// Of a node's own requests during a call, only this many are followed to their receivers.
     private static var maxFollowedRequests: Int { 50 }
-    /// A search for terms looks only at this many messages.
     private static var maxMessagesSearchedForTerms: Int { 500 }
 
     /// Selects the requests that nodes sent while they handled `calls`:
@@ -179,7 +177,6 @@ extension Diagnosis {
 }
 
 extension TrafficLog.Message {
-    /// The numbers, as text, in the message's subject: its key or, without a key, its whole body.
     fileprivate var subjectNumbers: Set<String> {
         guard let key = body["key"] else { return digitRuns }
         return "\(key)".digitRuns

@@ -4,8 +4,8 @@ import Text
 /// Observations about the values that the final reads of a set workload lack.
 ///
 /// A summary comes first: `the final reads lack values: 5 of 30 at n0, 12 at n1`. Then the missing
-/// values are grouped by their *fate*, such as "dropped by the network". For up to two of the
-/// largest groups, one value is followed through its carriers (see `ValueFlow`).
+/// values are grouped by their `Fate`. For up to two of the largest groups, one value is followed
+/// through its carriers.
 extension Diagnosis {
     /// A statement about a missing value, with the messages that show it.
     struct TracedFact {
@@ -28,7 +28,6 @@ extension Diagnosis {
         case neverSent
     }
 
-    /// The missing values with one fate.
     private struct FateGroup {
         let fate: Fate
         let values: ValueSet
@@ -43,10 +42,8 @@ extension Diagnosis {
         var pronoun: String { values.count == 1 ? "it" : "them" }
     }
 
-    /// The most observations that follow the summary.
     private static var maxMissingValueDetails: Int { 2 }
 
-    /// Returns which values are missing where, and what became of the messages that carried them.
     func observationsOfMissingValues() -> [Observation] {
         guard let first = incompleteReads.first else { return [] }
         let summary = summaryOfIncompleteReads(startingWith: first)
@@ -253,7 +250,6 @@ extension Diagnosis {
                 + omission.text, messages: omission.messages)
     }
 
-    /// Returns the last message with values that reached a node before a position in the log.
     private func lastArrival(
         at node: String, before position: Int, in flow: ValueFlow
     ) -> Message? {
@@ -270,7 +266,6 @@ extension Diagnosis {
         for carrier in flow.carriers where carrier.message.destination == read.node {
             if carrier.message.arrives(before: read.start) { received.formUnion(carrier.values) }
         }
-        // Leave out the values that clients added at this node itself.
         let fromOthers = received.filter { flow.additions[$0]?.destination != read.node }
 
         let shown = read.answer.shownValues
@@ -309,6 +304,5 @@ extension Diagnosis {
 extension TrafficLog.Message {
     fileprivate var wasDropped: Bool { dropReason != nil }
 
-    /// Returns true if the message arrives before a position in the traffic log.
     fileprivate func arrives(before position: Int) -> Bool { (arrivalOrder ?? .max) < position }
 }

@@ -124,7 +124,6 @@ extension Diagnosis {
         return nil
     }
 
-    /// Says whether a send had been acknowledged when a poll began, and how long before.
     private func describeState(of send: LogSend, at poll: LogPoll) -> String {
         if send.call.end > poll.call.start { return "was not yet acknowledged when the poll came" }
 

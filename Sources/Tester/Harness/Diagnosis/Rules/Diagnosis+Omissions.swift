@@ -4,10 +4,9 @@ import Text
 /// The search for the node that failed to pass a value on, when no message took the value to a node
 /// that lacks it.
 ///
-/// A *holder* is a node that has got the value. If n0 gets 5 from a client and sends it only to the
-/// hub n2, and n2 never sends anything to n4, then n0 and n2 are holders, and the omission is n2's.
-/// A *relay* is a holder that has passed the value on, as n0 has. A *lacking node* is a node whose
-/// last read lacks the value, here n4.
+/// If n0 gets 5 from a client and sends it only to the hub n2, and n2 never sends anything to n4,
+/// then n0 and n2 are holders, and the omission is n2's. A *relay* is a holder that has passed the
+/// value on, as n0 has. A *lacking node* is a node whose last read lacks the value, here n4.
 ///
 /// An *arrival* is the message that brought the value to a holder, so its `destination` is that
 /// holder.
@@ -114,18 +113,15 @@ extension Diagnosis {
         guard let lastArrival = arrivals.last else { return nil }
         let relays = Set(arrivals.map(\.sender))
 
-        // 1. A hub that should have told a lacking node.
         let atHub = arrivalAtSilentHub(
             among: arrivals, relays: relays, lackingNodes: lackingNodes, sentByNode: sentByNode)
         if let atHub { return atHub }
 
-        // 2. A relay that told only leaves.
         let lastRelay = lastArrival.sender
         let toldNodes = arrivals.filter { $0.sender == lastRelay }.map(\.destination)
         let areLeaves = toldNodes.count > 1 && relays.isDisjoint(with: toldNodes)
         if areLeaves { return arrivals.first { $0.destination == lastRelay } }
 
-        // 3. The last holder.
         return lastArrival
     }
 
@@ -181,7 +177,6 @@ extension Diagnosis {
         return TracedFact(text: text, messages: [arrival, next])
     }
 
-    /// Returns the neighbours that the tester's `topology` message gave a node.
     private func neighborNames(of node: String) -> [String] {
         guard let neighbors, let index = nodeNames.firstIndex(of: node) else { return [] }
         return neighbors[index].map { nodeNames[$0.index] }

@@ -5,12 +5,11 @@ import Workloads
 
 /// Rules about nodes that keep registers, and fail to put the operations on a key in one order.
 ///
-/// A *register* is a key that clients read, `write`, or change with `cas` (compare-and-set). A node
-/// *coordinates* a request if it forwards it, or consults a peer or a service before it replies.
+/// A *register* is a key that clients read, `write`, or change with `cas`. A node *coordinates* a
+/// request if it forwards it, or consults a peer or a service before it replies.
 extension Diagnosis {
     /// The number of a key's earlier changes that are searched for an overlapping `cas`.
     private static var maxSearchedChanges: Int { 50 }
-    /// The number of reads that are searched for stale ones.
     private static var maxSearchedReads: Int { 2_000 }
 
     // MARK: A cas that is not atomic
@@ -119,7 +118,6 @@ extension Diagnosis {
 
     // MARK: Reads from a stale copy
 
-    /// A read, with a change that it should have seen.
     private struct OutdatedRead {
         let read: KeyOperation
         let missedChange: KeyOperation
@@ -171,7 +169,6 @@ extension Diagnosis {
             advice: "Send reads the same way as writes: to the key's owner, a majority or lin-kv.")
     }
 
-    /// True if keys have lists, to which clients append.
     var isListAppendWorkload: Bool { workload.transactionStepNames.contains("append") }
 
     /// Returns a change that proves a read stale: it completed before the read began, and replaced

@@ -214,7 +214,6 @@ extension Diagnosis {
             advice: "Answer with error 22, and change nothing, if the key has another value.")
     }
 
-    /// The successful `cas` operations whose key certainly had another value than they expected.
     var wronglyAcceptedCASes: [WronglyAcceptedCAS] {
         keyOperations.changeHistories.joined().compactMap { change in
             guard let expected = change.expected,

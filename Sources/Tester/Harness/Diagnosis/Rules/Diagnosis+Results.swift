@@ -6,9 +6,8 @@ import Workloads
 
 /// Observations about a wrong sum, identifier, offset, register or transaction.
 ///
-/// A checker sees only the history. These observations add what the nodes did meanwhile. This file
-/// chooses them by workload, and makes those for registers and transactions, such as `2 operations
-/// of the first anomaly overlap in time, at n0 and n1`.
+/// A checker sees only the history. These observations add what the nodes did meanwhile, such as `2
+/// operations of the first anomaly overlap in time, at n0 and n1`.
 extension Diagnosis {
     /// Returns the facts around the first wrong result; none if the results are right.
     func observationsOfResults() -> [Observation] {
@@ -25,7 +24,6 @@ extension Diagnosis {
             ? observationOfCounterexample(anomaly) : observationOfLog(anomaly)
         var found: [Observation] = []
         if let counterexample { found.append(counterexample) }
-        // The nodes may also have lost data in a key-value service.
         if let loss = observationOfLostData() {
             found.append(withoutRepeatedEvidence(loss, after: counterexample))
         }
@@ -112,7 +110,6 @@ extension Diagnosis {
         // After an operation with an unknown outcome, a client adds the number of clients to its
         // process number.
         let client = process % (clientCount ?? nodeNames.count)
-        // The clients are assigned to the nodes in turn.
         return nodeNames[client % nodeNames.count]
     }
 

@@ -78,7 +78,6 @@ extension Diagnosis {
     }
 }
 
-/// A message that a client sent to a log, with its offset.
 struct LogSend {
     let call: CompletedCall
     let key: String
@@ -93,7 +92,7 @@ struct LogSend {
 struct LogPoll {
     let call: CompletedCall
     let key: String
-    /// The requested offset; nil if the poll did not request this key.
+    /// Nil if the poll did not request this key.
     let requestedOffset: Int?
     let messages: [(offset: Int, message: Int)]
 

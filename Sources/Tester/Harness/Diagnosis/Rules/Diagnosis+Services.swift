@@ -32,7 +32,6 @@ extension Diagnosis {
         let accesses = counter.stored.accesses
         let readsByNode = Dictionary(grouping: accesses.filter(\.isRead), by: \.node)
 
-        // Check every write against the reads of its node, and keep the first blind write.
         var latestChanges: [StoreAccess.StoreKey: StoreAccess] = [:]
         var example: BlindWrite?
         for write in accesses where write.isAcceptedChange {
@@ -47,7 +46,6 @@ extension Diagnosis {
             let bases = possibleBases(of: write, among: readsOfWriter, in: counter)
             guard let read = bases.last else { return nil }
 
-            // A write is blind if none of those reads returned the count that the write replaced.
             guard example == nil, let previousChange else { continue }
             let replacedCount = write.latestCount
             let hasReadReplacedCount = bases.contains { $0.countInReply == replacedCount }
@@ -268,7 +266,6 @@ extension Diagnosis {
     }
 }
 
-/// A counter whose keys in a service add up to a wrong total.
 private struct MiscountedStore {
     let failure: CounterFailure
     let stored: StoredCounter
@@ -321,10 +318,7 @@ private struct CASTally {
 }
 
 extension StoreAccess {
-    /// The count that a read returned; 0 if it returned none.
     fileprivate var countInReply: Int { replyBody["value"]?.integer ?? 0 }
-    /// The newest count of the key when the service got the request; 0 if there was none.
     fileprivate var latestCount: Int { latestStoredValue?.integer ?? 0 }
-    /// The position in the traffic log at which the service got the request.
     fileprivate var positionAtService: Int { request.arrivalOrder ?? 0 }
 }

@@ -18,8 +18,7 @@ extension Diagnosis {
         ]
     }
 
-    /// The flow of values, if a final read lacks values and the carriers explain every value that
-    /// was read. Only then does the absence of a carrier prove anything.
+    /// The flow of values, if a final read lacks values and the flow `explainsAllReads`.
     var flowBehindIncompleteReads: ValueFlow? {
         guard !incompleteReads.isEmpty, let flow = valueFlow, flow.explainsAllReads else {
             return nil

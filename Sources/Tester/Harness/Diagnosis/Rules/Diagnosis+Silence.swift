@@ -7,7 +7,6 @@ import Workloads
 /// Each rule gets the first request that timed out at a node. The rules examine the whole run, so a
 /// late reply may refute one.
 extension Diagnosis {
-    /// Returns the cause of the time-outs; nil if none is proven.
     func causeOfTimeouts() -> Mistake? {
         let timeoutsByNode = Dictionary(
             grouping: trafficLog.messages.filter(\.hasTimedOut), by: \.destination)
@@ -76,7 +75,6 @@ extension Diagnosis {
 
     // MARK: Futile requests
 
-    /// The number of identical requests at which retrying is futile.
     private static let futileRetryThreshold = 20
 
     /// Finds a `write` or a `cas` that a key-value service refuses each time, to the end of the
@@ -111,7 +109,6 @@ extension Diagnosis {
     }
 
     private static func advice(onRefusalOf access: StoreAccess, readsAgain: Bool) -> String {
-        // The error codes of Maelstrom's services.
         let keyDoesNotExist = 20
         let preconditionFailed = 22
 
@@ -136,7 +133,6 @@ extension Diagnosis {
         let start: Int
         /// The position at which the awaited reply arrived.
         let end: Int
-        /// The node or the service that was asked.
         let responder: String
 
         func surrounds(_ position: Int) -> Bool { start < position && position < end }

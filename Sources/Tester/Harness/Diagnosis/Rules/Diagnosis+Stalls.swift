@@ -62,8 +62,6 @@ extension Diagnosis {
 
     // MARK: Reporting stalls
 
-    /// Returns one observation for the nodes that are silent, and one for those that only leave a
-    /// type of request unanswered.
     func observations(of stalls: [Stall]) -> [Observation] {
         let silent = stalls.filter(\.isSilent)
         let stillSending = stalls.filter { !$0.isSilent }

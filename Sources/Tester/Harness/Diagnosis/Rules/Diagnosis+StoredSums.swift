@@ -6,7 +6,7 @@ import Text
 /// Observations on a wrong counter that nodes keep in a key-value service, such as `lin-kv`.
 ///
 /// They show what the service holds at the end, and what a node had read from it when it gave a
-/// wrong answer. `Diagnosis+WrongChange` looks for the write that made the stored values wrong.
+/// wrong answer.
 extension Diagnosis {
     // MARK: The stored values
 

@@ -11,7 +11,6 @@ import Text
 /// The code of a node is unknown, so each rule first needs a `CounterModel` that reproduces every
 /// read of every node with a wrong final read.
 extension Diagnosis {
-    /// A node's sum in a message that has arrived.
     private struct ReceivedSum {
         let message: Message
         let owner: String
@@ -317,7 +316,6 @@ extension Diagnosis {
 }
 
 extension CounterFailure {
-    /// Returns true if a final read of `sum` would have been right.
     fileprivate func isAcceptable(_ sum: Int) -> Bool { deviation(of: sum) == 0 }
 
     fileprivate var areWrongReadsAllTooHigh: Bool {

@@ -24,7 +24,6 @@ extension Diagnosis {
         guard isSetOrCounter else { return nil }
         let minRepeatedMessages = 3
 
-        // Examine only the link with the most requests in the last second.
         let lastSecond = trafficLog.timing.end - .seconds(1)
         let recent = peerMessages.filter { $0.sentAt >= lastSecond }
         let recentRequests = recent.filter { !$0.isReply }
@@ -99,7 +98,6 @@ extension Diagnosis {
             evidence: Message.timeline([first, replies.last, copies.last]))
     }
 
-    /// Returns the time from each of `times` to the next.
     static func intervals(between times: [Instant]) -> [TimeSpan] {
         zip(times, times.dropFirst()).map { earlier, later in later - earlier }
     }
@@ -173,6 +171,5 @@ extension Diagnosis {
 }
 
 extension Array<TimeSpan> {
-    /// The median; nil if the array is empty.
     var median: TimeSpan? { isEmpty ? nil : sorted()[count / 2] }
 }

@@ -4,9 +4,6 @@ import Maelstrom
 import Text
 
 /// The search for the change that made a counter wrong, if nodes keep it in a key-value service.
-///
-/// The rules look for changes in the `StoredCounter` that do not fit the deltas of the adds in the
-/// `CounterFailure`.
 extension Diagnosis {
     /// Returns evidence that stored data was lost, or else the first finding of the three rules
     /// below; nil if the stored total is right.
@@ -87,7 +84,6 @@ extension Diagnosis {
             of: [CompletedCall(request: add.request, answer: answer)])
     }
 
-    /// The number of a node's latest adds among which concurrent adds are sought.
     private static var maxRecentAddCount: Int { 200 }
 
     /// Counts the accepted changes by the delta of `add` that its node made while it was open.
@@ -105,7 +101,6 @@ extension Diagnosis {
         return CountedAdd(add: add, changeCount: changeCount)
     }
 
-    /// Returns true if another add of the same delta was open at the same node during `add`.
     private func hasConcurrentTwin(_ add: CounterFailure.Add, _ failure: CounterFailure) -> Bool {
         let addsOfNode = failure.addsByNode[add.node] ?? []
         let startedBeforeEnd = addsOfNode.between(

@@ -77,7 +77,6 @@ struct StackSummary {
         if isCutOff { isComplete = false }
     }
 
-    /// The rank of the most informative activity.
     private var rank: Int { groups.keys.map(\.activity.rank).min() ?? 0 }
 
     // MARK: Text

@@ -73,7 +73,7 @@ private struct JavaThread {
         return line.afterLast(":").dropFirst()
     }
 
-    /// The thread's stack; nil if it has no call in the author's code.
+    /// Nil if the thread has no call in the author's code.
     var stack: ThreadStack? {
         let calls = lines.compactMap(Self.frame(in:))
         let ownCalls = calls.filter(Self.isAuthorsCode)
@@ -93,7 +93,6 @@ private struct JavaThread {
         return stack
     }
 
-    /// Returns the activity that the state and the library calls inside the author's code show.
     private func activity(in libraryCalls: ArraySlice<Frame>) -> Activity {
         func isCalling(_ method: String) -> Bool {
             libraryCalls.contains { $0.function.contains(method) }

@@ -29,7 +29,6 @@ extension ThreadStack {
     }
 }
 
-/// The printed stack of one thread or task.
 private struct PythonStack {
     typealias Activity = ThreadStack.Activity
     typealias Frame = ThreadStack.Frame

@@ -59,7 +59,6 @@ struct ThreadStack: Hashable, Sendable {
     /// The thread's name, if there are no locations; nil if it has none.
     var name: String?
 
-    /// The number of bytes that are read of each line of a dump.
     private static let maxLineBytes = 1_000
 
     /// Returns the stacks in a dump, without the threads of the runtime.
@@ -80,7 +79,6 @@ struct ThreadStack: Hashable, Sendable {
 
     // MARK: Shared by the parsers
 
-    /// A call on a stack.
     struct Frame {
         let function: Substring
         let path: Substring
@@ -104,7 +102,6 @@ struct ThreadStack: Hashable, Sendable {
 }
 
 extension ThreadStack.Activity {
-    /// Creates the activity that the kernel shows.
     init(_ activity: ThreadState.Activity) {
         self =
             switch activity {

@@ -66,7 +66,6 @@ extension ErrorLog {
 }
 
 extension Termination {
-    /// The end by `SIGABRT`.
     fileprivate static let abort = Termination.killed(signal: 6)
     fileprivate static let rustPanic = Termination.exited(status: 101)
 }

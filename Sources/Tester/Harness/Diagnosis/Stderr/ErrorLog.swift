@@ -11,7 +11,6 @@
 ///       File "node.py", line 9, in handle       trace   │ one entry
 ///     KeyError: 'echo'                          error   ┘
 struct ErrorLog {
-    /// The role of a line.
     enum Role {
         /// The line has a word such as "exception" or "panic".
         case error
@@ -28,17 +27,14 @@ struct ErrorLog {
     struct Entry {
         /// The index of the line that names the error.
         let errorLineIndex: Int
-        /// The indices of all of its lines.
         let range: Range<Int>
         /// False for a warning.
         let isError: Bool
 
-        /// The indices of its lines after the line that names the error.
         var indicesAfterError: Range<Int> { errorLineIndex + 1..<range.upperBound }
     }
 
     let lines: [Substring]
-    /// The role of each of the `lines`.
     private(set) var lineRoles: [Role] = []
     /// The errors and warnings, in order. They do not overlap.
     private(set) var entries: [Entry] = []

@@ -17,12 +17,10 @@ struct MissingFile {
         "Could not find or load main class", "Unable to access jarfile", "go.mod file not found",
     ]
 
-    /// The characters that may surround a path.
     private static let wordSeparators = " '\"`:,()"
 
     /// The word that most likely is the path; empty if it is not known.
     private let path: Substring
-    /// True if the runtime has made the path absolute.
     private let isResolved: Bool
 
     /// Reads a line; nil unless it is about a missing file.

@@ -14,7 +14,6 @@ struct ProgramError: Hashable, Sendable, CustomStringConvertible {
         return "\(message) (\(location))"
     }
 
-    /// The maximum number of characters shown of an error.
     private static let maxCharacters = 160
 
     /// Finds the last error that a program has printed, caught or not; nil if there is none.

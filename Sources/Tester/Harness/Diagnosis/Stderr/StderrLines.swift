@@ -15,7 +15,6 @@ struct StderrLines {
 
     private(set) var lines: [Substring] = []
 
-    /// Splits a text into lines, and shortens the long ones.
     init(_ bytes: [UInt8]) {
         var start = 0
         while start < bytes.count {

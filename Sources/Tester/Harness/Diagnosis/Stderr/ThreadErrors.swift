@@ -36,10 +36,8 @@ struct ThreadErrors: Sendable {
         " in thread ", " panicked at ", "Task exception was never", "(report_on_exception is true)",
     ]
 
-    /// The maximum number of lines of a report that are read.
     private static let maxReportLines = 200
 
-    /// Finds the errors in a program's output; nil if there are none.
     init?(in output: StderrLines) {
         let reports = Self.reports(in: output)
         guard let firstReport = reports.first else { return nil }
