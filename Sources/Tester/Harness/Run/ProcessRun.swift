@@ -1,6 +1,6 @@
 package import Engine
 import Maelstrom
-import Workloads
+package import Workloads
 
 /// A run of real nodes on the simulated network: starts their programs, routes their messages, and
 /// kills them. It also plays the clients and the services.
@@ -44,6 +44,27 @@ package final class ProcessRun {
 
         var failure: String? {
             if case .abandoned(let reason) = self { reason } else { nil }
+        }
+    }
+
+    package enum Notification: Sendable {
+        /// An event of the simulation. If it concerns a message between nodes, `text` is the body.
+        /// If it concerns a client's operation, the `ClientMessage` is the request or the reply.
+        case event(TimedEvent, text: [UInt8]?, ClientMessage?)
+        case mistake(Mistake)
+        /// The operations that show the first violation of consistency, if no mistake explains it.
+        case counterexample(Counterexample)
+        /// A mistake that has proved false.
+        case withdrawn(Mistake)
+        case forwarded(ForwardedMessage)
+        /// A message to or from a client, if `TestPlan.reportsClientMessages` is true.
+        case clientMessage(from: String, to: String, body: [UInt8])
+
+        var blamesNode: Bool {
+            switch self {
+            case .mistake, .counterexample: true
+            case .event, .withdrawn, .forwarded, .clientMessage: false
+            }
         }
     }
 
