@@ -121,14 +121,10 @@ struct WatchedTest: RealRun {
 
     // MARK: The state of the run
 
-    /// The folder with the run's results; nil before there is one.
     var store: String? { status.runFolder }
 
-    /// True if the latest poll found that the nodes had just paused at a mistake.
     var hasJustPausedAtMistake: Bool { status.hasPausedAtMistake }
 
-    /// The outcome of the latest `beginStep`: true if the awaited event occurred, false if the time
-    /// limit came first, and nil while the step is under way.
     var hasReachedStepEvent: Bool? { status.hasReachedStepEvent }
 
     /// The reason why the nodes need real time; nil if their speed can be chosen.
@@ -158,7 +154,6 @@ struct WatchedTest: RealRun {
         return times
     }
 
-    /// The times that values took to appear in all reads; nil before the end.
     var stableLatencies: LatencyHistogram? { status.judgement?.stableLatencies }
 
     /// The final verdict, or the failure of a run that could not start; nil before either.
@@ -172,7 +167,6 @@ struct WatchedTest: RealRun {
 
     // MARK: Reading events
 
-    /// Polls the nodes. Returns the notices about changed mistakes; nil unless the nodes run.
     mutating func takeUpdates() -> [String]? {
         // Report each pause only once. After the run's end, no new status would clear the flag.
         status.hasPausedAtMistake = false
@@ -205,13 +199,11 @@ struct WatchedTest: RealRun {
 
     func apply(_ command: LiveCommand) { live?.run.apply(command) }
 
-    /// Sets the nodes' speed, in thousandths of real time. 0 pauses them.
     func run(atThousandths speed: Int, stopAtMistake: Bool) {
         live?.run.setPausesAtMistake(stopAtMistake)
         live?.run.setSpeed(thousandths: speed)
     }
 
-    /// Lets the nodes run until `rest` after an event that `isEnd` accepts, or at most to `limit`.
     mutating func beginStep(
         until limit: Instant, rest: TimeSpan, isEnd: @escaping @Sendable (RunEvent) -> Bool
     ) {
@@ -223,7 +215,6 @@ struct WatchedTest: RealRun {
 
     // MARK: Further runs
 
-    /// Returns a new run of `scenario`. A recorded test cannot be restarted, and returns itself.
     func restarted(as scenario: Scenario) -> any RealRun {
         guard let live else { return self }
         // Two runs at a time would slow each other down.
@@ -240,7 +231,6 @@ struct WatchedTest: RealRun {
         return WatchedTest(plan, storingIn: live.root)
     }
 
-    /// Starts the rerun that replaces this run; nil if the result stands.
     func startRerun() -> (run: any RealRun, notice: String)? {
         guard let live, let rerun = status.rerun else { return nil }
         stop()
@@ -249,8 +239,6 @@ struct WatchedTest: RealRun {
         return (run, rerun.announcement)
     }
 
-    /// Searches for a minimal run that fails in the same way, and opens its recording.
-    /// `shouldContinue` gets the number of runs so far, or nil while the log is being read.
     func shrunk(while shouldContinue: @escaping @Sendable (_ runCount: Int?) -> Bool)
         throws(NoMinimalRun) -> (nodes: any RealRun, run: MinimalRun)
     {
@@ -280,10 +268,8 @@ struct WatchedTest: RealRun {
 
     // MARK: The screen
 
-    /// Returns what the screen shows at `now`. `isLatest` is false if the user has rewound.
-    ///
-    /// The result has the last `errorRows` lines of the standard error of `node`. If `errorRows` is
-    /// nil, it has the node's last error or, without one, its last three lines.
+    /// If `errorRows` is nil, the result has the last error of `node` or, without one, the last
+    /// three lines of its standard error.
     func facts(
         at now: Instant, isLatest: Bool, node: NodeID?, errorRows: Int?
     ) -> RealNodes {
