@@ -173,7 +173,6 @@ extension AdviseCommand: DocumentedCommand {
             ], defaults: defaultsByOption)
     }
 
-    /// The default that the help shows for each option.
     private static var defaultsByOption: [String: String] {
         var defaults = [
             "gossip-fanout": "the protocol's own",

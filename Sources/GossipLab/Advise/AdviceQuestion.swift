@@ -30,7 +30,6 @@ struct AdviceQuestion {
     let conditionScenarios: [Scenario]
     /// The warnings about values that were probably meant differently.
     let warnings: [String]
-    /// True if the user gave no request rate.
     let isRateAssumed: Bool
     /// The settings of memberlist for which the user has given a single value.
     let givenValues: MemberlistProgram.SettingValues
@@ -262,7 +261,6 @@ struct AdviceQuestion {
             for: conditionScenarios, isAboutFailureDetection: isAboutFailureDetection)
     }
 
-    /// The names of the settings that the answer may change.
     var changeableSettingNames: Set<String> {
         let axesWithChoice = search.space.axes.filter { $0.values.count > 1 }
         return Set((axesWithChoice + restrictedAxes).map(\.name))
@@ -355,7 +353,6 @@ struct AdviceQuestion {
             return onlyDefault + others
         }
 
-        // A setting that is fixed in the search for memberlist keeps the program's default.
         let isFixedForMemberlist = axis.values.count == 1
         if isFixedForMemberlist { return onlyDefault }
 

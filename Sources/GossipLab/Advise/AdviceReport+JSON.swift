@@ -3,8 +3,6 @@ import Formats
 import Maelstrom
 import Search
 
-/// The result of `advise` as JSON: the goals, a row for each trial, and the advice for each
-/// program.
 extension AdviceReport {
     var json: JSONValue {
         let rows = advice.trials.enumerated().map { index, trial in
@@ -21,8 +19,8 @@ extension AdviceReport {
         return .report(by: Provenance.current.jsonMembers, results)
     }
 
-    /// Returns a row. Its `figures` are the measured values of what the goals limit, and the cost.
-    /// A trial has a scenario per condition, such as per node count; `command` repeats the first.
+    /// A row's `figures` are the measured values of what the goals limit, and the cost. A trial has
+    /// a scenario per condition; `command` repeats the first.
     private func json(of trial: Trial, isAnswer: Bool) -> JSONValue {
         let settings = trial.settings.map { ($0.name, JSONValue.string($0.text)) }
         let figures = quantities.map { (name(of: $0), estimate(of: $0, in: trial).json) }
@@ -35,8 +33,8 @@ extension AdviceReport {
         ]
     }
 
-    /// Returns a program's entry. `line` is the configuration to copy, and `condition` is an
-    /// assumption under which the program was simulated.
+    /// `line` is the configuration to copy, and `condition` is an assumption under which the
+    /// program was simulated.
     private func json(of result: ProgramAdvice) -> JSONValue {
         [
             "name": .string(result.program.name),

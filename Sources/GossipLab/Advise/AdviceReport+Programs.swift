@@ -7,8 +7,6 @@ import Search
 ///     Consul       keep the defaults (p99 830 ms (792 to 880))
 ///                  (meets the goal in 31 of 40 runs)
 ///     Mimir, Loki  -memberlist.gossip-interval=150ms -memberlist.retransmit-factor=6
-///
-/// Mimir and Loki share their settings, and count as one program.
 extension AdviceReport {
     /// The headline and a blank line: `Keep the defaults of Consul: they suffice in 31 of 40 runs.`
     ///
@@ -46,8 +44,6 @@ extension AdviceReport {
         return lowestShare.map { " in \($0.metCount) of \($0.runCount) runs" } ?? ""
     }
 
-    /// Returns the line for the program's users to copy, or the reason why there is none. Remarks
-    /// in parentheses follow.
     func programLines(for result: ProgramAdvice) -> [String] {
         var lines: [String]
         if let configuration = result.configurationLine, !configuration.isEmpty {

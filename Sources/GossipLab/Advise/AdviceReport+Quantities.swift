@@ -7,7 +7,6 @@ import Text
 ///
 /// A condition is identified by its index.
 extension AdviceReport {
-    /// The quantities of the goals, and last the cost.
     var quantities: [Quantity] {
         search.goals.quantities.filter { $0 != search.cost } + [search.cost]
     }
@@ -51,7 +50,6 @@ extension AdviceReport {
         return text
     }
 
-    /// Returns the estimate under the condition where the quantity's goal is hardest to meet.
     func estimate(of quantity: Quantity, in trial: Trial) -> MeanEstimate {
         trial.estimate(of: quantity, under: hardestCondition(for: quantity, in: trial))
     }

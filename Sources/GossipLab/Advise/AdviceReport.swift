@@ -14,10 +14,9 @@ import Text
 ///                  p99 830 ms (792 to 880), 30.10 msgs/op, max 28.8 s, from 40 runs
 ///
 /// A chart of nearby intervals follows (`+Chart`), then a line for each program that is built on
-/// memberlist (`+Programs`), and last the command that repeats the runs. `+Quantities` words the
-/// measurements of a `Trial`. `AdviceQuestion` explains the conditions and the baseline.
+/// memberlist (`+Programs`), and last the command that repeats the runs. `AdviceQuestion` explains
+/// the conditions and the baseline.
 struct AdviceReport {
-    /// The trials at intervals near the best one, and which of them is the answer, if any.
     let advice: Advice
     let question: AdviceQuestion
     let programAdvice: [ProgramAdvice]
@@ -90,7 +89,7 @@ struct AdviceReport {
         return parts.joined(separator: ", ")
     }
 
-    /// Returns a phrase of the scenario as the cluster's line has it; nil to leave it out.
+    /// Returns nil for a phrase that the cluster's line leaves out.
     private func clusterPhrase(for phrase: String) -> String? {
         let rateUnit = "requests/s"
         if phrase.hasPrefix("seed") { return nil }
@@ -103,7 +102,6 @@ struct AdviceReport {
         return isAssumedRate ? "\(text) (assumed: --rate)" : text
     }
 
-    /// The protocol's name with a remark.
     private var protocolText: String {
         let rule = baselineScenario.broadcastProtocol.rule
         if baselineScenario.usesMemberlist { return "\(rule.name); change it with --protocol" }
@@ -114,7 +112,6 @@ struct AdviceReport {
 
     // MARK: Answer
 
-    /// The settings of the `shownTrial` under `ANSWER` or `NONE`, with their results.
     private var answerFacts: [Fact] {
         let settings = textWithProbeTimeout(of: shownTrial.settings)
         let results = Fact("", resultsText)
@@ -207,7 +204,6 @@ struct AdviceReport {
                 + "10s for 10s'")
     }
 
-    /// The command for the condition under which the first goal is hardest to meet.
     private var commandFact: Fact {
         let trial = shownTrial
         let hardest = trial.scenarios[trial.hardestCondition(for: search.goals[0])]
@@ -237,12 +233,10 @@ struct AdviceReport {
         return "\(libraryName)\(Fact.nonBreakingSpace)\(value)"
     }
 
-    /// Returns those of `settings` that differ from the `shownTrial`'s, as text.
     private func textOfDifferences(in settings: [SearchSpace.SettingChoice]) -> String {
         textWithProbeTimeout(of: settings.filter { !shownTrial.settings.contains($0) })
     }
 
-    /// Returns `settings` as text, followed by the probe time-out that they imply, if any.
     private func textWithProbeTimeout(of settings: [SearchSpace.SettingChoice]) -> String {
         let settingsText = text(of: settings)
         guard let timeout = probeTimeout(impliedBy: settings) else { return settingsText }

@@ -50,7 +50,6 @@ struct AdviseCommand: ParsableCommand {
             wrong, 70 when the program failed, 130 after Ctrl-C.
             """)
 
-    /// The metric to minimize.
     enum Cost: String, CaseIterable, ExpressibleByArgument {
         case messages
         case bytes
@@ -96,7 +95,6 @@ struct AdviseCommand: ParsableCommand {
     private var question: AdviceQuestion?
     private var warnings: [String] = []
 
-    /// The properties that the argument parser decodes: all but `question` and `warnings`.
     private enum CodingKeys: String, CodingKey {
         case goalLists, under, cost, seeds, format, arguments
     }

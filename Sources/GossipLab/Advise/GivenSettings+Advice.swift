@@ -2,7 +2,6 @@ import ArgumentParser
 import Engine
 import Formats
 
-/// The steps by which `advise` turns options into scenarios.
 extension GivenSettings {
     /// Parses options such as `[["--node-count", "100"], ["--tcp"]]`.
     static func parsing(_ options: [[String]]) throws -> GivenSettings {

@@ -22,7 +22,6 @@ extension MemberlistProgram {
         return writerFlags(forCount: writerCount) + timeoutFlags(forMilliseconds: dialMilliseconds)
     }
 
-    /// Returns the flag that lets a node write `neededCount` packets at once, if it needs one.
     private static func writerFlags(forCount neededCount: Int) -> [Assignment] {
         let lokiDefault = 3
         let mimirDefault = 5
@@ -32,7 +31,6 @@ extension MemberlistProgram {
         ]
     }
 
-    /// Returns the flags that give a node `neededMilliseconds` to open a connection.
     private static func timeoutFlags(forMilliseconds neededMilliseconds: Int) -> [Assignment] {
         let lokiDialSeconds = 2
         let neededSecondsRoundedUp = (neededMilliseconds + 999) / 1_000

@@ -43,7 +43,6 @@ struct MemberlistProgram: Sendable {
     /// condition, such as `with up to 7 --cluster.peer options`.
     private(set) var defaultsCaveat: (nodeCount: Int, words: String)?
 
-    /// True if users can change the setting that we call `name`.
     func exposes(_ name: String) -> Bool { exposedSettings.contains { $0.name == name } }
 
     /// Returns the defaults, overridden first by the exposed settings that the user has `given`,
@@ -66,7 +65,7 @@ struct MemberlistProgram: Sendable {
         return values
     }
 
-    /// Returns settings with the probe interval and time-out in `values`; nil unless it has both.
+    /// Returns nil unless `values` has both the probe interval and the time-out.
     private static func probeTiming(in values: SettingValues) -> MembershipSettings? {
         guard let timeout = timeSpan("probe-timeout", in: values),
             let interval = timeSpan("probe-interval", in: values)
@@ -83,7 +82,6 @@ struct MemberlistProgram: Sendable {
         return OptionText.timeSpan(text[...])
     }
 
-    /// Returns `values` with the fan-out clamped to the number of other nodes.
     static func clampingFanout(_ values: SettingValues, nodeCount: Int) -> SettingValues {
         var values = values
         if let fanout = values["dissemination-fanout"].flatMap(Int.init) {
@@ -137,7 +135,6 @@ extension MembershipSettings {
 // interval, and our `gossip-interval` is its push-pull interval.
 
 extension MemberlistProgram {
-    /// Returns the programs that could run in clusters like those of `scenarios`.
     static func all(for scenarios: [Scenario], isAboutFailureDetection: Bool) -> [MemberlistProgram]
     {
         // Only Mimir and Loki open a connection for each packet.
@@ -173,7 +170,7 @@ extension MemberlistProgram {
     /// Serf, on which Consul and Nomad are built, reconnects to failed members.
     private static let serf: SettingValues = ["rejoin-interval": "30s"]
 
-    /// Returns the `lanDefaults` with `changes`, of which a later one overrides an earlier one.
+    /// A later change overrides an earlier one.
     private static func lan(with changes: SettingValues...) -> SettingValues {
         var values = lanDefaults
         for change in changes { values.merge(change) { _, new in new } }

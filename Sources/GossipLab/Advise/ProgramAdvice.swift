@@ -24,8 +24,7 @@ struct ProgramAdvice {
     /// this many times as much as the `baselineTrial`.
     private static let maxCostFactorForReuse = 2.0
 
-    /// Finds the settings with which `program` meets the goals of `question`. `best` holds the best
-    /// settings for memberlist itself; empty if there are none.
+    /// `best` holds the best settings for memberlist itself; empty if there are none.
     init(
         _ program: MemberlistProgram, in question: AdviceQuestion,
         best: [SearchSpace.SettingChoice],
@@ -152,7 +151,6 @@ struct ProgramAdvice {
         return recommended == program.defaults.merging(given) { _, new in new }
     }
 
-    /// Returns the settings in `answer` that the program needs but does not expose.
     func unexposedSettings(from answer: [SearchSpace.SettingChoice]) -> [SearchSpace.SettingChoice]
     {
         answer.filter { !program.exposes($0.name) && $0.text != program.defaults[$0.name] }

@@ -11,7 +11,6 @@ import Formats
 /// meaning, because stored scenarios rely on it.
 struct TranslatedArguments {
     private(set) var arguments: [String]
-    /// Each translated option, with the spelling that the user gave.
     private var spellings: [(ours: String, users: String)] = []
 
     /// Throws a `ValidationError` for a configuration file, or for a memberlist setting that does
@@ -88,7 +87,6 @@ struct TranslatedArguments {
         ValidationError(restoringUserSpelling(error.message))
     }
 
-    /// Returns `text` with the names that the user gave in place of ours.
     func restoringUserSpelling(_ text: String) -> String {
         text.replacing(/--[a-z-]+/) { match in
             let spelling = spellings.first { $0.ours == match.output }

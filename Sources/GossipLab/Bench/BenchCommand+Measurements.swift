@@ -3,7 +3,6 @@ import Formats
 import Maelstrom
 import Text
 
-/// The measurements of `gossip-lab bench`, and their report.
 extension BenchCommand {
     /// A flood of a graph, timed from the first broadcast to the last delivery.
     struct FloodMeasurement {
@@ -12,11 +11,8 @@ extension BenchCommand {
         let linkChecksum: Int
         let nodeCount: Int
         let valueCount: Int
-        /// The number of messages that arrived.
         let deliveryCount: Int
-        /// The number of messages that must arrive according to theory.
         let expectedDeliveryCount: Int
-        /// The number of values that reached every node.
         let completeCount: Int
         /// The wall time, without building the cluster.
         let seconds: Double
@@ -38,7 +34,6 @@ extension BenchCommand {
             completeCount = flood.completeCount
         }
 
-        /// True if every value reached every node, with exactly the expected number of messages.
         var isExact: Bool { deliveryCount == expectedDeliveryCount && completeCount == valueCount }
 
         var deliveriesPerSecond: Double { Double(deliveryCount) / seconds }
@@ -64,9 +59,8 @@ extension BenchCommand {
         static let expectedMessagesPerBroadcast = 56
 
         let name: String
-        /// The number of messages between nodes per broadcast; nil if there was no broadcast.
+        /// Nil if there was no broadcast.
         let messagesPerBroadcast: Double?
-        /// True if every value reached every node.
         let isValid: Bool
         /// The wall time, without starting the program.
         let seconds: Double
@@ -83,7 +77,6 @@ extension BenchCommand {
             isValid = report.isValid
         }
 
-        /// True if nothing was lost, and each broadcast took the expected number of messages.
         var isExact: Bool {
             isValid && messagesPerBroadcast == Double(Self.expectedMessagesPerBroadcast)
         }
@@ -102,16 +95,13 @@ extension BenchCommand {
         let floods: [FloodMeasurement]
         /// Nil if only a single flood was requested.
         let preset: PresetRun?
-        /// The runs of the preset `ethereum`, one for each node count.
         var ethereum: [EthereumRun] = []
 
-        /// True if every count is as theory predicts.
         var isExact: Bool {
             if let preset, !preset.isExact { return false }
             return floods.allSatisfy(\.isExact) && ethereum.allSatisfy(\.isValid)
         }
 
-        /// The report as text: one measurement per line, then any mismatches, and the verdict last.
         var text: String {
             var lines = floodLines
             if let preset {
@@ -140,7 +130,6 @@ extension BenchCommand {
             }
         }
 
-        /// A line for each measurement whose counts differ from theory.
         private var mismatchLines: [String] {
             var lines: [String] = []
             for flood in floods where !flood.isExact {
@@ -159,8 +148,7 @@ extension BenchCommand {
             return lines
         }
 
-        /// The report as a JSON object, whose keys follow Maelstrom's style: `node-count`,
-        /// `valid?`.
+        /// The keys follow Maelstrom's style: `node-count`, `valid?`.
         var json: JSONValue {
             [
                 "version": .string(Release.version),

@@ -19,7 +19,6 @@ struct BenchCommand: ParsableCommand {
             options are wrong.
             """)
 
-    /// The graphs that are flooded.
     enum Graph: String, CaseIterable, ExpressibleByArgument {
         case grid
         case randomRegular = "random-regular:4"
@@ -27,10 +26,8 @@ struct BenchCommand: ParsableCommand {
         var topology: ClusterTopology { self == .grid ? .grid : .randomRegular(degree: 4) }
     }
 
-    /// The number of repetitions of each measurement.
     private static let roundCount = 3
 
-    /// The size of a graph, and the number of values that flood it.
     private struct FloodSize {
         let nodeCount: Int
         let valueCount: Int
@@ -97,7 +94,6 @@ struct BenchCommand: ParsableCommand {
         if !report.isExact { throw ExitCode.invalidRun }
     }
 
-    /// Measures a single flood if `--node-count` is given, and otherwise all floods and presets.
     private func measureEngine() -> Report {
         if let nodeCount {
             let flood = FloodMeasurement(
@@ -127,7 +123,6 @@ struct BenchCommand: ParsableCommand {
         return Report(floods: floods, preset: maelstromGrid, ethereum: ethereum)
     }
 
-    /// Measures `roundCount` times, and returns the measurement with the median time.
     private static func median<Measurement>(
         by seconds: (Measurement) -> Double, of measure: () -> Measurement
     ) -> Measurement {

@@ -3,11 +3,10 @@ import Formats
 import Maelstrom
 import Text
 
-/// A measurement of `gossip-lab bench`: the preset `ethereum` with some number of nodes, timed from
-/// building its cluster until its report is ready.
+/// The preset `ethereum` with some number of nodes, timed from building its cluster until its
+/// report is ready.
 struct EthereumRun {
     let nodeCount: Int
-    /// True if every value reached every node.
     let isValid: Bool
     /// The wall time, without starting the program.
     let seconds: Double

@@ -11,7 +11,6 @@ import Text
 /// over a pipe. The *bare echo* sends that process empty requests, and so measures the pipes alone.
 /// Two runs of the protocol follow, in a small and in a large cluster.
 struct ProtocolBenchmark {
-    /// A timed part of the benchmark.
     private struct Part {
         let name: String
         let eventCount: Int
@@ -37,7 +36,6 @@ struct ProtocolBenchmark {
         ]
     }
 
-    /// Times a run of `file` in the scenario that the command-line `options` describe.
     private static func run(_ name: String, of file: ProtocolFile, with options: String) throws
         -> Part
     {
@@ -95,7 +93,7 @@ private final class CountingRunner: ProtocolRunner {
         return try runner.handle(event, at: &node)
     }
 
-    /// Lets the runner compute coming events early. They are counted when they reach `handle`.
+    /// Prefetched events are counted when they reach `handle`.
     func prefetch(_ events: [ExpectedEvent]) -> Int { runner.prefetch(events) }
 
     func fields(of node: NodeContext) -> [ProtocolField] { runner.fields(of: node) }

@@ -2,15 +2,12 @@ import Engine
 
 /// Explains why no message with a value was sent to a node that lacks the value. An example is
 /// `n2, which has a link to it, never had it`.
-///
-/// The evidence is the topology and the `ValueJourney`.
 struct AbsenceCauses {
     private let journey: ValueJourney
     private let learningsOfNode: [NodeID: [ValueJourney.Learning]]
     /// `linkSources[i]` contains the nodes with a link to node i. The array is empty if links
     /// cannot be the reason.
     private let linkSources: [[NodeID]]
-    /// The nodes that receive values, but pass none on.
     private let silentNodes: NodeSet
     private let floods: Bool
     /// The protocol's own words for why a node with the value did not send it to a neighbour.

@@ -22,7 +22,6 @@ extension ExplainCommand {
         guard let json = try? JSONValue(parsing: firstLine.bytes[...]),
             TestRecord.Reader.canRead(json)
         else {
-            // The line is not the start of a log, so the file is taken for a trace.
             var file = try TraceFile(firstLine, followedBy: lines)
             return try formattedAnswer(
                 from: explanation(of: value, inTrace: &file, showing: progressLine))

@@ -55,7 +55,6 @@ struct ExplainCommand: ParsableCommand {
 
     @Flag var notable: NotableValue?
 
-    /// The value that was given by its number.
     private var number: ValueID?
 
     /// True if value 0 is explained because the user chose none.
@@ -80,7 +79,6 @@ struct ExplainCommand: ParsableCommand {
     /// which can be read only once.
     private var request = RunRequest()
 
-    /// The properties that come from the command line. `validate` sets the others.
     private enum CodingKeys: CodingKey {
         case first, notable, trace, format, options, repetition
     }
@@ -168,10 +166,8 @@ struct ExplainCommand: ParsableCommand {
 
     // MARK: The answer
 
-    /// The output of the command.
     struct Answer {
         let text: String
-        /// True if the run was ended early.
         var isPartial = false
     }
 
@@ -197,7 +193,7 @@ struct ExplainCommand: ParsableCommand {
         return try storedAnswer(on: value, inFileAt: trace, showing: progressLine)
     }
 
-    /// Returns `explanation` in the chosen format. Throws if no client has broadcast the value.
+    /// Throws if no client has broadcast the value.
     func formattedAnswer(from explanation: Explanation) throws -> Answer {
         guard !explanation.isUnknownValue else { throw InputFailure(explanation.unknownValueText) }
 
@@ -219,7 +215,6 @@ struct ExplainCommand: ParsableCommand {
         return Answer(text: SpreadCurve.csvHeader)
     }
 
-    /// Ends the command if Ctrl-C has interrupted the search for a notable value.
     private static func exitIfSearchWasInterrupted() throws {
         guard ProgressLine.isInterrupted else { return }
         StandardError.writeLine("gossip-lab: ended before the value was found")

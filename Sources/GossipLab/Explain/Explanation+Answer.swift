@@ -64,7 +64,6 @@ extension Explanation {
 
     // MARK: A value that is missing
 
-    /// Returns a sentence about the nodes that lack the value, and a sentence for each cause.
     private func missingFact(for absences: [ValueJourney.Absence]) -> Fact {
         let live = excusedNodes.isEmpty ? "" : "live "
         let names = absences.map(\.node).names()

@@ -27,7 +27,6 @@ extension Explanation {
         var totalTime: TimeSpan { end.at - senderLearnedAt }
         var isRepair: Bool { carrier.isRepair }
 
-        /// The `totalTime`, split into its parts.
         var times: HopTimes {
             // A node does not validate a value that it has from a client.
             let isFromOrigin = start.carrier == nil
@@ -106,7 +105,6 @@ extension Explanation {
 
     // MARK: Faults and queues
 
-    /// Returns the causes of delays on the hop, and a note if its message was duplicated.
     func delayNotes(on hop: Hop) -> [String] {
         let carrier = hop.carrier
         var notes: [String] = []
@@ -195,7 +193,6 @@ extension Carrier {
 
     var isRepair: Bool { kind != .dissemination }
 
-    /// True if it was sent under a bandwidth limit or with a validation time.
     var hasTimeBreakdown: Bool {
         departure.transmission.total > .zero || departure.validationTime > .zero
     }

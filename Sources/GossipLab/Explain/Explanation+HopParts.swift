@@ -29,8 +29,6 @@ extension Explanation {
         return "\(sum.total.adaptiveUnitText), \(percent)\(Fact.nonBreakingSpace)% of it \(place)"
     }
 
-    /// Returns a heading, a row for each of `hops` with the causes of its delays, and a row with
-    /// the `sum` over the whole path.
     func hopTableFacts(of hops: [Hop], sum: HopTimes) -> [Fact] {
         // If the topology names its nodes, `n1>n0` is printed as, say, `Paris>Rome`. The names are
         // put in after this layout, so measure the links as they will be printed.
@@ -53,7 +51,7 @@ extension Explanation {
         return facts
     }
 
-    /// Returns the `row` of a hop with its causes: beside the row if they fit, or else below it.
+    /// The causes stand beside the row if they fit, or else below it.
     private func rowFacts(of hop: Hop, row: String, linkWidth: Int) -> [Fact] {
         let link = hop.carrier.linkText
         let causes = causes(of: hop).joined(separator: "; ")
@@ -118,7 +116,6 @@ private struct HopTable {
     private let nameColumnWidth: Int
     private var columnWidths: [Int] = []
 
-    /// Creates a layout with room for all `times` and their `sum`, after names of `nameWidths`.
     init(times: [HopTimes], sum: HopTimes, nameWidths: [Int]) {
         parts = HopTimes.Part.allCases.filter { part in
             let isAlwaysShown = part != .waiting && part != .pause

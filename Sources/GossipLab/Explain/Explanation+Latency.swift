@@ -36,7 +36,6 @@ extension Explanation {
 
     // MARK: Maelstrom's verdict
 
-    /// The verdict of Maelstrom's checker on the value: `stable`, `LOST` or `unread`.
     var verdictFacts: [Fact] {
         switch journey.reads.verdict {
         case .stable(let latency):
@@ -116,7 +115,6 @@ extension Explanation {
             + "a later one lacked it, \(lackingRead)"
     }
 
-    /// The reason why no read says whether the value is stable or lost.
     private var unreadText: String {
         guard journey.reads.known != nil else {
             return "nobody knows of it: no client was told that it was accepted, and no read "

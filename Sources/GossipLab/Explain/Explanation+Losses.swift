@@ -126,7 +126,6 @@ extension Explanation {
 
     // MARK: Nodes that forgot the value
 
-    /// The nodes that lost the value in a crash: a clause for each crash, or a count of many.
     var forgettingFacts: [Fact] {
         let learnings = journey.learnings
         let forgottenIndices = learnings.indices.filter { learnings[$0].forgottenAt != nil }
@@ -207,7 +206,6 @@ extension Explanation {
         }
     }
 
-    /// Returns the brief reason, followed by the dropped messages, or by why none was sent.
     private func fullReason(for absence: ValueJourney.Absence, _ causes: AbsenceCauses) -> String {
         let brief = briefReason(for: absence)
         let isValueInFlight = absence.underWayCount > 0
@@ -234,7 +232,6 @@ extension Explanation {
     }
 }
 
-/// The words for the time during which a cut, a crash or a pause lasted.
 extension FaultLog.Period {
     /// The words that follow "n3 was": `cut off from 4.000 s to 6.000 s`.
     var text: String { "\(obstacle.adjective) \(times)" }

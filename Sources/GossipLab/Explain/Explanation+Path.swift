@@ -142,8 +142,6 @@ extension Explanation {
         return max(lastFirstArrival, completing)
     }
 
-    /// Returns `last` or `last live` if the learning at `index` is the completing one, and
-    /// otherwise `last reached`.
     private func nameOfPath(toLearningAt index: Int) -> String {
         guard let completion = journey.completion, completion.learning == index else {
             return "last reached"

@@ -20,7 +20,6 @@ import Text
 struct Explanation {
     /// The evidence that only a test of real nodes has.
     struct RealRun {
-        /// The test in one line.
         let summary: String
         /// The names of the nodes, and of the services that they call; empty if they are n0, n1 ….
         let nodeNames: [String]
@@ -36,7 +35,6 @@ struct Explanation {
     let journey: ValueJourney
     /// Nil for a simulated run of `scenario`.
     let realRun: RealRun?
-    /// True if Ctrl-C ended the run.
     private let isInterrupted: Bool
     /// The remarks on other values and on the whole run, which follow the answer.
     private let remarks: [Fact]
@@ -66,10 +64,8 @@ struct Explanation {
     /// True if the run was ended early, so that missing values may still have been in flight.
     var isPartial: Bool { journey.phase != .finished }
 
-    /// True if the run is complete, and no client broadcast the value.
     var isUnknownValue: Bool { journey.broadcast == nil && !isPartial }
 
-    /// The error about a value that no client broadcast.
     var unknownValueText: String {
         let count = journey.valueCount
         let values =
@@ -113,7 +109,6 @@ struct Explanation {
         "caution",
         "this value was not found in the messages, so its times and its path are unknown")
 
-    /// The facts after the answer, as far as they are known.
     private var detailFacts: [Fact] {
         guard journey.broadcast != nil else { return [] }
 
@@ -188,7 +183,6 @@ struct Explanation {
         return Self.joinedClauses("\(request), \(accepted)", pause ?? queue, timeOut)
     }
 
-    /// Returns the texts that are not nil, with semicolons between them.
     static func joinedClauses(_ texts: String?...) -> String {
         texts.compactMap { $0 }.joined(separator: "; ")
     }

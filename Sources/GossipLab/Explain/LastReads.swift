@@ -38,8 +38,7 @@ struct LastReads {
 
     // MARK: Recording
 
-    /// Adds an event of the test whose plan is `run`. If the event completes a read, `message` is
-    /// the node's reply.
+    /// If the event completes a read, `message` is the node's reply.
     mutating func record(_ entry: TimedEvent, _ message: ClientMessage?, in run: TestPlan) {
         switch entry.event {
         case .invoked(let operation) where operation.action == .read:
@@ -60,7 +59,6 @@ struct LastReads {
         }
     }
 
-    /// Returns true if the reply to a read contains the value.
     private func showsValue(_ message: ClientMessage, in run: TestPlan) -> Bool {
         // The reply's list may have been parsed into a set already.
         if case .values(let parsedValues, _, _) = message { return parsedValues.contains(value) }
@@ -72,8 +70,7 @@ struct LastReads {
 
     // MARK: Facts
 
-    /// Returns the nodes whose last read has shown the value, or has not. A node without a read is
-    /// in neither list.
+    /// A node without a read is in neither list.
     private func nodes(showingValue showsValue: Bool) -> [NodeID] {
         reads.indices.filter { reads[$0]?.showsValue == showsValue }.map(NodeID.init)
     }
@@ -148,7 +145,6 @@ struct LastReads {
         return arrival.at >= read.askedAt
     }
 
-    /// Returns the fact that `nodes` have stopped answering reads; empty if there are no nodes.
     private func silenceFacts(about nodes: [NodeID]) -> [Fact] {
         guard let latest = nodes.compactMap({ reads[$0.index]?.answeredAt }).max() else {
             return []

@@ -19,7 +19,6 @@ enum NotableValue: String, EnumerableFlag {
         }
     }
 
-    /// The answer if the run has no such value.
     var notFoundFact: Fact {
         switch self {
         case .lost: Fact("none", "no value is lost or missing; '--slowest' explains the slowest")
@@ -45,14 +44,14 @@ enum NotableValue: String, EnumerableFlag {
     /// fails with the message that the clients broadcast no values at all.
     private static let valueOfEmptyRun = ValueID(0)
 
-    /// Returns the value in a simulated run; nil if the run has none.
+    /// Returns nil if the run has no such value.
     func value(in report: RunReport) -> ValueID? {
         let valueCount = report.propagation.completeCount + report.propagation.incomplete.count
         guard valueCount > 0 else { return Self.valueOfEmptyRun }
         return self == .lost ? report.exampleMissingValue : report.slowestValue
     }
 
-    /// Reads a trace or the log of a test, and returns the value; nil if the run has none.
+    /// Reads a trace or the log of a test. Returns nil if the run has no such value.
     func findValue(inFileAt path: String, showing progressLine: ProgressLine) throws -> ValueID? {
         // Standard input (`-`), a pipe or a device could not be read again for the explanation.
         let canBeReadTwice = path != "-" && !TextFile.mayBlock(path: RunStore.logPath(in: path))
@@ -93,7 +92,6 @@ enum NotableValue: String, EnumerableFlag {
         return self == .lost ? ledger.firstMissingValue : ledger.slowestValue
     }
 
-    /// Returns the value in a test of real nodes; nil if the run has none.
     private func value(in log: inout TestLog, showing progressLine: ProgressLine) throws -> ValueID?
     {
         guard !log.record.plan.workload.hasKeys else {

@@ -6,8 +6,6 @@ import Text
 /// heading:
 ///
 ///     after round     informed  of the live     messages
-///
-/// Each of the curve's `points` is a row.
 extension SpreadCurve {
     static let csvHeader = ["round", "milliseconds", "informed", "live", "messages"].csvRow
 

@@ -76,7 +76,6 @@ struct TopologyCommand: ParsableCommand {
         try reportFormat.write(report.text, report.json)
     }
 
-    /// Returns the scenario of a run with the same options.
     private func readScenario() throws -> Scenario {
         var arguments: [String] = []
         if let seed { arguments += ["--seed", seed] }
@@ -95,8 +94,6 @@ struct TopologyCommand: ParsableCommand {
         }
     }
 
-    /// Warns about the graph's file, about an edit of a link that changes nothing, and about
-    /// missing or unused latencies if `--link-latency` was given.
     private func printWarnings(about scenario: Scenario) {
         var warnings = scenario.overlay.metadata.warnings
         if let editWarning = scenario.editWarning { warnings.append(editWarning) }

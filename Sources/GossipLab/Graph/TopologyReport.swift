@@ -12,7 +12,6 @@ import Text
 ///
 /// A *cut vertex* is a node, and a *bridge* is a link, whose loss would split the graph.
 struct TopologyReport {
-    /// The most items that a list in the text names.
     private static let maxListedCount = 8
 
     private let graph: TopologyGraph
@@ -82,7 +81,6 @@ struct TopologyReport {
         return "min \(minimum.grouped), mean \(meanDegree.withTwoDecimals), max \(maximum.grouped)"
     }
 
-    /// The lengths of the shortest paths, which are infinite, exact, or estimated from a sample.
     private var pathFacts: [Fact] {
         guard let hops else {
             return [
@@ -230,7 +228,6 @@ struct TopologyReport {
 
     private func number(_ count: Int?) -> JSONValue { count.map { JSONValue($0) } ?? .null }
 
-    /// Returns `mean` with at most four decimals.
     private func rounded(_ mean: Double) -> JSONValue {
         JSONValue((mean * 10_000).rounded() / 10_000)
     }

@@ -21,7 +21,6 @@ struct ExplainQuery {
 
     init(name: String) { self.name = name }
 
-    /// Keeps `operation` if it adds or shows the value.
     mutating func add(_ operation: HistoryOperation) {
         guard operation.shows(name) else { return }
         let evidence = operation.evidenceOfValue

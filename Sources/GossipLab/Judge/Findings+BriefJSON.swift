@@ -24,7 +24,6 @@ extension Findings {
         "error": "error",
     ]
 
-    /// The validity, the results under their brief names, and any lost values and failed keys.
     var briefJSON: JSONValue {
         var verdict: JSONObject = ["valid": validity.json]
         for (resultName, briefName) in Self.briefNamesByResult {

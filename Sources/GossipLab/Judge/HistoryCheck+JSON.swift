@@ -7,7 +7,6 @@ import Workloads
 /// each history in a file of many. Most names are Maelstrom's, where `f` is an operation's
 /// function.
 extension HistoryCheck {
-    /// The full report: the results, the anomalies with their evidence, and the clients' errors.
     var json: JSONValue {
         let errors = self.errors.ranked.map { error -> JSONValue in
             [
@@ -41,7 +40,6 @@ extension HistoryCheck {
         return (.object(line), validity)
     }
 
-    /// Returns the member `verdict` of a line, and the worst validity in it.
     private func maelstromVerdict() -> (json: JSONValue, validity: Validity) {
         let models = options.consistencyModels
 

@@ -4,10 +4,9 @@ import Maelstrom
 import Text
 import Workloads
 
-/// The report for people that `gossip-lab judge` prints.
 extension HistoryCheck {
-    /// Returns the verdict, the evidence of the worst anomaly and advice. `source` says where the
-    /// consistency models came from, such as `the default`; nil if the user has named them.
+    /// `source` says where the consistency models came from, such as `the default`; nil if the user
+    /// has named them.
     func text(modelSource source: String?) -> String {
         let findings = verdict.findings
         let headline = Fact(verdict.validity.uppercasedName, verdict.reason)

@@ -28,14 +28,10 @@ final class HistoryCheck {
     let options: WorkloadOptions
     private(set) var judge: Judge
     private var operationCount = 0
-    /// The operation count at which old operations are next settled.
     private var nextSettling = 0
-    /// The errors that clients got, with the frequency of each.
     private(set) var errors = RecordedErrors()
 
-    /// Nil as long as all operations are part of the workload.
     private var foreignOperations: ForeignOperations?
-    /// The workloads that fit all operations so far, for the advice after a wrong `-w`.
     private var candidateWorkloads = CandidateWorkloads()
 
     /// True once a successful operation has revealed the state of a key, as a read or a
@@ -45,11 +41,9 @@ final class HistoryCheck {
     /// True once a read that is marked as final has succeeded.
     private var hasFinalRead = false
 
-    /// Nil unless the user has asked about a key or value with `--explain`.
     private var explainQuery: ExplainQuery?
 
-    /// Creates the check of an empty history, with the rules of `workload` and `options`. `name` is
-    /// the key or value after `--explain`.
+    /// `name` is the key or value after `--explain`.
     init(workload: any MaelstromWorkload, options: WorkloadOptions, explaining name: String? = nil)
     {
         self.workload = workload
@@ -60,8 +54,6 @@ final class HistoryCheck {
 
     // MARK: Adding operations
 
-    /// Adds the next operations, each a request with its outcome.
-    ///
     /// `oldestIndex` is the position in the history of the oldest request that has no outcome yet.
     /// Passing 70 promises that no later call adds an operation that began before position 70, so
     /// the judge may settle that part of the history. The default, 0, lets it settle nothing.

@@ -20,7 +20,6 @@ struct HistoryFile: ~Copyable {
     /// The line that `detectHistoryPerLine` has looked at, until it is read again.
     private var peekedLine: LineReader.Line?
 
-    /// Opens the file at `path`, or the history in the folder at `path`.
     init(path: String) throws(InputFailure) {
         let historyPath = HistoryFolder.historyPath(in: path) ?? path
 
@@ -44,7 +43,6 @@ struct HistoryFile: ~Copyable {
         self.path = path
     }
 
-    /// Returns the path of the log of `gossip-lab test` beside a history; nil if there is none.
     private static func log(beside path: String) -> String? {
         let (folder, name) = path.pathParts
         guard name.hasPrefix("history.edn") else { return nil }
@@ -85,7 +83,6 @@ struct HistoryFile: ~Copyable {
 
     private static let historyKey = Array("\"history\"".utf8)
 
-    /// Returns the history in the next line; nil at the end.
     mutating func next() throws(InputFailure) -> RecordedHistory? {
         guard let line = try nextLine(maxLength: Self.maxLineLength) else { return nil }
         do {

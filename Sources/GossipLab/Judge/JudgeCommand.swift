@@ -177,7 +177,6 @@ struct JudgeCommand: ParsableCommand {
         return worst
     }
 
-    /// Judges the whole file as one history, and prints the report or the explanation of a key.
     private func judgeWholeFile(_ file: inout HistoryFile, models: [ConsistencyModel]?) throws
         -> Validity
     {
@@ -209,7 +208,6 @@ struct JudgeCommand: ParsableCommand {
         InputFailure("'--explain \(key)': no operation uses it: give another key.")
     }
 
-    /// Reports that there is no verdict, and ends the command.
     private func refuseUnfinished(_ path: String) throws -> Never {
         let reason =
             "'\(path)' is unfinished, because its run was interrupted or is still in progress: "
@@ -221,7 +219,6 @@ struct JudgeCommand: ParsableCommand {
 
     // MARK: The rules
 
-    /// The models by which a history is judged.
     private struct ModelChoice {
         /// Nil for the default.
         let models: [ConsistencyModel]?
@@ -229,8 +226,6 @@ struct JudgeCommand: ParsableCommand {
         let source: String?
     }
 
-    /// Chooses the `requested` models, or else those of the command that started the run (as its
-    /// jepsen.log records it), or else the default.
     private func chooseModels(requested: [ConsistencyModel]?, forHistoryAt path: String) throws
         -> ModelChoice
     {
@@ -241,12 +236,10 @@ struct JudgeCommand: ParsableCommand {
         return ModelChoice(models: nil, source: "the default")
     }
 
-    /// Returns the models after `--consistency-models`; nil if the option is not given.
     private func requestedModels() throws -> [ConsistencyModel]? {
         try consistencyModels.map { try ConsistencyModel.models(named: $0) }
     }
 
-    /// Returns the models that the run's own command line names; nil if there are none.
     private func recordedModels(besideHistoryAt path: String) throws -> [ConsistencyModel]? {
         guard let names = RecordedCommand(besideHistoryAt: path)?.consistencyModels else {
             return nil
@@ -277,8 +270,6 @@ struct JudgeCommand: ParsableCommand {
         }
     }
 
-    /// Throws if `--linearizable-keys`, `--sequential-keys` or `--initial-value` is given, but does
-    /// not apply to the workload.
     private func checkOptions(for workload: any MaelstromWorkload) throws {
         func workloadNames(with option: WorkloadOption) -> [String] {
             Workloads.all.filter { $0.supportedOptions.contains(option) }.map { $0.name }
@@ -345,7 +336,6 @@ struct JudgeCommand: ParsableCommand {
         return folders.last(where: Workloads.names.contains)
     }
 
-    /// Reads the whole file, and returns the workloads to which its history may belong.
     private func readCandidates(in file: inout HistoryFile) throws -> CandidateWorkloads {
         var candidates = CandidateWorkloads()
         let isFinished = try file.readOperations { operations, _ in

@@ -13,9 +13,7 @@ struct RecordedCommand {
     private static let searchedLineCount = 5
     private static let maxLineLength = 1 << 16
 
-    /// The name after `-w`; nil if there is none.
     private(set) var workload: String?
-    /// The names after `--consistency-models`; nil if there are none.
     private(set) var consistencyModels: String?
 
     /// Reads the log beside the history at `path`; returns nil if there is none, or if it does not

@@ -24,7 +24,6 @@ struct GradeOptions: ParsableArguments {
             valueName: "column"))
     var idColumn: String?
 
-    /// The first of these options that was given; nil if none was.
     var firstGivenOption: String? {
         if perStudent { return "--per-student" }
         if !nameColumns.isEmpty { return "--name-column" }
@@ -32,8 +31,6 @@ struct GradeOptions: ParsableArguments {
         return nil
     }
 
-    /// Prints the grades of the solutions in the file at `path`.
-    ///
     /// Throws an `InputFailure` if the file has none, and a `LessonError` if the lesson's own
     /// solution of a puzzle is wrong.
     func printGrades(_ path: String, in lesson: Lesson, isCSV: Bool) throws {
@@ -59,7 +56,6 @@ struct GradeOptions: ParsableArguments {
         try StandardOutput.writeLine(lines.joined(separator: "\n"))
     }
 
-    /// Reads the file or folder at `path`. Throws an `InputFailure` if it has no solution.
     private func readSubmissions(at path: String, for lesson: Lesson) throws -> SubmissionFile {
         let file: SubmissionFile
         do {

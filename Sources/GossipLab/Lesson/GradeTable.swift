@@ -7,12 +7,10 @@ import Text
 /// The grades of a class: a row for each submission, as `gossip-lab lesson --grade` prints them.
 ///
 /// A row says whether a student's moves solve a puzzle, and compares their score with that of the
-/// lesson's sample solution, which is the best known. A *move* is a change to a simulated network,
-/// such as `link n0 n24`. A `Grader` makes the rows.
+/// lesson's sample solution, which is the best known. A `Grader` makes the rows.
 struct GradeTable {
     /// The results, from the worst to the best.
     enum Verdict: Comparable {
-        /// The submission has no solution in it.
         case absent
         /// The solution cannot be read, or breaks the rules.
         case invalid
@@ -29,7 +27,6 @@ struct GradeTable {
         }
     }
 
-    /// The scores of a solution and of the sample solution.
     struct Scores {
         /// The measure by which the puzzle ranks solutions, such as the network's diameter.
         let metric: Metric
@@ -66,7 +63,7 @@ struct GradeTable {
 
     private(set) var rows: [Row] = []
 
-    /// Grades all submissions. Throws if the sample solution of a puzzle among them is wrong.
+    /// Throws if the sample solution of a puzzle among the submissions is wrong.
     ///
     /// Each solution has its own limit on simulation work, because a grade must not depend on other
     /// submissions. The time for a class therefore grows with the number of different solutions.
@@ -77,7 +74,6 @@ struct GradeTable {
 
     // MARK: Output
 
-    /// The lines of the table for people.
     var lines: [String] {
         // Two students may share a name, and differ only in their ID, such as an e-mail address.
         let submissionsByName = Dictionary(
@@ -136,12 +132,10 @@ struct GradeTable {
         return ([header] + lines).joined(separator: "\n")
     }
 
-    /// Returns a score for CSV; empty if there is none.
     static func csvCell(_ score: Double?) -> String {
         score?.csvNumber ?? ""
     }
 
-    /// Returns a line for each row of cells, in columns with two spaces between them.
     static func aligned(_ rows: [[String]]) -> [String] {
         var widths = rows[0].indices.map { column in
             rows.map { $0[column].displayWidth }.max() ?? 0

@@ -5,11 +5,9 @@ import Homework
 import Lessons
 import Text
 
-/// Grades students' submissions, by running their moves in the puzzles of a lesson. Each becomes a
-/// row of a `GradeTable`, with a verdict such as `solved` and a remark such as `best known`.
+/// Grades students' submissions, by running their moves in the puzzles of a lesson.
 ///
-/// The scores are compared with that of the lesson's sample solution. Equal solutions are run only
-/// once, and so is the sample solution of each puzzle.
+/// Equal solutions are run only once, and so is the sample solution of each puzzle.
 struct Grader {
     private let lesson: Lesson
     private var resultsByChapterIndex: [Int: ChapterResult] = [:]
@@ -17,7 +15,7 @@ struct Grader {
 
     init(lesson: Lesson) { self.lesson = lesson }
 
-    /// Returns the row of `submission`. Throws if the sample solution of its puzzle is wrong.
+    /// Throws if the sample solution of the submission's puzzle is wrong.
     mutating func row(for submission: Submission) throws(LessonError) -> GradeTable.Row {
         guard let solution = submission.solution else { return rowWithoutSolution(submission) }
         if var row = rowsBySolution[solution] {

@@ -125,7 +125,6 @@ struct LessonCommand: ParsableCommand {
         }
     }
 
-    /// Prints `mistakes`, and returns the exit status for them.
     private func report(_ mistakes: [LessonError]) -> ExitCode {
         for mistake in mistakes { StandardError.writeLine(mistake.diagnostic(in: lessonName)) }
         return .invalidRun  // Exit status 1.
@@ -133,7 +132,6 @@ struct LessonCommand: ParsableCommand {
 
     // MARK: Checking
 
-    /// Prints a row for each claim of the lesson, and then the mistakes.
     private func check(_ lesson: Lesson, seedCount: Int) throws {
         let table = SeedSensitivityTable(
             lesson: lesson, seedCount: seedCount, isCSV: format == .csv)
@@ -141,8 +139,6 @@ struct LessonCommand: ParsableCommand {
         guard mistakes.isEmpty else { throw report(mistakes) }
     }
 
-    /// Prints a line for each chapter, and then the mistakes. A line has the chapter's number and
-    /// name, `ok` or `WRONG`, and its answer or its best score.
     private func check(_ lesson: Lesson) throws {
         try StandardOutput.writeLine(lesson.title)
 
@@ -172,7 +168,6 @@ struct LessonCommand: ParsableCommand {
             "No mistakes in \(lesson.chapters.count.withNoun("chapter"))\(ending)")
     }
 
-    /// Runs a chapter, and returns its mistakes and the end of its line.
     private static func check(_ chapter: Chapter) -> (mistakes: [LessonError], summary: String) {
         do {
             let result = try ChapterResult(chapter)

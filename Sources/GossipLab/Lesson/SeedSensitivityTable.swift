@@ -98,7 +98,7 @@ struct SeedSensitivityTable {
         return (metric.text(of: low, distinctFrom: high), metric.text(of: high, distinctFrom: low))
     }
 
-    /// Returns a row of CSV. Times are in milliseconds, and shares from 0 to 1.
+    /// Times are in milliseconds, and shares from 0 to 1.
     private func csvRow(
         of claim: SeedSensitivity.Claim, in chapter: Chapter, _ sensitivity: SeedSensitivity
     ) -> String {

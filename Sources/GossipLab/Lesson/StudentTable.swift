@@ -22,7 +22,6 @@ struct StudentTable {
 
         var name: String { rows.map(\.submission.student).first { !$0.isEmpty } ?? "" }
         var id: String { rows[0].submission.id }
-        /// True if the student has a name or an ID.
         var isKnown: Bool { !name.isEmpty || !id.isEmpty }
 
         /// The places of the submissions, such as `12` or `ada.txt:1`, without repetitions.
@@ -52,12 +51,10 @@ struct StudentTable {
     }
 
     private var students: [Student] = []
-    /// The chapters that have a puzzle.
     private let puzzles: [Chapter]
     /// The places of the lines with neither a name nor a solution, such as `Homework 3`.
     private let ignoredLocations: [String]
 
-    /// Groups the rows by their ID, or else by their name, or else by their line.
     init(_ grades: GradeTable, in lesson: Lesson) {
         puzzles = lesson.chapters.filter { $0.puzzle != nil }
         ignoredLocations = grades.rows.map(\.submission).filter(\.isRemark).map(\.sourceLocation)
@@ -90,7 +87,6 @@ struct StudentTable {
         return submission.sourceLocation
     }
 
-    /// Returns true if `row` is for one of the lesson's puzzles.
     private func namesPuzzle(_ row: GradeTable.Row) -> Bool {
         puzzles.contains { $0.name == row.puzzleName }
     }
@@ -128,7 +124,6 @@ struct StudentTable {
 
     // MARK: Output
 
-    /// The lines of the table for people.
     var lines: [String] {
         let shownPuzzles = attemptedPuzzles
         let hasIDs = students.contains { !$0.id.isEmpty }
@@ -157,7 +152,6 @@ struct StudentTable {
         return score.isEmpty ? best.verdict.text : "\(best.verdict.text), \(score)"
     }
 
-    /// The table as CSV, with two columns for each puzzle of the lesson.
     var csv: String {
         var header = ["student", "id", "solved"]
         for puzzle in puzzles { header += ["\(puzzle.name) result", "\(puzzle.name) score"] }

@@ -42,7 +42,6 @@ extension LineFile {
                 }
                 if !parsed.runs.isEmpty { fileHasRuns = true }
                 if let failure = parsed.failure {
-                    // `skip` throws if the line is JSON, but not a run.
                     try skipped.skip(
                         numbered.line, number: numbered.number, because: failure,
                         hasRuns: !parsed.runs.isEmpty)
@@ -65,7 +64,7 @@ extension LineFile {
         let maxLines = min(linesReadSoFar + 1, Self.maxLinesPerBatch)
         while batch.count < maxLines, byteCount < Self.maxBytesPerBatch, let line = try next() {
             byteCount += line.bytes.count
-            // Skip blank lines, which an editor may have added.
+            // An editor may have added blank lines.
             if line.text.allSatisfy(\.isWhitespace) { continue }
             batch.append(NumberedLine(line: line, number: lineNumber))
         }

@@ -3,7 +3,7 @@ struct RangeList: Hashable, CustomStringConvertible {
     /// The ranges, ascending and without overlaps. There is at least one.
     private var ranges: [ClosedRange<UInt64>] = []
 
-    /// Creates the list of `numbers`, which must differ and cannot be empty.
+    /// The `numbers` must differ, and there must be at least one.
     init(_ numbers: [UInt64]) {
         for number in numbers.sorted() {
             if let last = ranges.last, last.upperBound == number - 1 {

@@ -12,14 +12,11 @@ import Text
 /// Results from several machines can therefore be joined with `cat`, and need only one reader. A
 /// sweep adds the run's place in it as a `job`.
 struct RunLine {
-    /// A reason why this program cannot use a line.
     enum Failure: Error, Equatable, CustomStringConvertible {
         case notJSON(JSONSyntaxError)
         /// The member at this path is missing or has the wrong type.
         case missingMember(String)
-        /// The run was interrupted.
         case partial
-        /// The line is the first of a trace.
         case traceHeader
         /// The line is the first of a report that is spread over several lines.
         case prettyPrinted
@@ -62,9 +59,7 @@ struct RunLine {
     let derivedReadings: [String: Double?]
     /// True if the line has results for each group of nodes in a latency map, such as a region.
     let hasGroups: Bool
-    /// True if the line has failure detection results.
     let hasMembership: Bool
-    /// The challenge whose verdict the line has; nil if there is none.
     private(set) var challenge: BroadcastChallenge?
     /// The place of the run in its sweep; nil for a single run, and before version 0.11.0.
     private(set) var job: SweepJob?

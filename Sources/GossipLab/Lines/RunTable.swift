@@ -19,11 +19,9 @@ struct RunTable {
     /// The user's further quantities that have no other column, such as `reached at 1.5`.
     private let extraQuantities: [Quantity]
 
-    /// The share of the nodes that values have reached, and the number of rounds of gossip.
     private static let reachAndRounds: [Metric] = [.reachedShare, .rounds]
 
-    /// Creates a table with columns for the numbers that protocol files record under the names in
-    /// `records`, and for `quantities`.
+    /// `records` are the names under which protocol files record numbers.
     init(recordedNames records: [String] = [], quantities: [Quantity] = []) {
         recordedMetrics = Set(records).sorted().flatMap(ProtocolMetric.statistics).map(Metric.of)
 

@@ -14,7 +14,6 @@ final class ScenarioReader: Sendable {
     /// The parsed scenarios, by the text of their JSON objects with the seed set to 0.
     private let known: Mutex<[String: Scenario]>
 
-    /// Creates a reader that already knows `scenarios`, with any seed.
     init(knowing scenarios: [Scenario] = []) {
         var scenariosByKey: [String: Scenario] = [:]
         for scenario in scenarios {

@@ -67,7 +67,7 @@ struct Shard: Hashable, CustomStringConvertible {
 }
 
 extension Shard {
-    /// Parses a text such as `3/20`. Throws a `ValidationError` that says what is expected.
+    /// Parses a text such as `3/20`.
     init(parsing text: String) throws {
         let parts = text.split(separator: "/", omittingEmptySubsequences: false).map { Int($0) }
         guard parts.count == 2, let number = parts[0], let count = parts[1],

@@ -8,7 +8,6 @@ import Text
 /// that resumes a file with runs.
 struct SkippedLines {
     private(set) var count = 0
-    /// The error about the first skipped line; nil if there is none.
     private(set) var firstInvalidLine: InvalidLine?
     /// The last line of the file if it has only the start of a run, or zeros. It is not counted.
     private(set) var unfinishedLastLine: LineReader.Line?
@@ -49,7 +48,6 @@ struct SkippedLines {
         if firstInvalidLine == nil { firstInvalidLine = line }
     }
 
-    /// Counts the `unfinishedLastLine`, which has this `number`, like any other skipped line.
     mutating func countUnfinishedLine(number: Int) {
         guard let line = unfinishedLastLine.take() else { return }
         let isZeroFilled = line.bytes.first == 0

@@ -18,7 +18,7 @@ struct StoredRun {
     private let line: Int
     private let path: String?
 
-    /// Creates the results of `run`. `path` is nil if all runs are in the same file.
+    /// `path` is nil if all runs are in the same file.
     init(_ run: RunLine, line: Int, of path: String? = nil) {
         outcome = run.outcome
         origin = run.origin
@@ -40,7 +40,6 @@ struct StoredRun {
         add(other.outcome.readings)
     }
 
-    /// Adds those of `readings` that the run does not have yet.
     mutating func add(_ readings: [String: Double?]) {
         outcome.readings.merge(readings) { own, _ in own }
     }

@@ -3,8 +3,7 @@ import Engine
 import Formats
 import Text
 
-/// An option of a sweep, with all of its values, such as `--topology grid,heap`. The sweep runs
-/// every combination of one value from each axis.
+/// An option of a sweep, with all of its values, such as `--topology grid,heap`.
 struct SweepAxis: Equatable {
     /// The option, such as `--topology`.
     let option: String
@@ -49,7 +48,6 @@ struct SweepAxis: Equatable {
         return axes
     }
 
-    /// Returns the error for a `word` that is neither an option nor the value of an option.
     private static func error(forStray word: String) -> ValidationError {
         let name = word.prefix { $0 != "=" }
         if Setting(option: "--\(name)") != nil {

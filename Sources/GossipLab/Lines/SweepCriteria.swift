@@ -8,7 +8,6 @@ struct SweepCriteriaText: Hashable {
     var xAxis: String?
     var yAxis: String?
 
-    /// The options that give these goals and axes.
     var arguments: [String] {
         var arguments = goals.flatMap { ["--goal", $0] }
         if let xAxis { arguments += ["--x-axis", xAxis] }
@@ -16,7 +15,6 @@ struct SweepCriteriaText: Hashable {
         return arguments
     }
 
-    /// Returns the text with the goals and axes of `defaults` where it has none.
     func withDefaults(from defaults: SweepCriteriaText) -> SweepCriteriaText {
         SweepCriteriaText(
             goals: goals.isEmpty ? defaults.goals : goals, xAxis: xAxis ?? defaults.xAxis,
@@ -31,7 +29,6 @@ struct SweepCriteria {
     let xAxis: Quantity?
     let yAxis: Quantity?
 
-    /// Throws a `ValidationError` about the first mistake in `text`.
     init(parsing text: SweepCriteriaText) throws {
         goals = try text.goals.flatMap(GoalText.parse)
         xAxis = try text.xAxis.map { try Quantity(parsing: $0) }

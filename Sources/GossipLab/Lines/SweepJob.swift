@@ -19,7 +19,6 @@ import Maelstrom
 /// - `disturbances`: the changes of settings and the faults in the run. They decide whether it can
 ///   be judged in a challenge.
 struct SweepJob: Hashable {
-    /// The name of the member.
     static let jsonKey = "sweep"
     fileprivate static let readingsKey = "readings"
     fileprivate static let disturbancesKey = "disturbances"
@@ -33,7 +32,6 @@ struct SweepJob: Hashable {
     /// The shard that makes the run; nil if the sweep is not split.
     var shard: Shard?
 
-    /// The members of the outline and of the job, without those that have no value.
     private var members: [(key: String, value: JSONValue)] {
         let ownMembers: [(String, JSONValue?)] = [
             ("run", JSONValue(runNumber)),
@@ -72,7 +70,6 @@ struct SweepJob: Hashable {
 }
 
 extension SweepJob {
-    /// Creates the job from the member of a line; nil if something is missing or wrong.
     init?(_ json: JSONValue) {
         guard let outline = SweepOutline(json), let number = json.value(at: "run")?.integer else {
             return nil
@@ -109,7 +106,6 @@ extension SweepJob {
         }
     }
 
-    /// Parses a `word` in the form of `argument`. Throws a `ValidationError` if it is none.
     init(argument word: String) throws {
         let members = word.split(separator: ":").map(Self.member(inField:))
         guard let job = SweepJob(JSONValue(members: members)) else {
@@ -180,7 +176,6 @@ extension JSONValue {
 }
 
 extension Disturbances {
-    /// The disturbances as JSON; nil if there were none.
     fileprivate var json: JSONValue? {
         guard hasChanges || hasFaults else { return .none }
         return [

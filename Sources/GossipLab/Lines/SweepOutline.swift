@@ -109,7 +109,6 @@ extension String {
 }
 
 extension JSONValue {
-    /// Returns the string in the member `key`; nil if there is none.
     func string(at key: String) -> String? {
         if case .string(let text)? = value(at: key) { text } else { nil }
     }

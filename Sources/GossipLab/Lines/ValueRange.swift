@@ -33,7 +33,6 @@ enum ValueRange {
         /// A bandwidth such as `8kbit/s`, in bits per second.
         static let bandwidth = Kind(read: OptionText.bitsPerSecond, text: { "\($0)bit" })
 
-        /// Returns the kinds that the values of `option` may have, in the order to try them.
         static func candidates(for option: String) -> [Kind] {
             if option.hasSuffix("bandwidth") { return [.bandwidth] }
             if option == "--value-size" { return [.size] }

@@ -8,7 +8,7 @@ import Search
 /// `gossip-lab race`: runs two to four scenarios with the same seeds, and says which is better.
 ///
 /// In `gossip-lab race grid heap --loss 0.01`, `grid` and `heap` are the contenders. A `RacePlan`
-/// runs them, and returns a `RaceReport` on each pair.
+/// runs them.
 struct RaceCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "race",
@@ -39,7 +39,6 @@ struct RaceCommand: ParsableCommand {
             valid, 2 when the options are wrong, 70 when the program failed, 130 after Ctrl-C.
             """)
 
-    /// The properties that come from the command line: all but `race`.
     private enum CodingKeys: CodingKey {
         case format, seeds, commands, arguments
     }
@@ -97,7 +96,6 @@ struct RaceCommand: ParsableCommand {
         if pairs[0].isPartial { throw ExitCode.interrupted }
     }
 
-    /// Prints the warnings that are known before the first run.
     private func printWarnings(about race: RacePlan, with scenarios: [Scenario]) {
         // Warn that a protocol ignores the topology only if the user has chosen a topology.
         let namesTopology = arguments.contains { argument in

@@ -19,8 +19,8 @@ struct RacePlan: Equatable {
     /// ran. This note says that the race ignores those commands; nil if there are none.
     let ignoredCommandsNote: String?
 
-    /// Creates the race that `arguments` describe: contenders, and options for all. `commands` is
-    /// the text of `--do`, the commands for every run; nil if there is none.
+    /// `arguments` are the contenders, and options for all. `commands` is the text of `--do`, the
+    /// commands for every run.
     ///
     /// Throws a `ValidationError` about the first mistake.
     init(arguments: [String], seedCount: Int, commands: String? = nil) throws {
@@ -70,8 +70,8 @@ struct RacePlan: Equatable {
         return reports
     }
 
-    /// Returns the report on the contenders at the indices `a` and `b`. `outcomes` has the runs of
-    /// all contenders with the first seed, then those with the second seed, and so on.
+    /// `outcomes` has the runs of all contenders with the first seed, then those with the second
+    /// seed, and so on.
     private func report(comparing a: Int, with b: Int, in outcomes: [RunOutcome]) -> RaceReport {
         let finishedSeedCount = outcomes.count / contenders.count
         let heats = (0..<finishedSeedCount).map { seedIndex in

@@ -6,8 +6,8 @@ import Maelstrom
 ///
 ///     {"version":…,"names":{"a":"grid","b":"heap"},…,"seeds":[42,43,44],…,"winner":"b"}
 extension RaceReport {
-    /// The report as a JSON object. Latencies are in milliseconds. Unmeasured metrics are null, and
-    /// so is the winner if there is none.
+    /// Latencies are in milliseconds. Unmeasured metrics are null, and so is the winner if there is
+    /// none.
     var json: JSONValue {
         let metrics = (Metric.basicColumns + Metric.deliveryColumns).map {
             ($0.exportKey, comparisonJSON(of: $0))
@@ -47,7 +47,6 @@ extension RaceReport {
         Self.json(ofSeeds: outcomes(of: side).filter(\.endsEarly).map(\.seed))
     }
 
-    /// Returns the means of `metric` on both sides, their difference, and the better side.
     private func comparisonJSON(of metric: Metric) -> JSONValue {
         let comparison = comparison(by: metric)
         return [
@@ -57,7 +56,6 @@ extension RaceReport {
         ]
     }
 
-    /// Returns the object `{"a":…,"b":…}` with the `value` of each side.
     private func perSide(_ value: (Side) -> JSONValue) -> JSONValue {
         JSONValue(members: Side.allCases.map { ($0.rawValue, value($0)) })
     }

@@ -20,7 +20,6 @@ extension RaceReport {
 
     // MARK: Differences
 
-    /// The options in which the contenders differ, side by side.
     var differenceLines: [String] {
         let heading = DifferenceRow(title: "", a: heading(of: .a), b: heading(of: .b))
         return ([heading] + differenceRows).flatMap(\.lines)
@@ -111,7 +110,6 @@ extension RaceReport {
         outcomes.withVerdict.count(where: \.isValid)
     }
 
-    /// Returns the mean of `metric` over `outcomes`; nil if none of them has measured it.
     private static func mean(of metric: Metric, in outcomes: [RunOutcome]) -> Double? {
         let estimate = outcomes.mean(of: metric)
         return estimate.mean
@@ -123,7 +121,6 @@ extension RaceReport {
     private static var cellWidth: Int { 9 }
     private static var ratioWidth: Int { 6 }
 
-    /// The metrics of both contenders, one per line.
     var tableLines: [String] {
         let headings = [columnName(of: .a), columnName(of: .b), "A - B", "± 95 %", "A/B"]
         var lines = [Self.row(meansText ?? "", headings, better: "better")]
@@ -212,7 +209,6 @@ extension RaceReport {
     }
 }
 
-/// A row in the table of differences: an option, and its value for each contender.
 private struct DifferenceRow {
     private static var valueWidth: Int { 28 }
 
@@ -220,7 +216,7 @@ private struct DifferenceRow {
     let a: String
     let b: String
 
-    /// The row as text. A long value continues on further lines of its column.
+    /// A long value continues on further lines of its column.
     var lines: [String] {
         let linesOfA = a.onOneLine.wrapped(to: Self.valueWidth)
         let linesOfB = b.onOneLine.wrapped(to: Self.valueWidth)

@@ -11,19 +11,16 @@ import Text
 /// A race of three or four has a report on each *pair*: A and B first, then A and C, and so on.
 /// Functions for all races take a list of `pairs`, which has one element in a race of two.
 extension RaceReport {
-    /// A contender with its runs.
     struct Entrant {
         let contender: Contender
         let outcomes: [RunOutcome]
     }
 
-    /// The letters that stand for the contenders, in their order.
     static let contenderLetters = ["A", "B", "C", "D"]
 
     /// Returns the runs of one side, by ascending seeds.
     func outcomes(of side: Side) -> [RunOutcome] { heats.map { $0[side] } }
 
-    /// The scenario and the runs of each contender.
     var series: [RunSeries] { Side.allCases.map { (self[$0].scenario, outcomes(of: $0)) } }
 
     /// Returns each contender once, with its runs.
@@ -39,8 +36,7 @@ extension RaceReport {
 
     // MARK: Two contenders
 
-    /// The report as text, 80 columns wide except for the commands: the verdicts, the options that
-    /// differ, the metrics, and the commands that repeat each contender alone.
+    /// The report as text, 80 columns wide except for the commands.
     var text: String {
         var lines = Fact("verdict", verdictText).lines()
         lines += Self.remarkLines(onPairs: [self])
@@ -65,8 +61,6 @@ extension RaceReport {
         return lines.joined(separator: "\n")
     }
 
-    /// The lines that break down each contender's messages: first by what became of them, and then
-    /// by their kind.
     private var messageLines: [String] {
         var facts: [Fact?] = []
         for side in Side.allCases {
@@ -82,8 +76,6 @@ extension RaceReport {
 
     // MARK: More contenders
 
-    /// Returns the text for more than two contenders: the winner, a verdict on each pair, and a
-    /// column for each contender.
     static func text(ofPairs pairs: [RaceReport]) -> String {
         let first = pairs[0]
         let entrants = entrants(ofPairs: pairs)
@@ -122,8 +114,6 @@ extension RaceReport {
 
     // MARK: Shared parts
 
-    /// Returns the remarks below the verdict, in this order: that the race was interrupted, that
-    /// scripts have ended runs early, the results in challenges, and cautions.
     private static func remarkLines(onPairs pairs: [RaceReport]) -> [String] {
         let first = pairs[0]
         let series: [RunSeries] = entrants(ofPairs: pairs).map {
@@ -181,7 +171,6 @@ extension RaceReport {
         return lines
     }
 
-    /// Returns the commands that explain each contender's missing values, and repeat its runs.
     private static func commandLines(ofPairs pairs: [RaceReport]) -> [String] {
         let first = pairs[0]
         var explanations: [Fact?] = []
@@ -207,6 +196,5 @@ extension RaceReport {
 }
 
 extension RaceReport.Side {
-    /// `A` or `B`.
     var letter: String { rawValue.uppercased() }
 }

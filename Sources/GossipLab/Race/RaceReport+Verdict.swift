@@ -61,7 +61,6 @@ extension RaceReport {
         return result + repairText
     }
 
-    /// Returns the comparison of cost and speed in a race whose runs are all valid.
     private func textOnValidRuns(_ verdict: RaceVerdict) -> String {
         // Here, a lower reach rules the comparison out only if some run has ended early.
         if endsEarly, let side = sideWithLowerReach {
@@ -73,7 +72,6 @@ extension RaceReport {
         return advantagesText(in: verdict, declaresWinner: canWin) ?? tieText
     }
 
-    /// Returns the sentence on the invalid runs, followed by the comparison of cost and speed.
     private func textWithInvalidRuns(_ verdict: RaceVerdict) -> String {
         if let side = sideWithLowerReach {
             return "\(validityText) On average, \(unequalReachText(lowerSide: side))"
@@ -84,7 +82,6 @@ extension RaceReport {
         return "\(validityText) Otherwise, \(comparisonText)"
     }
 
-    /// True if any run has ended early.
     var endsEarly: Bool { heats.contains { $0.a.endsEarly || $0.b.endsEarly } }
 
     // MARK: Invalid runs

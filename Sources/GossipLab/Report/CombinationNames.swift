@@ -15,7 +15,6 @@ import Text
 ///
 /// Options are spelled without their `--`. An option is *inactive* in a combination where it has no
 /// effect, and its value is then `.absent`.
-/// one of latency and cost, as with `--x-axis d --y-axis bytes`.
 struct CombinationNames {
     /// The options in which combinations differ, in the order of `Scenario.settingValues`. Those
     /// that differ only as a side effect, as GossipSub's `d-low` follows its `d`, are left out.
@@ -31,7 +30,6 @@ struct CombinationNames {
     private let common: CommonOptions
     /// The preset of each combination, by its scenario with seed 0; empty unless presets differ.
     private let presets: [Scenario: String]
-    /// True if some runs of the sweep are known to be missing.
     private let isPartial: Bool
 
     private static let maxPanelCount = 4
@@ -75,8 +73,7 @@ struct CombinationNames {
         return text(of: combination, for: options)
     }
 
-    /// Returns the value of `optionAlongChartLines` for `combination`, such as `50ms`; empty if
-    /// there are no lines.
+    /// Returns a label such as `50ms`; empty if there are no lines.
     func pointLabel(of combination: SweepReport.Combination) -> String {
         guard let optionAlongChartLines else { return "" }
         let value = combination.scenario.reportedValue(of: optionAlongChartLines)
@@ -224,7 +221,6 @@ struct CombinationNames {
         var isNumeric: Bool { values.allSatisfy { $0.numericValue != nil || $0 == .absent } }
     }
 
-    /// Returns the options that differ, without those that differ only as a side effect.
     private static func variedOptions(in table: OptionColumns, combinationCount: Int)
         -> [VariedOption]
     {
@@ -279,8 +275,7 @@ struct CombinationNames {
     /// options that they imply.
     ///
     /// For example, the protocols `push` and `plumtree` differ in `dissemination`, `gossip-mode`
-    /// and more. A sweep of both shows `protocol` in their place. `presets` is the result of
-    /// `presets(in:variedCount:)`.
+    /// and more. A sweep of both shows `protocol` in their place.
     private static func shownOptions(
         for varied: [String], in report: SweepReport, presets: [Scenario: String]
     ) -> [String] {
@@ -333,9 +328,9 @@ struct CombinationNames {
         let scenarios = report.combinations.map(\.scenario)
         let protocolOptions = ["dissemination", "protocol"]
 
-        // `push`, `pull` and `push-pull` are the *textbook gossip* protocols. Each sets further
-        // options, such as `gossip-mode`, and the shorthand stands for those too. The exception is
-        // a sweep of only variants of the preset `epidemic`, where `gossip-mode` itself is shown.
+        // A textbook gossip protocol, such as `push`, sets further options, such as `gossip-mode`,
+        // and the shorthand stands for those too. The exception is a sweep of only variants of the
+        // preset `epidemic`, where `gossip-mode` itself is shown.
         if !report.isEpidemic, let gossip = scenarios.first(where: { $0.textbookGossipName != nil })
         {
             return protocolOptions + gossip.textbookGossipSettingNames
@@ -345,7 +340,6 @@ struct CombinationNames {
         return (mixesFilesWithBuiltIns || hasPresets) ? protocolOptions : nil
     }
 
-    /// Returns the one of the `lineCandidates` that has the most values.
     private static func optionAlongChartLines(
         among numeric: [VariedOption], on axes: SweepReport.Axes?
     )

@@ -24,7 +24,6 @@ struct CommonOptions {
 
     private let options: [Option]
 
-    /// Creates the list for `report`, whose combinations differ in the `differing` options.
     init(of report: SweepReport, without differing: Set<String>) {
         guard let first = report.combinations.first?.scenario else {
             options = []
@@ -53,8 +52,6 @@ struct CommonOptions {
         options = listed
     }
 
-    /// Returns the defaults that suit the kind of sweep, whose first combination is `first`.
-    ///
     /// A preset or a protocol sets several options at once. With those values in the baseline, the
     /// list shows its one name in their place.
     private static func baseline(for report: SweepReport, beginningWith first: Scenario) -> Baseline
@@ -69,9 +66,9 @@ struct CommonOptions {
             baseline.basicNames = ["node-count", "topology", "gossip-mode"]
         }
 
-        // The *textbook gossip* protocols `push`, `pull` and `push-pull` each set several options.
-        // A sweep that `isEpidemic` has only variants of the preset above, so its basic option
-        // `gossip-mode` already names the protocol.
+        // A textbook gossip protocol, such as `push`, sets several options. A sweep that
+        // `isEpidemic` has only variants of the preset above, so its basic option `gossip-mode`
+        // already names the protocol.
         if !report.isEpidemic, let gossipName = first.textbookGossipName {
             baseline.scenario = baseline.scenario.adoptingProtocol(called: gossipName)
             if report.combinations.allSatisfy({ $0.scenario.protocolName == gossipName }) {

@@ -26,18 +26,15 @@ struct ComparisonOptions: ParsableArguments {
         transform: Self.checkedGoal)
     var goals: [String] = []
 
-    /// The three options together, as they were typed.
     var criteriaText: SweepCriteriaText {
         SweepCriteriaText(goals: goals, xAxis: xAxis, yAxis: yAxis)
     }
 
-    /// Returns `text` if an axis can show it, such as `d` or `bytes / 1000`, and throws otherwise.
     private static func checkedAxis(_ text: String) throws -> String {
         _ = try Quantity(parsing: text)
         return text
     }
 
-    /// Returns `text` if it is a goal, such as `p99 <= 1s`, and throws otherwise.
     private static func checkedGoal(_ text: String) throws -> String {
         _ = try GoalText.parse(text)
         return text

@@ -16,7 +16,6 @@ struct GoalEvaluation {
     let report: SweepReport
     let names: CombinationNames
 
-    /// The quantities that the goals mention, each once.
     var quantities: [Quantity] { goals.quantities }
 
     /// Returns true if all runs of a combination together meet every goal.
@@ -39,7 +38,6 @@ struct GoalEvaluation {
         goals.reduce(0) { worst, goal in max(worst, goal.limitRatio(in: combination.outcomes)) }
     }
 
-    /// The goals in words, followed by the answer.
     var facts: [Fact] { goals.facts + answer }
 
     /// The answer, by the first rule that applies:
@@ -89,7 +87,6 @@ struct GoalEvaluation {
         return facts
     }
 
-    /// The metric by which one combination is cheaper than another.
     private var costMetric: Metric {
         // Without clients, there are no operations by which to divide the messages.
         guard report.hasClients else { return .messages }
@@ -112,13 +109,11 @@ struct GoalEvaluation {
         mean(of: .reachedShare, in: combination) ?? 1
     }
 
-    /// Returns the mean of `metric` over the runs of `combination`; nil if it is not known.
     private func mean(of metric: Metric, in combination: SweepReport.Combination) -> Double? {
         let estimate = combination.outcomes.mean(of: metric)
         return estimate.mean
     }
 
-    /// Returns true if `one` misses the goals by less than `other`. The higher reach breaks a tie.
     private func isNearerToGoals(_ one: SweepReport.Combination, _ other: SweepReport.Combination)
         -> Bool
     {
@@ -157,7 +152,6 @@ struct GoalEvaluation {
         return "\(names.name(of: combination)): \(phrases.joined(separator: ", "))"
     }
 
-    /// Returns an `amount` of the `costMetric` with its unit.
     private static func text(of amount: Double, as cost: Metric) -> String {
         if cost == .bytes { return amount.byteText }
         if cost == .messages { return "\(amount.withNoDecimals) messages" }
@@ -166,7 +160,6 @@ struct GoalEvaluation {
 
     // MARK: Cluster sizes
 
-    /// The cluster sizes that meet the goals, for each series of a sweep over the node count.
     private var clusterSizeFacts: [Fact] {
         names.combinationsBySeries(of: report).map { seriesName, clusters in
             let met = clusters.filter(isMet).map(\.scenario.nodeCount)
@@ -193,7 +186,6 @@ struct GoalEvaluation {
 }
 
 extension [Goal] {
-    /// The goals in words, one per line. Only the first line has the label `goal`.
     var facts: [Fact] {
         enumerated().map { index, goal in
             Fact(index == 0 ? "goal" : "", GoalText.sentence(for: goal))

@@ -2,8 +2,8 @@ import Charts
 import Engine
 import Text
 
-/// The chart of a sweep over the number of nodes: how it is made from the report, and how it is
-/// printed as text. Each cluster size has a bar for its latency, and a bar for its cost:
+/// The chart of a sweep over the number of nodes. Each cluster size has a bar for its latency, and
+/// a bar for its cost:
 ///
 ///     nodes   max, ms                       msgs/value
 ///         4       200 ███                         5.00 █
@@ -17,14 +17,13 @@ import Text
 extension GrowthChart {
     // MARK: From a report
 
-    /// Creates the chart of a sweep over the number of nodes; nil for any other sweep.
+    /// Returns nil unless the sweep is over the number of nodes.
     init?(_ report: SweepReport, _ names: CombinationNames) {
         guard names.isNodeCountSweep else { return nil }
 
         let countsRounds = report.isMeasuredInRounds
         let timeMetric: Metric = countsRounds ? .rounds : report.latencyMetric
 
-        /// Returns the means over the runs of one cluster; nil if either mean is not known.
         func point(for cluster: SweepReport.Combination) -> Point? {
             let time = cluster.outcomes.mean(of: timeMetric)
             let cost =
@@ -50,7 +49,6 @@ extension GrowthChart {
     private static let numberWidth = 10
     private static let barWidth = 20
 
-    /// Returns the chart as text, only in ASCII unless `isUTF8` is true.
     func text(isUTF8: Bool) -> String {
         let points = series.flatMap(\.points)
         let maxLatency = points.map(\.latency).max() ?? 0

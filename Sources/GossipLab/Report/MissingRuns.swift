@@ -23,7 +23,6 @@ struct MissingRuns {
     private let files: [RunCollection.ScannedFile]
     private let paths: RunFilePaths
     private let combinations: [Scenario]
-    /// The sweeps that lack runs.
     private let partialSweeps: [StoredSweep]
     /// The outlines of all sweeps, partial or not.
     private let outlines: [SweepOutline]
@@ -32,7 +31,6 @@ struct MissingRuns {
     /// True if there is one sweep, and every stored run belongs to it.
     private let hasOneSweep: Bool
 
-    /// Creates the notices on `collection`, whose `sweeps` are known.
     init(in collection: RunCollection, of sweeps: [StoredSweep]) {
         files = collection.scannedFiles
         paths = RunFilePaths(files.map(\.path))

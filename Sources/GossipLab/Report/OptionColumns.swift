@@ -15,7 +15,7 @@ struct OptionColumns {
     /// `columns[i]` has the value of option i in each scenario; it is empty if they are all equal.
     private(set) var columns: [[SettingValue]] = []
 
-    /// Creates the columns from `rows`, which all have the same options in the same order.
+    /// All `rows` must have the same options in the same order.
     init(_ rows: some Sequence<[Scenario.NamedValue]>) {
         var firstValues: [SettingValue] = []
         for (rowIndex, row) in rows.enumerated() {

@@ -148,7 +148,6 @@ struct ReportCommand: ParsableCommand {
         if let svg { try report.drawChart(at: svg) }
     }
 
-    /// Throws if there is no run: about the first skipped line, or else that the files are empty.
     private func checkHasRuns(_ collection: RunCollection) throws {
         guard collection.runKeys.isEmpty else { return }
 
@@ -206,7 +205,6 @@ struct ReportCommand: ParsableCommand {
         var lines: [String] = []
         var seenKeys: Set<String> = []
         for quantity in quantities {
-            // Several goals or axes may need the same quantity.
             guard seenKeys.insert(quantity.readingKey).inserted else { continue }
             guard collection.outcomes.contains(where: { $0.hasMeasured(quantity) }) else {
                 throw InputFailure("no stored run has '\(quantity.text)': \(advice).")
@@ -227,7 +225,6 @@ struct ReportCommand: ParsableCommand {
         return lines
     }
 
-    /// Returns the notes on duplicate runs, and on runs from different versions of the simulator.
     private func closingNotes(on collection: RunCollection) -> [String] {
         var notes: [String] = []
 

@@ -9,15 +9,12 @@ import Formats
 /// 2 `combinations`, 40 `runKeys` and one of the `namedSweeps`, in however many files they are.
 struct RunCollection {
     struct RunKey: Hashable {
-        /// The index of the run's scenario among the `combinations`.
         let combinationIndex: Int
         let seed: UInt64
     }
 
-    /// A file that has been read.
     struct ScannedFile {
         let path: String
-        /// The indices of the combinations of which it has runs.
         var combinationIndices: Set<Int> = []
         var skipped = SkippedLines()
     }
@@ -29,7 +26,6 @@ struct RunCollection {
     private(set) var scannedFiles: [ScannedFile] = []
     /// The sweeps that lines have named, in the order of their first lines.
     private(set) var namedSweeps: [StoredSweep] = []
-    /// The number of lines that repeated the run of an earlier line.
     private(set) var duplicateLineCount = 0
 
     private var results: [RunKey: StoredRun] = [:]
@@ -80,8 +76,7 @@ struct RunCollection {
         scannedFiles[fileIndex].skipped = skipped
     }
 
-    /// Adds a line of one of the `scannedFiles`. Throws if an earlier line has other results for
-    /// the same run.
+    /// Throws if an earlier line has other results for the same run.
     private mutating func add(_ run: RunLine, as stored: StoredRun, fromFileAt fileIndex: Int)
         throws(InvalidLine.Flaw)
     {
@@ -138,7 +133,6 @@ struct RunCollection {
 
     // MARK: Results
 
-    /// The stored run of `scenario`; nil if there is none.
     subscript(scenario: Scenario) -> StoredRun? {
         guard let index = combinationIndices[scenario.seeded(0)] else { return nil }
         return results[RunKey(combinationIndex: index, seed: scenario.seed)]
@@ -153,7 +147,6 @@ struct RunCollection {
     /// The outcomes of all runs, in no particular order.
     var outcomes: some Sequence<RunOutcome> { results.values.lazy.map(\.outcome) }
 
-    /// The report on all runs, with the presets and the challenges of their sweeps.
     var report: SweepReport {
         var outcomesByCombination: [[RunOutcome]] = combinations.map { _ in [] }
         for (key, run) in results {
@@ -169,7 +162,6 @@ struct RunCollection {
         return report
     }
 
-    /// A warning if the runs come from engines that produce different events; otherwise nil.
     var mixedEnginesWarning: String? {
         let engines = Set(origins.map(\.engine))
         guard let first = engines.first else { return nil }
@@ -179,12 +171,10 @@ struct RunCollection {
         return "caution: the runs are from engines \(numbers), which may differ in details"
     }
 
-    /// A notice if the runs come from several releases; otherwise nil.
     var mixedReleasesNotice: String? { origins.mixedReleasesNotice }
 
     // MARK: CSV
 
-    /// Prints the runs as CSV, with further columns for the measurements in `quantities`.
     func printCSV(with quantities: [Quantity]) throws {
         let table = RunTable(recordedNames: recordedNames, quantities: quantities)
         try StandardOutput.writeRawLine(table.header)

@@ -26,8 +26,6 @@ struct RunFilePaths {
         return all.contains { path in path == "-" || pipePrefixes.contains(where: path.hasPrefix) }
     }
 
-    /// The arguments for the shell that name the files: `-` for piped lines, or else a pattern or a
-    /// list.
     var shellArguments: String {
         if isPiped { return "-" }
         return pattern ?? all.shellCommand
@@ -57,7 +55,6 @@ struct RunFilePaths {
         let first = all[0]
         let fileExtension = first.lastIndex(of: ".").map { String(first[$0...]) } ?? ""
 
-        // Try `shard-*.ndjson`, and then `shard-*` for files with different extensions.
         for ending in [fileExtension, ""] {
             let matches = pathsWithStem.filter { $0.hasSuffix(ending) }
             if Set(matches) == Set(all) { return "\(Self.quoted(stem))*\(Self.quoted(ending))" }
@@ -65,7 +62,6 @@ struct RunFilePaths {
         return nil
     }
 
-    /// Returns the paths in the folder of `stem` that begin with it, except hidden files.
     private static func existingPaths(beginningWith stem: String) -> [String] {
         let folder = stem.lastIndex(of: "/").map { String(stem[...$0]) } ?? ""
         let names = Folder.entries(of: folder.isEmpty ? "." : folder).map(\.name)
@@ -73,6 +69,5 @@ struct RunFilePaths {
         return visiblePaths.filter { $0.hasPrefix(stem) }
     }
 
-    /// Quotes the text before or after the `*` for the shell. An empty text gets no quotes.
     private static func quoted(_ text: String) -> String { text.isEmpty ? "" : text.shellQuoted }
 }

@@ -13,7 +13,6 @@ extension Scenario {
     /// The name under which a script counts as an option.
     fileprivate static let scriptOptionName = "--do"
 
-    /// The number of characters that a report shows of an input file's hash.
     private static let shownHashLength = 8
 
     /// Returns the usual options without the seed and `--set`, followed by the extra options with
@@ -67,13 +66,11 @@ extension ProtocolFile.Setting {
 }
 
 extension Sequence<Scenario> {
-    /// The values of the usual and the extra options in all scenarios.
     var optionColumns: OptionColumns {
         let extraNames = extraOptionNames
         return OptionColumns(lazy.map { $0.reportedOptions(adding: extraNames) })
     }
 
-    /// The names of the extra options that any of the scenarios has.
     var extraOptionNames: [String] {
         let fileSettings = flatMap { $0.protocolFile?.settings ?? [] }
         var names = Set(fileSettings.map(\.optionName)).sorted()

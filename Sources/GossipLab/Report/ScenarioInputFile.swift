@@ -21,7 +21,6 @@ struct ScenarioInputFile {
 }
 
 extension Scenario {
-    /// The files with the scenario's protocol, topology and latencies.
     var inputFiles: [ScenarioInputFile] {
         var files: [ScenarioInputFile] = []
         if let protocolFile {

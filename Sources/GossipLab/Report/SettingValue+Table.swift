@@ -2,7 +2,6 @@ import Engine
 import Formats
 import Text
 
-/// The value of a command-line option in the tables of a report: its text, and its sort order.
 extension SettingValue {
     /// The value as tables show it: mostly its `text` on a command line, but `none` for an empty
     /// list, and `-` for an option that does not apply.
@@ -25,8 +24,8 @@ extension SettingValue {
         return text.onOneLine
     }
 
-    /// Returns true if this value sorts before `other`, another value of the same option. Numbers
-    /// are compared by size, so `50ms` comes before `100ms`.
+    /// `other` must be a value of the same option. Numbers are compared by size, so `50ms` comes
+    /// before `100ms`.
     func comesBefore(_ other: SettingValue) -> Bool {
         if let number = numericValue, let otherNumber = other.numericValue {
             return number < otherNumber

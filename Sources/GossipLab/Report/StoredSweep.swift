@@ -12,7 +12,6 @@ import Engine
 struct StoredSweep {
     /// The outline in the sweep's last line, which has the latest criteria.
     private(set) var outline: SweepOutline
-    /// True if an earlier line has other criteria.
     private(set) var hasChangedCriteria = false
     /// The runs whose lines name the sweep, each with the shard that made it, if any.
     private var ownRuns: [RunCollection.RunKey: Shard?] = [:]
@@ -29,7 +28,6 @@ struct StoredSweep {
 
     init(_ outline: SweepOutline) { self.outline = outline }
 
-    /// Adds a line that names the sweep.
     mutating func add(_ job: SweepJob, for run: RunCollection.RunKey, from fileIndex: Int) {
         if job.outline.criteria != outline.criteria { hasChangedCriteria = true }
         outline = job.outline
@@ -102,7 +100,6 @@ struct StoredSweep {
         isCountExact = areAllCombinationsKnown || inOwnFiles.isSubset(of: combinationIndices)
     }
 
-    /// Returns true if the combinations at `indices` are exactly those of the sweep.
     private func matchesID(_ indices: Set<Int>, in collection: RunCollection) -> Bool {
         guard indices.count == outline.combinationCount else { return false }
         return SweepOutline.id(of: indices.map { collection.combinations[$0] }) == outline.id

@@ -53,7 +53,7 @@ struct SweepColumns {
     /// value.
     private let isAboutDeliveries: Bool
 
-    /// Creates the columns for `rows`, which are some or all of the combinations in `report`.
+    /// `rows` are some or all of the combinations in `report`.
     init(
         rows: [SweepReport.Combination], of report: SweepReport, _ names: CombinationNames,
         _ evaluation: GoalEvaluation, isUTF8: Bool
@@ -80,8 +80,6 @@ struct SweepColumns {
         }
     }
 
-    /// The columns for the nodes that are down, the rounds, and the share of the nodes that the
-    /// values have reached, where they apply.
     private var reachColumns: [SweepColumn] {
         var columns: [SweepColumn] = []
 
@@ -118,8 +116,6 @@ struct SweepColumns {
 
     // MARK: Cost and latency
 
-    /// The columns for the cost and the latency, and for the metrics of a protocol file.
-    ///
     /// The columns of chosen axes *lead*: they stand before the standard ones, y first.
     private var metricColumns: [SweepColumn] {
         let standard = costAndLatencyColumns + protocolFileColumns
@@ -175,7 +171,6 @@ struct SweepColumns {
         return meanColumn("", "msgs/op", .messagesPerOperation)
     }
 
-    /// The columns for the time until all nodes have a value.
     private var latencyColumns: [SweepColumn] {
         // For runs that gossip in rounds until convergence, the column `rounds` replaces these.
         if report.isMeasuredInRounds { return [] }
@@ -195,7 +190,6 @@ struct SweepColumns {
         ]
     }
 
-    /// The columns for the latency and the cost of deliveries. All are optional.
     private var deliveryColumns: [SweepColumn] {
         var columns = [
             meanColumn("delivery", "mean, ms", .meanDeliveryLatency),
@@ -236,7 +230,6 @@ struct SweepColumns {
 
     // MARK: Goals and verdicts
 
-    /// A column for each quantity in the goals, and a column that says whether a row meets them.
     private var goalColumns: [SweepColumn] {
         // Goals on these metrics are left to the columns for the cost, the rounds and the reach.
         let cost: Metric = isAboutDeliveries ? .duplicatesPerNode : .messagesPerOperation
@@ -287,7 +280,6 @@ struct SweepColumns {
 
     // MARK: Making columns
 
-    /// Returns a column with a heading of two lines, and the `cell` of each row.
     private func column(
         _ upper: String, _ lower: String, showing metric: Metric? = nil,
         cell: (Combination) -> String
@@ -316,7 +308,6 @@ struct SweepColumns {
         }
     }
 
-    /// Returns the column of any quantity, under its name.
     private func quantityColumn(_ quantity: Quantity) -> SweepColumn {
         let metric = quantity.metric
         let heading = Self.heading(for: quantity)
@@ -361,11 +352,9 @@ struct SweepColumns {
 }
 
 extension SweepReport.Combination {
-    /// Returns true if `quantity` is infinite, or "never", in some run.
     func hasInfiniteValue(of quantity: Quantity) -> Bool {
         outcomes.contains { $0.value(of: quantity) == .infinity }
     }
 
-    /// Returns the mean of `metric` without its confidence interval; nil if no run has the metric.
     fileprivate func plainMean(of metric: Metric) -> Double? { outcomes.mean(of: metric).mean }
 }

@@ -61,7 +61,6 @@ extension SweepReport {
             challenge: chosenChallenges[unseeded])
     }
 
-    /// Returns the ends of the Pareto front: the fastest and the cheapest combination.
     private func paretoExtremeFacts(_ names: CombinationNames) -> [Fact] {
         if chosenAxes != nil { return lowestOnAxesFacts(names) }
 
@@ -122,7 +121,6 @@ extension SweepReport {
         return !verdicts.contains(.passed) && isAnyNotJudged
     }
 
-    /// Returns the cheapest combination that passes all `challenges`, or the reason why none does.
     private func winnerLines(
         titled title: String, in challenges: [BroadcastChallenge], _ names: CombinationNames,
         columns: Int

@@ -19,13 +19,13 @@ extension SweepReport {
 
     // MARK: Kinds of sweeps
 
-    /// True if some combination spreads values only in rounds, that is, at a fixed interval.
+    /// True if some combination spreads values only in rounds.
     var hasRounds: Bool {
         combinations.contains { $0.scenario.broadcastProtocol.intervalIfOnlyRounds != nil }
     }
 
-    /// True if every run is meant to end when it *converges*: when its single value has reached
-    /// every live node, or its protocol has met its own goal, such as an estimate of a mean.
+    /// True if every run is meant to end at convergence, or when its protocol has met its own goal,
+    /// such as an estimate of a mean.
     var endsAtConvergence: Bool {
         !combinations.isEmpty && combinations.allSatisfy(\.scenario.endsAtConvergence)
     }
@@ -119,7 +119,6 @@ extension SweepReport {
         return Axes(x: x ?? fallbackX, y: y ?? fallbackY)
     }
 
-    /// The axes that supply the second axis if the user has named only one.
     private var fallbackAxes: Axes {
         if !hasClients { return axesWithoutClients }
         if comparesDeliveryLatency { return Self.deliveryAxes }
@@ -161,8 +160,6 @@ extension SweepReport {
             + facts(titled: hasDeliveryAxes ? "cheapest" : "lowest x", on: lowestX, names)
     }
 
-    /// Returns a fact for each of the combinations at `indices`, with its means on both axes. Only
-    /// the first fact has the `title`.
     private func facts(titled title: String, on indices: [Int], _ names: CombinationNames) -> [Fact]
     {
         let axes = axes

@@ -5,7 +5,6 @@ import Files
 /// The picture of a sweep, as `--svg chart.svg` writes it: a `GrowthChart` for a sweep over the
 /// node count without chosen axes, and otherwise a `TradeOffChart`.
 extension SweepReport {
-    /// Throws an `InputFailure` if no chart can be written to the file at `path`.
     static func checkChartIsWritable(at path: String) throws { try write(nil, to: path) }
 
     /// Draws the chart into the file at `path`. If it throws an `InputFailure`, the file is

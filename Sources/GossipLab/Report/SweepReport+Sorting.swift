@@ -14,8 +14,7 @@ extension SweepReport {
         self.init(sorting: outcomes.map { Combination(scenario: $0.key, outcomes: $0.value) })
     }
 
-    /// Creates the report on `combinations`. The first option in which two of them differ decides
-    /// their order, and numbers are sorted by size.
+    /// The first option in which two combinations differ decides their order.
     init(sorting combinations: [Combination]) {
         let table = combinations.lazy.map(\.scenario).optionColumns
         let differingColumns = table.differingIndices.map { table.columns[$0] }

@@ -12,13 +12,12 @@ import Text
 ///     common       node-count 25, rate 100, time-limit 20, latency 100
 ///     seeds        2 for each, from 42 to 43
 extension SweepReport {
-    /// The width of a report on standard output, in characters.
     static var outputColumnCount: Int {
         guard StandardOutput.isTerminal, let columns = StandardOutput.columns else { return 80 }
         return min(max(columns, 60), 200)
     }
 
-    /// Returns the report as text. The table, the answer and commands may exceed `columns`.
+    /// The table, the answer and commands may exceed `columns`.
     func text(
         columns: Int, goals: [Goal] = [], isUTF8: Bool = CharacterEncoding.isUTF8
     ) -> String {
@@ -37,14 +36,12 @@ extension SweepReport {
 
     // MARK: Chart
 
-    /// Returns the text of the chart as a single element; empty if the report has no chart.
     private func chartSection(_ names: CombinationNames, columns: Int, isUTF8: Bool) -> [String] {
         if let growth = GrowthChart(self, names) { return [growth.text(isUTF8: isUTF8)] }
         guard hasTradeOffChart else { return [] }
         return [TradeOffChart(self, names).text(columns: columns, isUTF8: isUTF8)]
     }
 
-    /// True if the report shows the combinations as points on the two axes.
     private var hasTradeOffChart: Bool {
         guard hasClients else { return hasChartWithoutClients }
         if chosenAxes != nil { return true }
@@ -62,7 +59,6 @@ extension SweepReport {
 
     // MARK: Facts about all runs
 
-    /// The scenario of each combination, with the outcomes of its runs.
     private var series: [RunSeries] { combinations.map { ($0.scenario, $0.outcomes) } }
 
     private func openingLines(_ names: CombinationNames, columns: Int) -> [String] {
@@ -90,8 +86,6 @@ extension SweepReport {
         return facts
     }
 
-    /// Returns the cautions about a varied topology that has no effect, and about input files that
-    /// have changed between runs.
     private func inputCautions(_ names: CombinationNames) -> [Fact] {
         var cautions: [Fact] = []
         if names.variedOptions.contains("topology"),
@@ -155,7 +149,6 @@ extension SweepReport {
         return Fact("caution", "the conditions differ in \(list): the front compares unequal tasks")
     }
 
-    /// The command that explains the first run that has failed; nil if there is none.
     private var explanationFact: Fact? {
         for combination in combinations {
             guard let failedRun = combination.outcomes.first(where: \.hasFailed) else { continue }
@@ -202,7 +195,6 @@ extension SweepReport {
         return reasons
     }
 
-    /// Returns the time limit, as a number of rounds if the protocol has rounds.
     private static func timeLimitText(of scenario: Scenario) -> String {
         let limit = scenario.workload.timeLimit ?? .zero
         guard let roundLength = scenario.broadcastProtocol.intervalIfOnlyRounds else {
@@ -213,7 +205,6 @@ extension SweepReport {
 
     // MARK: Seeds
 
-    /// True if some combination has more than one run.
     var hasSeveralSeeds: Bool { combinations.contains { $0.outcomes.count > 1 } }
 
     /// The number of seeds per combination: `20`, or `1 to 3` if the number varies.

@@ -41,9 +41,8 @@ struct SweepTable {
         front = mayHaveFront ? Set(report.paretoFronts(names).joined()) : []
     }
 
-    /// Returns true if the sweep is judged by a front on the standard axes. Two kinds of sweeps are
-    /// not: a sweep over the node count, whose sizes do not compete, and a sweep whose
-    /// runs end once a single value has converged, which has no trade-off.
+    /// Two kinds of sweeps have no front on the standard axes: a sweep over the node count, whose
+    /// sizes do not compete, and a sweep whose runs end at convergence, which has no trade-off.
     private static func hasStandardFront(_ report: SweepReport, _ names: CombinationNames) -> Bool {
         report.chosenAxes == nil && !names.isNodeCountSweep && !report.endsAtConvergence
     }
@@ -97,8 +96,6 @@ struct SweepTable {
         return isEachSeriesTogether ? boundaries : []
     }
 
-    /// Returns the columns for `rows`. Optional columns are left out, from the right, until the
-    /// others fit into `width`.
     private func columns(for rows: [SweepReport.Combination], fitting width: Int) -> [SweepColumn] {
         var columns = SweepColumns(rows: rows, of: report, names, evaluation, isUTF8: isUTF8).all
         var tableWidth = columns.reduce(0) { $0 + Self.gap.count + $1.width }
@@ -109,7 +106,6 @@ struct SweepTable {
         return columns
     }
 
-    /// Returns a line with left-aligned options and right-aligned metrics.
     private func line(
         _ cells: [String], in columns: [SweepColumn], isOnFront: Bool = false
     ) -> String {
@@ -159,7 +155,6 @@ struct SweepTable {
     private var frontDefinition: String {
         guard report.chosenAxes != nil else { return "nothing else is both cheaper and faster" }
 
-        // On chosen axes, a row competes only with those under the same conditions.
         let conditions = names.conditionOptions.joined(separator: ", ")
         if conditions.isEmpty { return "nothing else is lower on both axes" }
         return "nothing with this \(conditions) is lower on both axes"

@@ -2,14 +2,14 @@ import Charts
 import Engine
 import Text
 
-/// The scatter plot of a sweep: how it is made from the report, and how it is printed as text.
+/// The scatter plot of a sweep.
 ///
 /// Each combination is a point, and each series has its own letter. `CombinationNames` supplies the
 /// labels, the series and the panels.
 extension TradeOffChart {
     // MARK: From a report
 
-    /// Creates the chart of `report`. Pass `names` to avoid computing them again.
+    /// Pass `names` to avoid computing them again.
     init(_ report: SweepReport, _ names: CombinationNames? = nil) {
         let names = names ?? CombinationNames(report)
         let hasChosenAxes = report.chosenAxes != nil
@@ -32,7 +32,6 @@ extension TradeOffChart {
         if hasChosenAxes, let numericOption { labelOptionName = "--\(numericOption)" }
     }
 
-    /// Returns a point for each combination that has a mean on both axes.
     private static func points(
         of report: SweepReport, _ names: CombinationNames
     ) -> [(seriesName: String, point: Point)] {
@@ -97,8 +96,7 @@ extension TradeOffChart {
     private static let rowsPerPanel = 12
     private static let legendIndent = 6
 
-    /// Returns the chart as text, with plots at most `columns` wide, in ASCII unless `isUTF8` is
-    /// true: each plot under its heading, then the title of the x axis, and the legend.
+    /// The plots are at most `columns` wide.
     func text(columns: Int, isUTF8: Bool) -> String {
         guard !points.isEmpty else { return "no combination has the statistics for a chart" }
 

@@ -10,7 +10,7 @@ import Text
 /// `missed-count` is the most values that the group lacked when a fault ended, and `longest-wait`
 /// the longest time to catch up. `incomplete-count` counts the values that it lacks in the end.
 extension GroupReport {
-    /// The results of each group, with latencies in milliseconds. Unmeasured metrics are null.
+    /// Latencies are in milliseconds. Unmeasured metrics are null.
     var json: JSONValue { .array(groups.indices.map(json(ofGroupAt:))) }
 
     private func json(ofGroupAt index: Int) -> JSONValue {
@@ -32,8 +32,7 @@ extension GroupReport {
 }
 
 extension RunReport {
-    /// Returns the report as JSON, with the results of the `groups` and of the failure detector
-    /// (`membership`) if there are any. The detector also adds `probes`, its traffic when idle.
+    /// The failure detector (`membership`) also adds `probes`, its traffic when idle.
     func json(with groups: GroupReport?, _ membership: MembershipReport? = nil) -> JSONValue {
         let withGroups = json.appendingMember("groups", groups?.json)
         guard let membership else { return withGroups }

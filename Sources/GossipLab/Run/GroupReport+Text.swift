@@ -32,7 +32,6 @@ extension GroupReport {
     /// The width of the longest title that is shown in full.
     private static let maxTitleWidth = 15
 
-    /// Both tables. With many groups, a list of the heaviest flows replaces the traffic matrix.
     var lines: [String] {
         let fitsMatrix = groups.count <= Self.maxMatrixColumns
         return latencyLines + (fitsMatrix ? trafficMatrixLines : heaviestFlowLines)

@@ -8,7 +8,6 @@ extension MembershipReport {
     /// The maximum number of crashes that are listed, and also of false positives.
     private static let maxListedCount = 5
 
-    /// The results, with a line for each crash and each false positive.
     var facts: [Fact] {
         var facts = Self.truncating(crashes.map(\.fact), called: "crashes")
         facts += Self.truncating(falsePositives.map(\.fact), called: "false positives")
@@ -98,7 +97,6 @@ extension MembershipReport.FalsePositive {
     }
 }
 
-/// Returns `span` in milliseconds; null if it is nil.
 private func milliseconds(_ span: TimeSpan?) -> JSONValue { JSONValue(span?.inMilliseconds) }
 
 extension ProbeTraffic {

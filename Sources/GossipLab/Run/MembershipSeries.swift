@@ -13,7 +13,6 @@ import Text
 ///     crash suspected                  1.4 s       2.1 s
 ///     declared dead                    7.0 s       never
 struct MembershipSeries {
-    /// A stage in the detection of a crash.
     private struct Stage {
         let title: String
         let jsonKey: String
@@ -27,7 +26,6 @@ struct MembershipSeries {
         }
     }
 
-    /// A quantile of the times, with its heading in the table.
     private struct Column {
         static let median = Column(heading: "median", share: 0.5)
         static let p95 = Column(heading: "p95", share: 0.95)
@@ -66,7 +64,6 @@ struct MembershipSeries {
     private var healthyDeclaredDeadCount: Int { falsePositives.count { !$0.wasPaused } }
     private var pausedDeclaredDeadCount: Int { falsePositives.count(where: \.wasPaused) }
 
-    /// The stages from the first suspicion until all nodes know of the crash.
     private var stages: [Stage] {
         let crashes = crashes
         func stage(
@@ -85,10 +82,8 @@ struct MembershipSeries {
 
     // MARK: Text
 
-    /// The results as text: the table, then a line on false positives and one on the probes.
     var lines: [String] { tableLines + [falsePositivesFact.line, traffic.fact.line] }
 
-    /// The table of the stages; empty if no node has crashed.
     private var tableLines: [String] {
         guard !crashes.isEmpty else { return [] }
         let columns = crashes.count >= Self.minCountForP95 ? Column.all : [.median, .maximum]

@@ -67,7 +67,6 @@ struct RunCommand: ParsableCommand {
     /// be read only once.
     private var request = RunRequest()
 
-    /// The properties that come from the command line: all but `request`.
     private enum CodingKeys: CodingKey {
         case format, seeds, workload, asSweep, job, repetition, options
     }
@@ -130,8 +129,6 @@ struct RunCommand: ParsableCommand {
         try StandardOutput.writeJSON(json.description)
     }
 
-    /// Runs `request` once, and prints the report. Throws an `ExitCode` if the run was interrupted
-    /// or is invalid.
     private func runOnce(_ request: RunRequest) throws {
         let progressLine = ProgressLine()
         let results = RunResults(
@@ -164,8 +161,6 @@ struct RunCommand: ParsableCommand {
         return session.recorded(by: report)
     }
 
-    /// Runs the scenario with `count` seeds, and prints the report. Throws an `ExitCode` if the
-    /// series was interrupted, or if a run is invalid.
     private func runSeries(of count: Int) throws {
         let progressLine = ProgressLine()
         ProtocolConsole.nameRuns { "seed \($0.seed)" }

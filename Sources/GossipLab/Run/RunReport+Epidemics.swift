@@ -8,7 +8,6 @@ import Text
 ///     reached      96.00 % of the nodes, residue 4.00 %
 ///     to 90 %      1400 ms, 7 rounds, 61 messages
 extension RunReport {
-    /// The rounds, the reach of the values, and the protocol's own results, where they apply.
     var epidemicFacts: [Fact] {
         var facts: [Fact] = []
         if let interval = scenario.broadcastProtocol.intervalIfOnlyRounds {
@@ -22,8 +21,6 @@ extension RunReport {
         return facts + coverageFacts + protocolFacts
     }
 
-    /// Returns the line `reached`; nil if the protocol has its own goal, or nothing was measured.
-    /// A reach of 100 % gets a line only if `includingFullReach` is true.
     private func reachFact(includingFullReach: Bool) -> Fact? {
         guard !hasOwnGoal, let share = epidemic.reachedShare else { return nil }
         let hasResidue = share < 1
@@ -56,7 +53,6 @@ extension RunReport {
     /// The word for a node in the results: `live node` if they leave out some that are down.
     var nodeNoun: String { epidemic.excludedCount > 0 ? "live node" : "node" }
 
-    /// True if no node is left to have a result.
     var areAllDown: Bool { liveCount == 0 }
 
     private var liveCount: Int { scenario.nodeCount - epidemic.excludedCount }
@@ -155,14 +151,12 @@ extension RunReport {
         return hasUnreachableNodes ? ": some nodes cannot be reached" : ": raise '--time-limit'"
     }
 
-    /// The condition for the convergence of values, as a clause.
     private var spreadCondition: String {
         guard epidemic.excludedCount > 0, !areAllDown else { return "all nodes have the value" }
         if liveCount == 1 { return "the only live node has the value" }
         return "all \(liveCount.grouped) live nodes have the value"
     }
 
-    /// The reason why a run that faults have split cannot converge.
     private var obstacle: String {
         guard let unreachedText else { return "the \(nodeNoun)s cannot all reach each other" }
         return "the value cannot reach \(unreachedText)"

@@ -11,7 +11,6 @@ import Text
 extension RunReport {
     // MARK: Causes
 
-    /// The causes of missing values.
     var missingFacts: [Fact] {
         guard !missingValues.isEmpty, !hasOwnGoal else { return [] }
         let run = PlannedRun(scenario)
@@ -51,7 +50,6 @@ extension RunReport {
         }
     }
 
-    /// Returns the cause if the topology is not connected at some time; otherwise nil.
     private static func lackOfPaths(in run: PlannedRun) -> String? {
         // Commands may change the topology during the run. There is one entry for the start and
         // for each change of settings: nil if the topology is then connected.
@@ -75,7 +73,6 @@ extension RunReport {
 
     // MARK: Advice
 
-    /// The advice on missing values: on mistakes in a protocol file, or else on settings.
     var adviceFacts: [Fact] {
         guard !isPartial, !areAllDown, !propagation.incomplete.isEmpty else { return [] }
 

@@ -36,7 +36,6 @@ extension RunReport {
     /// there to do so. Mere clients do not count if the protocol has a goal of its own.
     var isAboutValues: Bool { traffic.broadcastCount > 0 || (scenario.hasClients && !hasOwnGoal) }
 
-    /// True if the report counts the clients' operations, which a run until convergence does not.
     private var hasOperations: Bool { isAboutValues && !scenario.endsAtConvergence }
 
     /// True if clients read as well as broadcast. With `--value-interval`, they only broadcast

@@ -28,7 +28,6 @@ extension RunReport {
     /// do not count.
     var nounForJudgedNodes: String { scenario.convergesOnLiveNodes ? nodeNoun : "node" }
 
-    /// The time at which a partial run was stopped, by its script or by Ctrl-C.
     private var partialText: String {
         let ending =
             endsEarly

@@ -18,14 +18,13 @@ struct RunRequest {
     private(set) var scenario: Scenario
     /// The session of `--do` or `--scenario`; nil if neither is given.
     private(set) var session: Session?
-    /// The options of a session; nil if the request does not come from a command line.
+    /// Nil if the request does not come from a command line.
     private var sessionOptions: SessionOptions?
     private var options = ScenarioOptions()
 
-    /// Creates the request for a run of `scenario`, without any options.
     init(_ scenario: Scenario = Scenario()) { self.scenario = scenario }
 
-    /// Reads the options. Throws a `ValidationError` about the first mistake.
+    /// Throws a `ValidationError` about the first mistake.
     ///
     /// - Parameters:
     ///   - replaysToLastEvent: True to end a stored session after its recorded number of events.
@@ -58,7 +57,6 @@ struct RunRequest {
         self.options = options
     }
 
-    /// The preset that was named; nil for none.
     var preset: String? { options.given.presetName }
 
     /// The challenge that was named, or in which the stored run was judged; nil for none.
@@ -71,7 +69,6 @@ struct RunRequest {
 
     // MARK: Notices
 
-    /// Prints the warnings about the options and the scenario on standard error.
     func printWarnings() {
         Scenario.printWarnings(sessionOptions?.warnings(about: options, in: scenario) ?? [])
         Scenario.printWarnings([session?.replayWarning].compactMap(\.self))
@@ -134,13 +131,11 @@ struct RunRequest {
 
     // MARK: Commands
 
-    /// The shell command that repeats the run.
     var repeatCommand: String {
         guard let sessionFileArguments else { return command(for: scenario) }
         return Launcher.lab.command(["run"] + sessionFileArguments)
     }
 
-    /// Returns the shell command for a `variant` of the run, with further `options`.
     func command(for variant: Scenario, extraOptions options: [String] = []) -> String {
         variant.command(extraOptions: options, preset: preset, challenge: challenge)
     }

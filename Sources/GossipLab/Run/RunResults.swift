@@ -11,7 +11,6 @@ struct RunResults {
     let report: RunReport
     /// The results of the groups of a latency map; nil if there are none.
     var groups: GroupReport?
-    /// The results of failure detection; nil if there are none.
     private(set) var membership: MembershipReport?
 
     init(_ report: RunReport) { self.report = report }
@@ -46,8 +45,7 @@ struct RunResults {
         }
     }
 
-    /// Returns the results as JSON, with the verdict in `challenge`. With a `session`, the
-    /// dashboard can open the JSON.
+    /// With a `session`, the dashboard can open the JSON.
     func json(in challenge: BroadcastChallenge?, as session: Session? = nil) -> JSONValue {
         var json = report.json(with: groups, membership)
         if let session { json = session.json(extending: json) }
@@ -109,7 +107,6 @@ struct RunResults {
         return facts
     }
 
-    /// The results of failure detection, with the nodes' names; empty if there are none.
     private var detectionFacts: [Fact] {
         guard let membership else { return [] }
 

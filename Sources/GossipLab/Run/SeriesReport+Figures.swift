@@ -19,7 +19,6 @@ extension SeriesReport {
         let unit: String
     }
 
-    /// The messages and the latencies; empty if there are no clients.
     var statisticsFacts: [Fact] {
         guard scenario.hasClients else { return [] }
 
@@ -29,7 +28,6 @@ extension SeriesReport {
         return facts + (hasOneValue ? factsOnOneValue : factsOnManyValues)
     }
 
-    /// True if the protocol gossips in rounds alone.
     var hasRounds: Bool { scenario.broadcastProtocol.intervalIfOnlyRounds != nil }
 
     /// True if clients read as well as broadcast. They do not if they send values at a fixed
@@ -39,7 +37,6 @@ extension SeriesReport {
     /// True if no client read before the end in any run. The stable latencies then mean nothing.
     var hasOnlyFinalReads: Bool { !outcomes.isEmpty && outcomes.allSatisfy(\.hasOnlyFinalReads) }
 
-    /// True if clients broadcast exactly one value in every run.
     var hasOneValue: Bool { !outcomes.isEmpty && outcomes.allSatisfy(isOfOneValue) }
 
     private func isOfOneValue(_ outcome: RunOutcome) -> Bool {
@@ -54,7 +51,6 @@ extension SeriesReport {
         return perBroadcast > 0 || scenario.endsAtConvergence
     }
 
-    /// Returns the number that each run has measured for `metric`, if it has measured one.
     func values(of metric: Metric) -> [Double] { outcomes.compactMap { metric.value(in: $0) } }
 
     // MARK: Means
@@ -138,8 +134,6 @@ extension SeriesReport {
         return facts
     }
 
-    /// Returns a line with the quantiles of each sample, or a single "never". Only the first line
-    /// has the `name`.
     private static func quantileFacts(_ name: String, of samples: [Sample]) -> [Fact] {
         let hasAnyNumber = samples.contains { $0.numbers.contains(where: \.isFinite) }
         guard hasAnyNumber else { return [Fact(name, "never")] }

@@ -12,7 +12,7 @@ import Text
 ///
 /// `low` and `high` are the ends of the 95 % confidence interval.
 extension SeriesReport {
-    /// The report as a JSON object; the mean and the interval of an unmeasured metric are null.
+    /// The mean and the interval of an unmeasured metric are null.
     var json: JSONValue {
         let earlySeeds = outcomes.filter(\.endsEarly).map { JSONValue($0.seed) }
 
@@ -35,8 +35,6 @@ extension SeriesReport {
         return report.appendingMember("ended-early-seeds", .array(earlySeeds))
     }
 
-    /// The means of the built-in metrics, the share of valid runs, the protocol's own real-valued
-    /// metrics, and the coverage, in that order.
     private var meansJSON: JSONValue {
         var builtIn = Metric.basicColumns + [.reachedShare]
         if hasRounds { builtIn.append(.rounds) }

@@ -10,11 +10,8 @@ import Text
 ///                                       mean   95 % from          to
 ///     msgs/op                           5.88        5.81        5.95
 extension SeriesReport {
-    /// The report as text: one metric per line, the verdict first.
     var text: String { text(for: RunRequest(scenario)) }
 
-    /// Returns the text for the runs that `request` asks for. `membership` has the results of the
-    /// failure detector, if there is one.
     func text(for request: RunRequest, membership: MembershipSeries? = nil) -> String {
         func seriesCommand(for variant: Scenario) -> String {
             request.command(for: variant, extraOptions: ["--runs", "\(requestedCount)"])
@@ -59,7 +56,6 @@ extension SeriesReport {
         return facts.isEmpty ? [Fact("valid", "every run")] : facts
     }
 
-    /// Returns the verdict of the `chosen` challenge, or else of those whose load the runs have.
     private func challengeFacts(_ chosen: BroadcastChallenge?) -> [Fact] {
         guard !outcomes.isEmpty else { return [] }
         return BroadcastChallenge.applicable(scenario, chosen: chosen).map {
@@ -67,7 +63,6 @@ extension SeriesReport {
         }
     }
 
-    /// Returns the commands that repeat and explain the first failed run; none if no run failed.
     private func commandsForFailure(of request: RunRequest) -> [Fact] {
         guard let seed = outcomes.first(where: \.hasFailed)?.seed else { return [] }
         let run = scenario.seeded(seed)
@@ -93,7 +88,6 @@ extension SeriesReport {
         return lines
     }
 
-    /// The built-in metrics that get a row.
     private var tableMetrics: [Metric] {
         let rounds: [Metric] = hasRounds ? [.rounds] : []
         guard scenario.hasClients else { return [.messages, .messagesPerSecond, .bytes] + rounds }
@@ -148,7 +142,6 @@ extension SeriesReport {
         return Self.estimateRow(metric.shortHeading, estimate, times: metric.displayFactor) + remark
     }
 
-    /// Returns a row with the mean and the ends of its interval, each multiplied by `factor`.
     private static func estimateRow(_ title: String, _ estimate: MeanEstimate, times factor: Double)
         -> String
     {
@@ -162,7 +155,6 @@ extension SeriesReport {
         return row(title, [cell(estimate.mean), cell(low), cell(estimate.interval?.upperBound)])
     }
 
-    /// Returns a line of a table: the title on the left, and the cells aligned to the right.
     static func row(_ title: String, _ cells: [String]) -> String {
         let titleWidth = 26
         let cellWidth = 11
@@ -172,7 +164,6 @@ extension SeriesReport {
 
     // MARK: Details
 
-    /// Returns the facts below the table: more on the messages, and the description of the runs.
     private func detailFacts(for request: RunRequest) -> [Fact] {
         let groupCount = scenario.network.latencyMap?.groups.count ?? 0
         let facts: [Fact?] = [

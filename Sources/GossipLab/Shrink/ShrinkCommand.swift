@@ -129,8 +129,7 @@ struct ShrinkCommand: ParsableCommand {
         if ProgressLine.isInterrupted { throw ExitCode.interrupted }
     }
 
-    /// Returns a shrinker for the run logged at `path`. Throws unless that is a whole run that has
-    /// failed.
+    /// Throws unless the log has a whole run that has failed.
     private func makeShrinker(for path: String, showing progress: ProgressLine) throws
         -> TestShrinker
     {

@@ -11,10 +11,8 @@ import Search
 /// An option may have no effect in some combinations, like a gossip interval without anti-entropy.
 /// Such a combination is *reduced*: its scenario is made without that option.
 struct ParameterSpace {
-    /// One value from each axis.
     struct Combination {
         let scenario: Scenario
-        /// The settings that the values give.
         let settings: GivenSettings
         fileprivate let valueIndices: [Int]
         /// The error for which the combination had to be reduced; nil if it is not reduced.
@@ -32,7 +30,6 @@ struct ParameterSpace {
     /// `settingsPerAxis[a][v]` has the settings that value v of axis a gives.
     let settingsPerAxis: [[GivenSettings]]
 
-    /// Parses the values of `axes`, and throws about the first mistake.
     init(_ axes: [SweepAxis]) throws {
         self.axes = axes
 
@@ -81,7 +78,6 @@ struct ParameterSpace {
         return combinations
     }
 
-    /// Makes one combination, and reduces it if necessary.
     private func combination(
         at valueIndices: [Int], makeScenario: ScenarioFactory
     ) throws -> Combination {
@@ -99,8 +95,7 @@ struct ParameterSpace {
         do {
             scenario = try make(skipsInactive: false)
         } catch {
-            // Leave out options without an effect in this combination; they may matter in other
-            // combinations.
+            // The options that are left out may matter in other combinations.
             guard let reduced = try? make(skipsInactive: true) else {
                 throw locating(error, at: valueIndices)
             }

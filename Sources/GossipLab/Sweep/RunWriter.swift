@@ -10,10 +10,8 @@ struct RunWriter: Sendable {
     let file: SweepFile?
     /// The columns of the CSV; nil for JSON.
     let table: RunTable?
-    /// Returns the job of the run at an index.
     let job: @Sendable (Int) -> SweepJob
 
-    /// Writes the header of a table. Lines of JSON have none.
     func writeHeader() throws {
         if let table { try write(line: table.header) }
     }

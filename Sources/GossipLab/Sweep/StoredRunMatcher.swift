@@ -19,7 +19,6 @@ struct StoredRunMatcher {
 
     /// The index of each combination in `plan`, by its scenario `asStored`.
     private var combinationIndices: [Scenario: Int]
-    /// The index of each seed in `plan.seeds`.
     private let seedIndices: [UInt64: Int]
 
     init(_ plan: SweepPlan) {
@@ -28,8 +27,7 @@ struct StoredRunMatcher {
         seedIndices = Dictionary(uniqueKeysWithValues: zip(plan.seeds, 0...))
     }
 
-    /// Adds `run` at its place. Throws if it is no run of the plan, or if an earlier line has other
-    /// results for the same run.
+    /// Throws if `run` is no run of the plan, or if an earlier line has other results for it.
     mutating func add(_ run: RunLine, fromLine lineNumber: Int) throws(InvalidLine.Flaw) {
         let combinationIndex = findCombination(of: run)
         guard let combinationIndex, let seedIndex = seedIndices[run.scenario.seed] else {
@@ -41,7 +39,6 @@ struct StoredRunMatcher {
         if runs[index] == nil {
             runs[index] = storedRun
         } else {
-            // A run that is in the file twice counts once.
             try runs[index]?.merge(storedRun)
         }
 

@@ -17,7 +17,7 @@ struct Sweep {
     /// run per core.
     var workerCount: Int?
 
-    /// Creates a sweep of `runs`. `outcomes` returns the earlier result of the run at an index.
+    /// `outcomes` returns the earlier result of the run at an index.
     init(runs: [Scenario], outcomes: (Int) -> RunOutcome? = { _ in nil }) {
         self.runs = runs
         self.outcomes = runs.indices.map(outcomes)

@@ -69,7 +69,6 @@ extension SweepCommand {
         return shard != nil || !StandardOutput.isTerminal
     }
 
-    /// True if the output is the summary of the whole sweep.
     private var printsSummary: Bool {
         let printsSomethingElse = printsRuns || listJobs || format == .csv
         let isWholeSweep = shard == nil
@@ -147,7 +146,6 @@ extension SweepCommand {
         return RunWriter(file: work.file, table: isCSV ? work.table : nil, job: work.jobForRun)
     }
 
-    /// Returns the sentence that says how to continue after the file could not be written.
     private func advice(for failure: SystemFailure, after work: SweepWork) -> String {
         let canResume = work.file?.format == .ndjson
 
@@ -191,7 +189,7 @@ extension SweepCommand {
         }
     }
 
-    /// Prints the summary and draws the chart, if they are wanted. A chart needs all runs.
+    /// A chart needs all runs.
     private func presentSummaryAndChart(of work: SweepWork, by criteria: SweepCriteria) throws {
         let chartPath = work.sweep.isComplete ? svg : nil
         guard printsSummary || chartPath != nil else { return }
@@ -207,8 +205,6 @@ extension SweepCommand {
         if let chartPath { try report.drawChart(at: chartPath) }
     }
 
-    /// Prints the table of `--format csv`, or else the notes. The notes on an incomplete table go
-    /// to standard error.
     private func printTableOrNotes(of work: SweepWork, storedCount: Int) throws {
         let notes = notes(on: work.sweep, storedCount: storedCount)
         if format == .csv {

@@ -7,8 +7,7 @@ import Formats
 ///
 ///     gossip-lab sweep --topology grid,heap --batch-interval 0ms..500ms/50ms --runs 20
 ///
-/// This file declares and checks the options. The scenario options become a `SweepPlan`, which
-/// `SweepCommand+Running` executes.
+/// The scenario options become a `SweepPlan`, which `SweepCommand+Running` executes.
 struct SweepCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "sweep",
@@ -46,7 +45,6 @@ struct SweepCommand: ParsableCommand {
     @Option(help: ArgumentHelp("Draw the chart into this file.", valueName: "file"))
     var svg: String?
 
-    /// The options `--goal`, `--x-axis` and `--y-axis`.
     @OptionGroup var axes: ComparisonOptions
 
     /// The value of `--do`: timed commands for every run, such as `kill n3@2`.
@@ -87,7 +85,6 @@ struct SweepCommand: ParsableCommand {
     /// The runs that the scenario options describe; nil before they are validated.
     private var plan: SweepPlan?
 
-    /// The properties that the argument parser decodes: all but `plan`.
     private enum CodingKeys: String, CodingKey {
         case seeds, output, parallel, svg, axes, commands, format, shard, skip, listJobs, arguments
     }
@@ -98,7 +95,6 @@ struct SweepCommand: ParsableCommand {
         try checkFilesDiffer(outputs: ["--output": output, "--svg": svg])
     }
 
-    /// Throws a `ValidationError` if the options ask for outputs that exclude each other.
     private func checkOutputs() throws {
         let fileFormat = try output.map(SweepFile.Format.init(ofFileAt:))
         let isTableFile = fileFormat == .csv

@@ -11,7 +11,6 @@ import Text
 /// appends only the missing runs. This object holds an advisory lock on the file for as long as it
 /// exists.
 final class SweepFile: Sendable {
-    /// A file format, named after its extension.
     enum Format: String, CaseIterable {
         /// Lines of JSON, as `gossip-lab run --format ndjson` prints them. A later sweep can
         /// continue the file.
@@ -19,8 +18,6 @@ final class SweepFile: Sendable {
         /// A table for spreadsheets, with a header. Sweeps write it, but cannot read it.
         case csv
 
-        /// Creates the format that fits the extension of `path`. Throws a `ValidationError` if
-        /// there is none.
         init(ofFileAt path: String) throws {
             guard let format = Self.allCases.first(where: { path.hasSuffix(".\($0)") }) else {
                 throw ValidationError(
@@ -94,8 +91,8 @@ final class SweepFile: Sendable {
         }
     }
 
-    /// Passes the runs in `lines` to `matcher`, and returns the other lines. Throws an
-    /// `InvalidLine` if the sweep cannot continue the file.
+    /// Passes the runs in `lines` to `matcher`. Throws an `InvalidLine` if the sweep cannot
+    /// continue the file.
     private static func readRuns(
         in lines: inout LineFile, into matcher: inout StoredRunMatcher
     ) throws -> SkippedLines {

@@ -3,11 +3,9 @@ import Engine
 import Formats
 import Search
 
-/// The runs of a sweep: every combination of the values of its options, each with every seed.
-///
-/// `--topology grid,heap --batch-interval 0ms,100ms --runs 3` has 4 combinations and 12 runs. Any
-/// option of a scenario can be varied: its values go through the same parser as those of
-/// `gossip-lab run`.
+/// The runs of a sweep: `--topology grid,heap --batch-interval 0ms,100ms --runs 3` has 4
+/// combinations and 12 runs. Any option of a scenario can be varied: its values go through the same
+/// parser as those of `gossip-lab run`.
 ///
 /// A sweep that an earlier release has begun continues with that release's `LegacyModel`s, most of
 /// which have a *legacy flag*, such as `--legacy-memberlist`. The plan therefore keeps its
@@ -24,7 +22,6 @@ struct SweepPlan {
     /// One scenario per combination, with the first seed. The values of the last option change
     /// fastest.
     private(set) var combinations: [Scenario]
-    /// The seeds that every combination is run with.
     let seeds: [UInt64]
     /// The legacy models with which the sweep's file was begun; empty for a new sweep.
     let legacyModels: [LegacyModel]
@@ -45,9 +42,9 @@ struct SweepPlan {
     private(set) var challenges: [Scenario: BroadcastChallenge] = [:]
 
     private let arguments: [String]
-    /// The value of `--runs`; nil if there is none.
+    /// The value of `--runs`.
     private let seedCount: Int?
-    /// The value of `--do`; nil if there is none.
+    /// The value of `--do`.
     private let commands: String?
 
     /// Creates the plan for `arguments`: options of a scenario, with lists and ranges among the
@@ -127,7 +124,6 @@ struct SweepPlan {
         return givenSeeds
     }
 
-    /// Throws a `ValidationError` if the sweep would have too many runs.
     private static func checkRunCount(of axes: [SweepAxis], seedCount: Int) throws {
         // The product of long lists may not fit into an integer.
         var runCount = Double(seedCount)
@@ -141,7 +137,6 @@ struct SweepPlan {
         }
     }
 
-    /// Returns true for a large cluster with `--value-interval`, so that `fewSeedCount` is enough.
     private static func hasManyDeliveries(_ scenario: Scenario) -> Bool {
         scenario.workload.valueInterval != nil && scenario.nodeCount >= 1_000
     }
@@ -164,7 +159,6 @@ struct SweepPlan {
         shard?.runIndices(of: combinations, seedCount: seeds.count) ?? Array(0..<runCount)
     }
 
-    /// Returns the function that gives the job of the run at an index.
     func jobFactory(comparing criteria: SweepCriteriaText, in shard: Shard?)
         -> @Sendable (Int) -> SweepJob
     {

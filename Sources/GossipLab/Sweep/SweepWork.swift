@@ -11,11 +11,9 @@ import Formats
 /// Stored runs may come from an earlier release. The plan then adopts its legacy models, so that
 /// old and new runs are comparable.
 struct SweepWork {
-    /// The plan, with the legacy models of the stored runs.
     let plan: SweepPlan
     /// The file of `--output`; nil if there is none.
     let file: SweepFile?
-    /// The runs of this command, with the outcomes of those that are complete.
     var sweep: Sweep
     /// Returns the job of the run with a sweep index.
     let jobForRun: @Sendable (Int) -> SweepJob
@@ -103,7 +101,6 @@ struct SweepWork {
 
     // MARK: Warnings
 
-    /// Prints the warnings about the files, and about the missing runs.
     func printWarnings() {
         let missingIndices = sweep.missingRunIndices
 
@@ -154,7 +151,6 @@ struct SweepWork {
         return RunTable(recordedNames: recordedNames, quantities: sweep.quantities)
     }
 
-    /// Prints the complete runs as CSV.
     func printTable() throws {
         let table = table
         try StandardOutput.writeRawLine(table.header)

@@ -3,9 +3,7 @@ import Formats
 import Search
 import Text
 
-/// The report on a minimal run.
 extension MinimalRun {
-    /// The report: a headline, the timeline, the conclusion, and the command that repeats the run.
     var text: String {
         var lines = [headline]
         if showsTimeline { lines += timelineEntries.map(\.lineWithTime) }

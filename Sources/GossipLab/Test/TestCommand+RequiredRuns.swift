@@ -141,7 +141,6 @@ extension TestCommand {
         return TestResult(exitStatus: outcome.exitStatus, failures: [outcome])
     }
 
-    /// Writes the full text report on a stored run, which it recomputes from the run's log.
     private func writeReport(onRunIn folder: String, showing progress: ProgressLine) throws {
         guard var log = try TestLog.opened(at: folder) else { return }
         try log.read(showing: progress)
@@ -179,7 +178,6 @@ extension TestCommand.TestResult {
         return JSONValue(members: identity + result.verdictMembers)
     }
 
-    /// The members `verdict`, `reasons` and `exit-status`.
     private var verdictMembers: [(String, JSONValue)] {
         let isValidButNotJudged = exitStatus == 0 && !challengeGaps.isEmpty
         let finalStatus = isValidButNotJudged ? TestCommand.unknownStatus : exitStatus

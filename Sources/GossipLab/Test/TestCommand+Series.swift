@@ -6,14 +6,10 @@ import Harness
 import Maelstrom
 
 /// The test with many seeds: `--runs 50`, or `--until-failure`.
-///
-/// `TestSeries` schedules the runs, a `TestPool` executes them, and `TestSeriesReport` describes
-/// their outcomes.
 extension TestCommand {
     /// The limit for `--until-failure` without `--runs`.
     private static let maxRuns = 100_000
 
-    /// Runs the test with many seeds, and reports how often it fails.
     func runSeries() throws -> TestResult {
         let progress = ProgressLine()
         let start = ContinuousClock.now
@@ -52,7 +48,6 @@ extension TestCommand {
             pendingReport: pendingReport)
     }
 
-    /// Returns the exit status of a series: that of Ctrl-C, or else that of its worst run.
     private static func exitStatus(after outcomes: [TestPool.Outcome]) -> Int32 {
         if ProgressLine.isInterrupted { return ExitCode.interrupted.rawValue }
 

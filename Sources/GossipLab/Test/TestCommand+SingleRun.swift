@@ -102,7 +102,6 @@ extension TestCommand {
             pendingReport: pendingReport)
     }
 
-    /// Writes the report on a run, or returns it; see `writeOrWithhold`.
     private func report(on run: TestRun) throws -> JSONValue? {
         if let failure = run.store.failure {
             StandardError.writeLine("Note: the log in '\(run.store.path)' is cut off: \(failure).")

@@ -100,7 +100,6 @@ extension TestCommand {
             reasonForNone = "\(error)"
         }
 
-        // Print nothing after a change or Ctrl-C.
         guard isResultWanted() else { return found }
         if let found {
             try StandardOutput.writeLine(found.text)
@@ -110,7 +109,6 @@ extension TestCommand {
         return found
     }
 
-    /// Returns the folder of the run from which shrinking starts; nil if there is nothing to do.
     private static func folderToShrink(
         _ minimal: MinimalRun?, or failure: TestPool.Outcome?
     ) -> String? {
@@ -181,7 +179,6 @@ extension TestCommand {
         return [Fact("minimal run", text).line, Fact("repeat", run.command).line] + seedLines
     }
 
-    /// The latest outcomes of the seeds that had failed, and the lines about them.
     private struct RepeatedSeeds {
         let outcomes: [TestPool.Outcome]
         var facts: [Fact] = []

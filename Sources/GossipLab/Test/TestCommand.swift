@@ -108,7 +108,6 @@ struct TestCommand: ParsableCommand {
         return untilFailure ? "--until-failure" : "--watch"
     }
 
-    /// The first given option that does not go with a series or with watch mode; nil for none.
     private var conflictingOption: String? {
         if testCount > 1 { return "--test-count" }
 
@@ -204,7 +203,6 @@ struct TestCommand: ParsableCommand {
         }
     }
 
-    /// Runs the single run or the series, and then the runs that `--must-pass` adds.
     func runWholeTest() throws -> TestResult {
         let result = isSeries ? try runSeries() : try runOnce()
         return mustPass ? try finishMustPassTest(result) : result

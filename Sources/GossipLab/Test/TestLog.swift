@@ -16,8 +16,7 @@ struct TestLog: ~Copyable {
     /// The run as far as the log has been read.
     var record: TestRecord { reader.record }
 
-    /// Creates a log from its first line, `json`, and the remaining `lines`. `change` may override
-    /// the rules for the verdict.
+    /// `json` is the first line. `change` may override the rules for the verdict.
     init(
         _ json: JSONValue, followedBy lines: consuming NumberedLines,
         judgedBy change: (inout WorkloadOptions) -> Void = { _ in }
@@ -30,8 +29,7 @@ struct TestLog: ~Copyable {
         self.lines = lines
     }
 
-    /// Opens the log at `path`, which may be a run's folder; returns nil if there is no log.
-    /// `change` may override the rules for the verdict.
+    /// `path` may be a run's folder. Returns nil if there is no log.
     static func opened(
         at path: String, judgedBy change: (inout WorkloadOptions) -> Void = { _ in }
     ) throws(InputFailure) -> TestLog? {
@@ -70,8 +68,7 @@ struct TestLog: ~Copyable {
         return messages
     }
 
-    /// Reads all notifications, and passes each to `take`. Shows the line number in `progress`, and
-    /// stops on Ctrl-C. A truncated log is read as far as it goes.
+    /// Stops on Ctrl-C. A truncated log is read as far as it goes.
     mutating func read(
         showing progress: ProgressLine,
         _ take: (ProcessRun.Notification) -> Void = { _ in }

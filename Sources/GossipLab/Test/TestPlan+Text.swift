@@ -4,7 +4,6 @@ import Harness
 import Text
 import Workloads
 
-/// The words for a plan in reports.
 extension TestPlan {
     /// The run in one line, such as `5 nodes of ./node.py, 100 ms, 10 op/s for 20 s, seed 7`.
     var summary: String {
@@ -62,8 +61,6 @@ extension TestPlan {
         return arguments.adding(["--fault", partition]).adding(["--must-pass"]).command
     }
 
-    /// Returns true if `result` has no failure, in a broadcast challenge that requires no
-    /// partitions.
     private static func leavesPartitionsUntested(_ result: ChallengeResult) -> Bool {
         let isBroadcastChallenge = BroadcastChallenge.named(result.name) != nil
         guard isBroadcastChallenge, result.overallVerdict.failures.isEmpty,

@@ -7,8 +7,6 @@ import Workloads
 
 /// The text report on a run of real nodes, which `gossip-lab test` prints at the end.
 extension TestRecord {
-    /// Returns the report: the verdict, its evidence and causes, and the statistics. `path` is the
-    /// path of the log.
     func reportText(logPath path: String) -> String {
         ResultText(run: self, verdict: verdict, judgement: judgement, path: path).text
     }
@@ -77,7 +75,6 @@ private struct ResultText {
         judgement.cause ?? judgement.mistakes.first(where: isInReason)
     }
 
-    /// The first observation that the reason states; nil if there is none.
     private var mainObservation: Observation? {
         run.observations.first { judgement.reason.contains($0.text) }
     }
@@ -127,7 +124,6 @@ private struct ResultText {
         return Fact(judgement.verdictWord, finding).lines()
     }
 
-    /// The warning that a busy machine may have added to the failure.
     private var caution: [String] {
         judgement.busyMachineWarning.map { Fact("caution", $0).lines() } ?? []
     }
@@ -175,13 +171,11 @@ private struct ResultText {
 
     private var missedLimits: [Mistake] { judgement.mistakes.filter(\.kind.isMissedLimit) }
 
-    /// Returns the evidence for a mistake, and its advice.
     private func details(of mistake: Mistake) -> [String] {
         let advice = mistake.advice.split(separator: "\n").flatMap { String($0).wrapped() }
         return indented(mistake.shownEvidence) + advice
     }
 
-    /// The names and counts of all anomalies, and the consistency models by which they are judged.
     private var anomalies: [String] {
         let isDefault = run.plan.options.consistencyModels.map(\.name) == ["strict-serializable"]
         let modelSource = isDefault ? "the default; --consistency-models names others" : nil
@@ -203,7 +197,6 @@ private struct ResultText {
         }
     }
 
-    /// The results in the challenges, and a hint if the run has not tested network partitions.
     private var challengeLines: [String] {
         guard run.isJudged else { return [] }
 
@@ -267,7 +260,6 @@ private struct ResultText {
         return nil
     }
 
-    /// The way in which the test ran.
     private var settingFacts: [Fact] {
         var facts: [Fact] = []
         if run.skippedTime > .zero {

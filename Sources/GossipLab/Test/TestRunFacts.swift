@@ -19,7 +19,6 @@ struct TestRunFacts {
     let verdict: Verdict
     let judgement: Judgement
 
-    /// All facts that apply to the run, in the order of the report.
     var all: [Fact] {
         var facts: [Fact] = []
         if let messagesFact { facts.append(messagesFact) }
@@ -78,7 +77,6 @@ struct TestRunFacts {
         return facts
     }
 
-    /// The quantiles of the stable latencies; nil if there are none.
     private var latencyFact: Fact? {
         let latencies = verdict.findings.stableLatencies
         if latencies.isEmpty { return nil }
@@ -118,7 +116,6 @@ struct TestRunFacts {
         return parts.isEmpty ? nil : Fact("faults", parts.joined(separator: ", "))
     }
 
-    /// The counts of kills and pauses; nil if there were none.
     private var outagesFact: Fact? {
         let texts =
             outageTexts(of: .killed, verb: "killed") + outageTexts(of: .paused, verb: "paused")

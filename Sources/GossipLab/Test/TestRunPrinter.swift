@@ -21,8 +21,7 @@ struct TestRunPrinter {
     private var stderrTail: StderrTail
     private var mistakes = DelayedMistakes()
 
-    /// Creates the printer for the run of `plan` that is stored in `folder`. It clears `progress`
-    /// before it prints.
+    /// The printer clears `progress` before it prints.
     init(for command: TestCommand, plan: TestPlan, folder: String, progress: ProgressLine) {
         self.plan = plan
         self.progress = progress
@@ -105,7 +104,6 @@ private struct DelayedMistakes {
         return "\(mistake.withdrawalSentence)\n"
     }
 
-    /// Removes the mistakes that have waited for `delay`, and returns their texts.
     mutating func takeTexts(olderThan delay: Duration) -> [String] {
         let due = waiting.prefix { ContinuousClock.now - $0.since >= delay }
         waiting.removeFirst(due.count)

@@ -26,8 +26,6 @@ struct TestSeries {
     private(set) var outcomes: [TestPool.Outcome] = []
     private(set) var load = MachineLoad()
 
-    /// Returns the plan of the run at `index` in the series.
-    ///
     /// The option `--stress` looks for data races in the nodes. Its runs mix both kinds of time,
     /// which reveal different races:
     ///

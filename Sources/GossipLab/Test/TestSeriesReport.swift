@@ -22,7 +22,6 @@ struct TestSeriesReport {
     /// The plan that the runs share; nil if it is not known.
     private(set) var plan: TestPlan?
 
-    /// The runs that have the same kind of failure or objection.
     private struct Kind {
         let name: String
         /// Never empty.
@@ -56,7 +55,6 @@ struct TestSeriesReport {
             name: first.name, limits: first.limits, verdicts: results.flatMap(\.verdicts))
     }
 
-    /// Returns the runs grouped by kind, the most common first, and by name among equals.
     private static func kinds(
         of runs: [TestPool.Outcome], name: (TestPool.Outcome) -> String
     ) -> [Kind] {
@@ -69,7 +67,6 @@ struct TestSeriesReport {
 
     // MARK: Text
 
-    /// The failure rate, a reproducing command for each kind of failure, and the machine's load.
     var text: String {
         var lines = [headline]
         if let challengeResult {
@@ -133,8 +130,6 @@ struct TestSeriesReport {
 
     private static func percent(_ share: Double) -> String { (share * 100).fixed(0) }
 
-    /// Returns the count for a kind of failure, and then the details of one example: its error and
-    /// objection, and the commands that repeat it and shrink it to a smaller run.
     private func lines(about kind: Kind, title: String) -> [String] {
         let example = kind.runs.quickestFirst[0]
 
@@ -154,7 +149,6 @@ struct TestSeriesReport {
         return [Fact(kind.runs.count.times, title).line] + details.map { Fact("", $0).line }
     }
 
-    /// Returns the command that repeats one `run` of the series.
     private func repeatCommand(for run: TestPool.Outcome, isIntermittent: Bool) -> String {
         var single = arguments.withoutRepetition.removing(options: ["--seed"])
 
@@ -208,7 +202,6 @@ struct TestSeriesReport {
                 + "turns this off")
     }
 
-    /// The first reason why a run had to use real time; nil if none had to.
     private var realTimeFact: Fact? {
         let obstacle = outcomes.lazy.compactMap(\.virtualTimeObstacle).first
         return obstacle.map { Fact("real time", "because \($0)") }
@@ -289,7 +282,6 @@ struct TestSeriesReport {
 }
 
 extension Fact {
-    /// The line about runs under stress.
     static let stress = Fact(
         "stress", "the seed disturbs the schedule; limits of challenges are not judged")
 }

@@ -17,8 +17,6 @@ struct Bar {
     private let highest: Double
     private let limit: Double?
 
-    /// Creates bars of at most `width` characters for values up to `highest`. A line marks the
-    /// `limit` if there is one.
     init(upTo highest: Double, width: Int, limit: Double? = nil, isUTF8: Bool) {
         glyphs = isUTF8 ? .unicode : .ascii
         self.width = width

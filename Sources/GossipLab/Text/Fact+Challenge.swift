@@ -5,7 +5,6 @@ import Formats
 ///
 ///     challenge 3e not passed: 23.51 msgs/op, limit 20
 extension Fact {
-    /// Creates the line with a challenge's verdict.
     init(_ result: ChallengeResult) {
         self.init("challenge \(result.name)", result.verdictTextWithRunCount)
     }
@@ -52,8 +51,6 @@ extension Fact {
         return protocolOption + ["--"] + nodeOptions
     }
 
-    /// Returns a line for each result of several designs, grouped by challenge. Only the first line
-    /// of a group names the challenge.
     static func challengeVerdicts(comparing designs: [(name: String, results: [ChallengeResult])])
         -> [Fact]
     {

@@ -76,8 +76,7 @@ extension Fact {
 
     // MARK: Limits of the model
 
-    /// Creates the caution that the simulation of a protocol is unreliable for values as large as
-    /// those in one of `scenarios`. The protocol supplies the words.
+    /// The protocol supplies the words.
     private init?(limitOfModelIn scenarios: [Scenario]) {
         let caveats = scenarios.lazy.compactMap { scenario in
             scenario.broadcastProtocol.traits.wording.valueSizeCaveat?(scenario.workload.valueSize)
@@ -86,8 +85,6 @@ extension Fact {
         self.init("caution", caveat)
     }
 
-    /// Creates the caution that batches arrive just as the receivers' timers tick in one of
-    /// `scenarios`.
     private init?(arrivalsAtTicksIn scenarios: [Scenario]) {
         guard let timing = scenarios.lazy.compactMap(\.timingOfArrivalsAtTicks).first else {
             return nil
@@ -116,8 +113,6 @@ extension Fact {
             "\(values) reached all nodes only after the run had ended the faults, \(time)")
     }
 
-    /// Creates the caution that in some runs of a series, values arrived only after the run had
-    /// ended its faults.
     init?(forcedHealingIn outcomes: [RunOutcome]) {
         let healedCount = outcomes.count(where: \.neededForcedHealing)
         guard healedCount > 0 else { return nil }
@@ -198,13 +193,11 @@ extension Scenario {
         warnAboutUnusedCommands(listedIn: neverUsed)
     }
 
-    /// Prints a warning for each of the `commands`, whose messages were never sent.
     static func warnAboutUnusedCommands(listedIn commands: [MessageCommand]) {
         printWarnings(commands.map { "'\($0.line)' had no effect: no such message was sent" })
     }
 }
 
-/// The two times that decide when a batch arrives, relative to the receiver's timer.
 private struct BatchTiming {
     let latency: TimeSpan
     let batchInterval: TimeSpan

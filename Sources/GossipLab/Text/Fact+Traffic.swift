@@ -8,12 +8,11 @@ import Text
 extension Fact {
     // MARK: By kind
 
-    /// Creates the fact for a run; nil if nothing was sent.
     init?(kindsOf traffic: TrafficCounts, in scenario: Scenario) {
         self.init("by kind", kindsOfRuns: [traffic.byKind], in: scenario)
     }
 
-    /// Creates the fact with the means over several runs; nil if nothing was sent.
+    /// Creates the fact with the means over several runs.
     init?(_ name: String, kindsOf outcomes: [RunOutcome], in scenario: Scenario) {
         self.init(name, kindsOfRuns: outcomes.map(\.trafficByKind), in: scenario)
     }
@@ -35,15 +34,14 @@ extension Fact {
 
     static let outcomesName = "by outcome"
 
-    /// Creates the fact for a run; nil if nothing was sent. Without `messagesPerOperation`, it
-    /// shows numbers of messages.
+    /// Without `messagesPerOperation`, the fact shows numbers of messages.
     init?(_ counts: OutcomeCounts, messagesPerOperation: Double?) {
         let traffic = RunTraffic(counts: counts, messagesPerOperation: messagesPerOperation)
         self.init(Self.outcomesName, trafficOfRuns: [traffic])
     }
 
-    /// Creates the fact with the means over several runs; nil if nothing was sent. For runs that
-    /// `--until-converged` ends, it shows numbers of messages rather than costs.
+    /// Creates the fact with the means over several runs. For runs that `--until-converged` ends,
+    /// it shows numbers of messages rather than costs.
     init?(_ name: String, outcomesOf runs: [RunOutcome], in scenario: Scenario) {
         let traffic = runs.map { run in
             let cost = scenario.endsAtConvergence ? nil : Metric.messagesPerOperation.value(in: run)
@@ -96,7 +94,6 @@ private struct MeanTraffic {
     }
 }
 
-/// The messages of one run, by outcome.
 private struct RunTraffic {
     let counts: OutcomeCounts
     let messagesPerOperation: Double?

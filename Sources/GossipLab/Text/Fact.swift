@@ -13,7 +13,6 @@ import Text
 /// The extensions create the facts that several reports share. A failable initializer returns nil
 /// if its fact does not apply.
 struct Fact {
-    /// A space at which lines are not broken.
     static let nonBreakingSpace = "\u{A0}"
 
     static let nameWidth = 12
@@ -52,7 +51,6 @@ struct Fact {
         group(name, texts: paragraphs).flatMap { $0.lines() }
     }
 
-    /// Breaks the text to fit into `columns`, and returns a fact for each line.
     func wrapped(to columns: Int = 80) -> [Fact] {
         // Some texts separate their items by two spaces. Wrapping would reduce these to one, so the
         // first is made non-breaking.
@@ -68,14 +66,12 @@ struct Fact {
 }
 
 extension [Fact] {
-    /// The lines of all facts, wrapped to the width of a report.
     var wrappedLines: [String] { flatMap { $0.lines() } }
 }
 
 // MARK: Building the text of a fact
 
 extension String {
-    /// The text with spaces at which the lines of a `Fact` are not broken.
     var nonBreaking: String { replacing(" ", with: Fact.nonBreakingSpace) }
 
     /// The text, changed so that a `Fact` breaks it only after commas. A long part between two

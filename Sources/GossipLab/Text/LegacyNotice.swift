@@ -13,7 +13,7 @@ struct LegacyNotice {
     /// affected, or if its scenario cannot be converted.
     private let remedy: Fact?
 
-    /// Creates the notice on `scenarios`. `command` returns the shell command for a scenario.
+    /// `command` returns the shell command for a scenario.
     init(on scenarios: [Scenario], command: (Scenario) -> String = \.command) {
         let modelsByScenario = scenarios.map { PlannedRun($0).flawedLegacyModels }
 
@@ -34,7 +34,7 @@ struct LegacyNotice {
         return warnings + [remedy]
     }
 
-    /// Returns the lines for a report. The command stays in one line, so that it can be copied.
+    /// The command stays in one line, so that it can be copied.
     func lines(columns: Int = 80) -> [String] {
         var lines = warnings.flatMap { $0.lines(columns: columns) }
         if let remedy { lines.append(remedy.line) }

@@ -10,7 +10,6 @@ import Formats
 ///       in the file: …
 ///       in the run:  …
 struct NumberedLines: ~Copyable {
-    /// The advice for files that cannot be replayed.
     static let wrongFileAdvice =
         "give a file that 'gossip-lab trace', 'gossip-lab run --format json', a sweep into an .ndjson "
         + "file or an export of gossip-tui into a .json file wrote"

@@ -4,7 +4,6 @@ import Formats
 /// Command-line options that several subcommands share. With `.unconditional`, even `-3` is taken
 /// as the value, and gets the error about the range.
 extension Option where Value == Int? {
-    /// Creates the option `--runs`, which is also called `--seeds`.
     init(runs help: String, in range: ClosedRange<Int> = 1...100_000) {
         self.init(
             name: [.customLong("runs"), .customLong("seeds")], parsing: .unconditional,
@@ -12,7 +11,6 @@ extension Option where Value == Int? {
             transform: { try OptionText.wholeNumber($0, in: range) })
     }
 
-    /// Creates an option for a whole number within `range`.
     init(_ help: String, in range: ClosedRange<Int>) {
         self.init(
             parsing: .unconditional, help: ArgumentHelp(help, valueName: "n"),
@@ -21,8 +19,7 @@ extension Option where Value == Int? {
 }
 
 extension ArgumentHelp {
-    /// The help for `--do`, as in `--do 'kill n3@5s'`, in a command that compares several
-    /// scenarios.
+    /// The help for `--do` in a command that compares several scenarios.
     static var commandsForEveryRun: ArgumentHelp {
         ArgumentHelp(
             "Commands with their times for every run, as for 'gossip-lab run'.",

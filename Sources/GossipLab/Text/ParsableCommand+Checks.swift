@@ -1,7 +1,6 @@
 import ArgumentParser
 import Files
 
-/// The check of a subcommand's outputs, before it begins its work.
 extension ParsableCommand {
     /// Throws a `ValidationError` if one of the `outputs` is the same file as another, as standard
     /// output, or as an input that has been read so far, even by a different path.

@@ -41,7 +41,6 @@ final class ProgressLine: Sendable {
         return !Self.isInterrupted
     }
 
-    /// Removes the line from the screen.
     func clear() { line.withLock { $0.clear() } }
 }
 
@@ -52,7 +51,6 @@ extension RunProgress {
     }
 }
 
-/// The progress of many simulations that run in parallel.
 extension RunPool.Progress {
     private static let widestBar = 40
     private static let narrowestBar = 5

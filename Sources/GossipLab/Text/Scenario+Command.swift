@@ -6,7 +6,6 @@ import Formats
 ///
 /// A script is *endless* if the clients have no time limit.
 extension Scenario {
-    /// The shell command that runs the scenario once.
     var command: String { command(extraOptions: []) }
 
     /// Returns the shell command `gossip-lab name` with `options`, followed by the scenario in one

@@ -35,7 +35,6 @@ extension Scenario {
         if let remark = largest?.costRemark { printWarning(remark) }
     }
 
-    /// Prints a warning if one of `runs` ignores the topology that the user has chosen.
     static func warnAboutUnusedTopology(in runs: [Scenario]) {
         guard let remark = runs.lazy.compactMap(\.unusedTopologyRemark).first else { return }
         printWarning(remark)
@@ -60,13 +59,11 @@ extension Scenario {
     /// With more retries than this over one link, simulating them takes seconds.
     private static let maxRetriesWithoutRemark = 50_000.0
 
-    /// A warning if the run's cost is quadratic; otherwise nil.
     private var costRemark: String? {
         let scriptedFaults = faultsOfCommands
         return suspicionRemark(with: scriptedFaults) ?? retryRemark(with: scriptedFaults)
     }
 
-    /// The faults that the commands of `--do` inject.
     private var faultsOfCommands: [Fault] {
         scriptedCommands.compactMap { _, command in
             switch command {

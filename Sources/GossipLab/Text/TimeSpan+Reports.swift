@@ -1,7 +1,6 @@
 import Engine
 import Text
 
-/// Simulated times as text for reports.
 extension TimeSpan {
     /// The span as text, in a suitable unit: `7.6 ms`, `31 ms`, `4312 ms`, `12.3 s`.
     var adaptiveUnitText: String {

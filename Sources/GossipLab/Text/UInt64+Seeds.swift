@@ -1,8 +1,7 @@
 import ArgumentParser
 
 extension UInt64 {
-    /// Returns `count` consecutive seeds, starting with this seed: `--seed 7 --runs 3` gives the
-    /// runs the random seeds 7, 8 and 9.
+    /// Returns `count` consecutive seeds, starting with this seed.
     ///
     /// Throws a `ValidationError` if the last seed would overflow.
     func consecutiveSeeds(_ count: Int) throws -> [UInt64] {

@@ -30,15 +30,13 @@ struct NDJSONTrace: TraceEncoder {
     /// The version of Python that runs the protocol file; nil for a built-in protocol.
     private let python: String?
 
-    /// Creates the encoder. `python` is for reproducing the head of a stored trace; by default it
-    /// is the version that has loaded the protocol file.
+    /// `python` is for reproducing the head of a stored trace; by default it is the version that
+    /// has loaded the protocol file.
     init(_ scenario: Scenario, python: String? = nil) {
         self.scenario = scenario
         self.python = python ?? scenario.protocolFile?.declarations?.pythonVersion
     }
 
-    /// The versions of the format, the program and the engine, and then the scenario. The version
-    /// of Python and the names of the nodes follow if there are any.
     var header: String {
         let versions = [("trace", JSONValue(Self.formatVersion))] + Provenance.current.jsonMembers
         var head = JSONValue.report(by: versions, ["scenario": scenario.json])

@@ -85,7 +85,6 @@ extension Provenance {
             advice: originalVersionAdvice)
     }
 
-    /// The advice for a file that this version cannot repeat.
     var originalVersionAdvice: String { "version \(version) repeats it exactly" }
 
     private var protocolFileMismatchCause: MismatchCause {
@@ -105,7 +104,6 @@ extension Provenance {
 }
 
 extension Sequence<Provenance> {
-    /// A notice if these origins, whose runs are combined, are of several releases; otherwise nil.
     var mixedReleasesNotice: String? {
         let releases = Set(map(\.release)).sorted()
         guard releases.count > 1, let latest = releases.last else { return nil }

@@ -51,7 +51,6 @@ struct ReplayCommand: ParsableCommand {
         try StandardOutput.writeLine(replay().map(\.line).joined(separator: "\n"))
     }
 
-    /// Runs everything in the file again, and returns the result.
     func replay() throws -> [Fact] {
         let protocolFiles = try protocols.map { try ProtocolFile.typed($0) }
         var lines = try NumberedLines(path: file)
@@ -125,7 +124,6 @@ struct ReplayCommand: ParsableCommand {
         return facts + LegacyNotice(on: file.scenariosWithOldModels).facts
     }
 
-    /// Returns the summary of a session that has been verified.
     private func facts(about session: Session) -> [Fact] {
         let commandCount = session.entries.count
         let digestText = session.digest.map { session.engine.text(ofDigest: $0) }

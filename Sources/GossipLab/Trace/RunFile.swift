@@ -14,9 +14,7 @@ import Synchronization
 /// A report may be from an earlier release, and its scenario may select that release's legacy
 /// models.
 struct RunFile: ~Copyable {
-    /// A report of the file.
     private struct Entry {
-        /// The parsed report, with its original `text`.
         let run: RunLine
         /// The scenario of `run`, with the code of its protocol file if it has one.
         let scenario: Scenario
@@ -26,7 +24,6 @@ struct RunFile: ~Copyable {
         let isPretty: Bool
     }
 
-    /// Consecutive reports of the file.
     private struct Batch {
         var entries: [Entry] = []
         /// The error about the report after `entries`; nil if reading did not fail.
@@ -40,7 +37,6 @@ struct RunFile: ~Copyable {
     /// The first line; nil once its report has been read.
     private var firstLine: LineReader.Line?
     private let scenarioReader = ScenarioReader()
-    /// The protocol files that the user has given.
     private let protocolFiles: [ProtocolFile]
     /// The origin of the first run whose digest cannot be compared, because its engine computed
     /// digests differently; nil if there is none.
@@ -48,7 +44,6 @@ struct RunFile: ~Copyable {
     /// The scenarios so far that use old models with known flaws, one for each set of models.
     private(set) var scenariosWithOldModels: [Scenario] = []
 
-    /// Takes over a file whose `first` line has been read already.
     init(
         _ first: LineReader.Line, followedBy lines: consuming NumberedLines,
         protocolFiles: [ProtocolFile] = []
@@ -93,7 +88,6 @@ struct RunFile: ~Copyable {
         return (runCount, lastRun)
     }
 
-    /// Throws unless the stored text of `entry` is `newReport`.
     private func check(_ entry: Entry, is newReport: String) throws(InputFailure) {
         let format = entry.isPretty ? "json" : "ndjson"
         let command = entry.run.scenario.command(extraOptions: ["--format", format])
@@ -183,7 +177,6 @@ struct RunFile: ~Copyable {
         return try lines.next()
     }
 
-    /// Returns the advice for a line that is not the report on one whole run.
     private func advice(for failure: RunLine.Failure) -> String {
         switch failure {
         case .partial:

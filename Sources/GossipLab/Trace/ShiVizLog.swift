@@ -35,7 +35,6 @@ struct ShiVizLog: TraceEncoder {
     }
 
     private var clocks: VectorClocks
-    /// The values that each node holds.
     private var heldValues: [ValueSet]
     /// The values of each node's own clients, which it keeps on disk; empty unless it is durable.
     private var storedValues: [ValueSet]
@@ -179,6 +178,5 @@ extension Message.Content {
 }
 
 extension Int {
-    /// The number of values as text, such as `1 value`.
     fileprivate var valuesText: String { self == 0 ? "no values" : withNoun("value") }
 }

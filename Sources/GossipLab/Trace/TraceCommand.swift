@@ -51,7 +51,6 @@ struct TraceCommand: ParsableCommand {
     private var request = RunRequest()
     private var scenario: Scenario { request.scenario }
 
-    /// The properties that the argument parser decodes: all but `request`.
     private enum CodingKeys: CodingKey {
         case output, format, options, repetition
     }
@@ -137,7 +136,6 @@ struct TraceCommand: ParsableCommand {
 
             let shouldContinue = progressLine.update { run.progress.text }
             guard shouldContinue else {
-                // The user has pressed Ctrl-C.
                 try write(block)
                 throw ExitCode.interrupted
             }

@@ -6,7 +6,6 @@ protocol TraceEncoder {
     /// The text before the first event.
     var header: String { get }
 
-    /// Appends the lines about `entry`.
     mutating func append(_ entry: TimedEvent, to bytes: inout [UInt8])
 
     /// Returns the text after the last event of `run`, which has ended.

@@ -6,7 +6,6 @@ import Engine
 /// owner. A message carries its sender's clock, and the receiver takes the maximum of each entry:
 /// if n3 sends a message as its third event, the receiver's entry for n3 becomes at least 3.
 struct VectorClocks {
-    /// A message in flight: its sender's clock when it was sent, and the number of copies.
     private struct InFlightClock {
         let clock: [Int]
         var copyCount = 1
@@ -15,19 +14,16 @@ struct VectorClocks {
     /// `clocks[i][j]` is the number of events of node j that node i can know of; `clocks[i][i]`
     /// counts all events of node i.
     private var clocks: [[Int]]
-    /// The messages in flight, by their numbers.
     private var inFlight: [Int: InFlightClock] = [:]
 
     init(nodeCount: Int) {
         clocks = Array(repeating: Array(repeating: 0, count: nodeCount), count: nodeCount)
     }
 
-    /// Counts an event of `node` that involves no other node.
     mutating func tick(_ node: NodeID) {
         clocks[node.index][node.index] += 1
     }
 
-    /// Counts the sending of a message as an event of its sender.
     mutating func send(_ message: Message) {
         tick(message.source)
         inFlight[message.number] = InFlightClock(clock: clocks[message.source.index])

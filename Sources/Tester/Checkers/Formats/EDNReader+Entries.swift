@@ -5,7 +5,6 @@ import JSON
 ///     {:type :invoke, :process 0, :f :read, :value nil}
 ///     [0 :ok :read 7]
 extension EDNReader {
-    /// The error message for text that is not an entry.
     static let expectedEntryMessage = "expected an operation, such as {:type :invoke, :process 0 …}"
 
     /// Skips the bracket that encloses all entries, such as the first in `[[0 :invoke :read nil]]`.
@@ -36,7 +35,6 @@ extension EDNReader {
         beginEntry()
         if byte == UInt8(ascii: "{") { return try readMapEntry() }
 
-        // Any other entry must be a list with the right fields: `[0 :ok :read 7]`.
         guard Self.opensList(byte), case .array(let fields) = try readRequiredValue(),
             let entry = HistoryEntryPairer.Entry(fields, index: index)
         else { throw failure(Self.expectedEntryMessage, at: entryStart) }

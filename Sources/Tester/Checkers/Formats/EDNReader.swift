@@ -15,9 +15,7 @@ struct EDNReader {
     private static let depthLimit = 512
 
     let bytes: [UInt8]
-    /// The index of the next byte to read.
     private(set) var position = 0
-    /// The nesting depth at `position`.
     private var depth = 0
     /// The index at which the latest entry of a history begins, so that an error can point there.
     private(set) var entryStart = 0
@@ -49,13 +47,11 @@ struct EDNReader {
         }
     }
 
-    /// Reads a value; throws if there is none.
     mutating func readRequiredValue() throws(HistoryError) -> JSONValue {
         guard let value = try next() else { throw failure("a value is missing") }
         return value
     }
 
-    /// Notes that an entry of a history begins at `position`.
     mutating func beginEntry() { entryStart = position }
 
     /// Reads the rest of the line as the text of an entry, and skips its line break.
@@ -171,7 +167,6 @@ struct EDNReader {
         }
     }
 
-    /// Returns the error that the text ends before the bracket at `start` is closed.
     func unclosedBracketError(at start: Int) -> HistoryError {
         failure("'\(Unicode.Scalar(bytes[start]))' is not closed", at: start)
     }
@@ -309,7 +304,6 @@ struct EDNReader {
         return .string(text)
     }
 
-    /// Returns true if the byte ends a word.
     private static func isDelimiter(_ byte: UInt8) -> Bool {
         switch byte {
         case 0...UInt8(ascii: " "), UInt8(ascii: ","), UInt8(ascii: "\""), UInt8(ascii: ";"),

@@ -17,7 +17,6 @@ struct HistoryEntryPairer {
         var isClient = true
         /// `invoke`, or the outcome of a completion: `ok`, `fail`, or `info` if it is unknown.
         var type = ""
-        /// The kind of operation, such as `read`.
         var function = ""
         var value = JSONValue.null
         /// The time since the start of the run; nil if the entry has none.
@@ -64,7 +63,6 @@ struct HistoryEntryPairer {
         }
     }
 
-    /// The entry that began an operation, with its place in the history.
     private struct Invocation {
         let entry: Entry
         let moment: HistoryOperation.Moment
@@ -74,9 +72,7 @@ struct HistoryEntryPairer {
     /// If the first time of a history is above this, it is taken for Unix time.
     private static var longestRunNanoseconds: Int64 { 100_000_000_000_000_000 }
 
-    /// The number of entries so far.
     private(set) var count = 0
-    /// The invocations without a completion so far, by process.
     private var openInvocations: [Int: Invocation] = [:]
     /// The completed operations that `takeEnded` has not returned yet, in completion order.
     private var ended: [HistoryOperation] = []
@@ -106,7 +102,6 @@ struct HistoryEntryPairer {
         return ended + open
     }
 
-    /// Removes and returns the operations that have ended.
     mutating func takeEnded() -> [HistoryOperation] {
         defer { ended = [] }
         return ended
@@ -140,7 +135,7 @@ struct HistoryEntryPairer {
         elapsedNanoseconds = max(0, time - start)
     }
 
-    /// Begins an operation. Returns an error message, or nil.
+    /// Returns an error message, or nil.
     private mutating func addInvocation(
         _ entry: Entry, at moment: HistoryOperation.Moment
     ) -> String? {

@@ -17,9 +17,7 @@ package struct HistoryError: Error, Hashable, CustomStringConvertible {
     /// True if `location` is known to be in the whole file, rather than in a piece of it.
     private var isInWholeFile = false
 
-    /// The number of the line, from 1.
     package var line: Int { location.line }
-    /// The number of the character in its line, from 1.
     package var column: Int { location.column }
 
     package var description: String { "line \(line), column \(column): \(reason)" }

@@ -35,7 +35,6 @@ package struct HistoryReader {
         let unclosedError: HistoryError
     }
 
-    /// The result of reading one entry or bracket.
     private struct Step {
         let nextStage: Stage
         var entry: HistoryEntryPairer.Entry?
@@ -52,7 +51,6 @@ package struct HistoryReader {
 
     private var stage = Stage.start
     private var pairer = HistoryEntryPairer()
-    /// The text that has not been read yet.
     private var text: [UInt8] = []
     /// The line and the column at which `text` begins.
     private var origin = HistoryError.Location.startOfFile
@@ -101,7 +99,7 @@ package struct HistoryReader {
         while true {
             if case .done = stage { return }
 
-            // Try a step. If it stops too close to the end of the text, a later call repeats it.
+            // If the step stops too close to the end of the text, a later call repeats it.
             let step: Step
             do {
                 step = try nextStep(&reader)
@@ -119,7 +117,7 @@ package struct HistoryReader {
                 reader.rewind(to: consumedCount)
             }
 
-            // Accept the step. The pairer refuses an entry that contradicts earlier entries.
+            // The pairer refuses an entry that contradicts earlier entries.
             stage = step.nextStage
             consumedCount = reader.position
             if let entry = step.entry, let mistake = pairer.add(entry) {
@@ -146,7 +144,7 @@ package struct HistoryReader {
             return Step(nextStage: try detectFormat(&reader))
 
         case .table:
-            // Read one line. A line of a log need not have an entry.
+            // A line of a log need not have an entry.
             if reader.position < text.count {
                 return Step(nextStage: .table, entry: try reader.nextLoggedEntry(at: pairer.count))
             }
@@ -198,7 +196,6 @@ package struct HistoryReader {
         return .entries(in: list)
     }
 
-    /// Converts the line and the column of an error from a place in `text` to a place in the file.
     private func locatedInFile(_ error: HistoryError) -> HistoryError {
         error.locatedInFile(textOrigin: origin)
     }

@@ -16,7 +16,6 @@ package struct RecordedError: Sendable {
     /// The full text of the first occurrence.
     package let text: String
 
-    /// The number of characters after which `summary` cuts a text.
     private static let summaryLength = 120
 
     /// A short description of the error, without the objects that Maelstrom appends, such as
@@ -47,7 +46,6 @@ package struct RecordedError: Sendable {
         return Self.namesByCode.first { text.hasPrefix("\($0.value): ") }?.key
     }
 
-    /// True if the request timed out.
     package var isTimeout: Bool {
         text == "net-timeout" || text == "timeout" || text.hasSuffix("Client read timeout")
     }

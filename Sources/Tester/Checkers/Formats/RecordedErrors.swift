@@ -21,7 +21,6 @@ package struct RecordedErrors: Sendable {
         return ranking.map { errors[$0] }
     }
 
-    /// Adds the error of an operation, if it has one.
     package mutating func add(_ operation: HistoryOperation) {
         guard let text = Self.text(of: operation.error) else { return }
 

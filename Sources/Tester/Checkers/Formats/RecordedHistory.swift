@@ -2,9 +2,8 @@ package import JSON
 
 /// A history that was recorded elsewhere.
 package struct RecordedHistory: Sendable {
-    /// The name that the file gives to the history; null if it gives none.
+    /// Null if the file gives the history no name.
     package let id: JSONValue
-    /// The workload that the file names; nil if it names none.
     package let workload: String?
     /// The completed operations in completion order, then the open operations.
     package let operations: [HistoryOperation]

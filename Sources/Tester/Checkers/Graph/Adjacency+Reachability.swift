@@ -36,7 +36,6 @@ private struct Reachability {
 
     private let graph: Adjacency
     private let kinds: Adjacency.Kinds
-    /// The strongly connected components, whose numbers give the order.
     private let order: Adjacency.Components
     /// All nodes, by descending component number.
     private let sortedNodes: [Int32]

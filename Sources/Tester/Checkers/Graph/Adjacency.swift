@@ -13,7 +13,7 @@ struct Adjacency {
     private let starts: [Int32]
     let edges: [Edge]
 
-    /// Creates the graph of `edges`. O(nodes + edges).
+    /// O(nodes + edges).
     init(nodeCount: Int, edges: [Edge]) {
         let groups = GroupedLists(edges, count: nodeCount) { $0.source }
         self.nodeCount = nodeCount
@@ -21,7 +21,6 @@ struct Adjacency {
         self.edges = groups.members
     }
 
-    /// Returns the indices of the edges that leave `node`.
     func edgeIndices(from node: Int32) -> Range<Int> {
         Int(starts[Int(node)])..<Int(starts[Int(node) + 1])
     }
@@ -35,7 +34,6 @@ struct Adjacency {
 
         func component(of node: Int32) -> Int { Int(componentOfNode[Int(node)]) }
 
-        /// Returns true if both ends of the edge are in the same component.
         func containsBothEnds(_ edge: Edge) -> Bool {
             component(of: edge.source) == component(of: edge.target)
         }
@@ -80,7 +78,6 @@ extension Adjacency {
         private var nextEdge: [Int32]
         /// The nodes from the start of the search to the current node: the stack of the recursion.
         private var path: [Int32] = []
-        /// The discovered nodes without a component, in the order of discovery.
         private var unassigned: [Int32] = []
 
         init(_ graph: Adjacency, kinds: Kinds) {

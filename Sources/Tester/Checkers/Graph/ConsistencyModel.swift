@@ -10,7 +10,6 @@ package struct ConsistencyModel: Hashable, Sendable {
     package let name: String
     /// The ordering edges that a forbidden cycle may contain.
     let ordering: Cycle.OrderingLevel
-    /// The types of all forbidden anomalies.
     private let forbiddenTypes: Set<String>
 
     /// Creates the model with this name or alias, such as `PL-SI`; nil if Maelstrom has no such
@@ -21,7 +20,6 @@ package struct ConsistencyModel: Hashable, Sendable {
         self = model
     }
 
-    /// Creates a model that forbids none of the anomalies that Maelstrom detects.
     private init(forbiddingNothing name: String) {
         self.name = name
         ordering = .none
@@ -49,7 +47,6 @@ package struct ConsistencyModel: Hashable, Sendable {
         forbiddenTypes = types
     }
 
-    /// Returns true if the model forbids anomalies of this type.
     package func forbids(_ type: String) -> Bool { forbiddenTypes.contains(type) }
 
     /// Returns true if this model forbids every anomaly that `other` forbids.
@@ -105,7 +102,6 @@ extension ConsistencyModel {
         "strong-PL-1": "strong-read-uncommitted", "strong-PL-2": "strong-read-committed",
     ]
 
-    /// The models that forbid at least one anomaly.
     private static let modelsWithAnomalies: [ConsistencyModel] = [
         .init("read-uncommitted", upTo: .g0, and: readUncommitted),
         .init(

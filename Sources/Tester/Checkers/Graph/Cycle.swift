@@ -74,9 +74,7 @@ struct Cycle {
     /// The ordering edges that a cycle may contain besides data dependencies.
     enum OrderingLevel: CaseIterable, Comparable {
         case none
-        /// Process order: the order in which each client sent its transactions.
         case process
-        /// Real-time order: the order of transactions that did not overlap.
         case realtime
 
         var kinds: DependencyGraph.Kinds {
@@ -96,7 +94,6 @@ struct Cycle {
             }
         }
 
-        /// The suffix of the anomalies' names in Maelstrom.
         var anomalySuffix: String {
             switch self {
             case .none: ""
@@ -136,7 +133,6 @@ struct Cycle {
         self.steps = steps
     }
 
-    /// True if no transaction occurs twice.
     var isSimple: Bool { Set(steps.map(\.transaction)).count == steps.count }
 
     var form: Form {

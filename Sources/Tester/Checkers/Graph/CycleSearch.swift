@@ -40,12 +40,10 @@ struct CycleSearch {
     /// The components of all edges at this ordering level. Findings are counted in these.
     private let components: Components
     private let hasRegisters: Bool
-    /// The search for examples. It lowers its own `budget` with each edge that it visits.
     private var walker: CycleWalker
     /// The findings of the lower ordering levels, followed by those of this level.
     private var findings: [Finding]
 
-    /// Returns the cycles of `graph`, with ordering edges up to `highestLevel`.
     static func findings(
         in graph: DependencyGraph, upTo highestLevel: Cycle.OrderingLevel
     ) -> [Finding] {
@@ -113,7 +111,6 @@ struct CycleSearch {
         _ = find(.g1c, from: starts, isCertain: true)
     }
 
-    /// Records the self-loops as G1c, unless a G1c cycle has been found already.
     private mutating func recordReadsOfOwnLaterWrites(_ selfLoops: [Edge]) {
         // Maelstrom reports a read of a transaction's own later write only on a larger cycle.
         let loopsOnCycles = selfLoops.filter { components.isOnCycle($0.source) }
@@ -157,7 +154,6 @@ struct CycleSearch {
         _ = find(.g2, from: g2Starts, isCertain: areDetoursRuledOut && candidates.isEmpty)
     }
 
-    /// Searches for cycles with exactly one anti-dependency, and records them.
     private mutating func findGSingle(
         from starts: [Edge], _ g1cComponents: Components
     ) -> GSingleOutcome {

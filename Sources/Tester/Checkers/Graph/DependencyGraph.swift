@@ -28,7 +28,6 @@ struct DependencyGraph {
         /// The continuation of an edge of another kind through an auxiliary node.
         static let continuation = Kinds(rawValue: 32)
 
-        /// The data dependencies, which follow from what transactions read and wrote.
         static let data: Kinds = [.writeWrite, .writeRead, .readWrite, .continuation]
     }
 
@@ -65,8 +64,6 @@ struct DependencyGraph {
         edges.reserveCapacity(transactionCount * 4)
     }
 
-    /// Adds an edge.
-    ///
     /// An edge from a transaction to itself never enters `edges`. Without registers, it is ignored.
     /// With registers, it counts for `hasDataDependencies`, and a `writeRead` is kept in
     /// `selfLoops`: the transaction has read a value that it wrote only later.
@@ -90,7 +87,6 @@ struct DependencyGraph {
         }
     }
 
-    /// Returns true if the graph has an ordering edge of the kinds of `level`.
     func hasOrderingEdges(_ level: Cycle.OrderingLevel) -> Bool {
         !orderingKinds.isDisjoint(with: level.kinds)
     }

@@ -71,7 +71,6 @@ struct KafkaAnalysis {
         checkCausality()
     }
 
-    /// The anomalies, causes before consequences.
     var anomalies: [Anomaly] {
         var anomalies = found.ranked(by: Self.rules)
 
@@ -91,7 +90,6 @@ struct KafkaAnalysis {
         return anomalies
     }
 
-    /// True if polls succeeded, but none returned a message.
     private var pollsAreAlwaysEmpty: Bool {
         history.messages.allSatisfy { $0.firstPollOperation == nil }
             && history.operations.contains { $0.outcome == .ok && $0.isPoll }

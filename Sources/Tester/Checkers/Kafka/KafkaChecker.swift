@@ -3,15 +3,13 @@ import JSON
 /// The checker of the workload `kafka`, with Maelstrom's rules: no message may be lost, duplicated
 /// or reordered.
 ///
-/// The checker collects the sends and polls in a `KafkaHistory`, has `KafkaAnalysis` find the
-/// anomalies, and turns them into a verdict. Where Maelstrom's checker would abort, the verdict is
-/// unknown.
+/// Where Maelstrom's checker would abort, the verdict is unknown.
 package struct KafkaChecker: HistoryChecker {
     private var history = KafkaHistory()
 
     package init() {}
 
-    /// Records `operation`. Always returns nil, because replies are judged only together.
+    /// Always returns nil, because replies are judged only together.
     @discardableResult
     package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         history.add(operation)

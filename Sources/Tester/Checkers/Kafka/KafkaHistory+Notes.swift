@@ -40,7 +40,6 @@ extension KafkaHistory {
         let firstSends = firstAcknowledgementNanoseconds
         var fruitlessPolls: [Int: FruitlessPolls] = [:]
         var assignedKeys: [Int: Set<KeyID>] = [:]
-        // The clients that have received a message.
         var servedProcesses: Set<Int> = []
 
         let invocationOrder = operations.indices.sorted {

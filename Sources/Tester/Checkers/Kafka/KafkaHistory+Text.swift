@@ -55,7 +55,6 @@ extension KafkaHistory {
     // MARK: The history of a key
 
     private static let emptyPollText = "polled nothing"
-    /// The number of messages that the line of a poll shows.
     private static var maxShownMessages: Int { 8 }
 
     /// Consecutive empty polls of one client.

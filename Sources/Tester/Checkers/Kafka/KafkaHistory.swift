@@ -33,9 +33,7 @@ struct KafkaHistory: Sendable {
         case assign(Set<KeyID>)
     }
 
-    /// A client's request with its reply.
     struct Operation: Sendable {
-        /// The number of the client.
         let process: Int
         let begin: HistoryOperation.Moment
         /// The completion; nil if the history ends before it.
@@ -64,11 +62,9 @@ struct KafkaHistory: Sendable {
     struct Message: Sendable {
         let key: KeyID
         let value: JSONValue
-        /// The operation that sent the message; nil if there is none.
         var sendOperation: Int?
         /// The offsets that replies gave to the message. Polls of a known offset are left out.
         var observations: [Observation] = []
-        /// The first operation that polled the message; nil if there is none.
         var firstPollOperation: Int?
     }
 
@@ -83,7 +79,6 @@ struct KafkaHistory: Sendable {
     /// The messages in the latest poll of each key.
     private var latestPolls: [KeyID: [Entry]] = [:]
 
-    /// True if a client got the result of a send or a poll.
     var hasSuccessfulSendOrPoll: Bool {
         operations.contains { $0.outcome == .ok && !$0.isAssignment }
     }
@@ -177,7 +172,6 @@ struct KafkaHistory: Sendable {
         keys.intern(of: .string(key.plainText))
     }
 
-    /// Returns the ID of a message, and adds the message if it is new.
     private mutating func internMessage(_ value: JSONValue, of key: KeyID) -> MessageID {
         let valueID = values.intern(of: value)
         let keyAndValue = UInt64(UInt32(key)) << 32 | UInt64(UInt32(valueID))

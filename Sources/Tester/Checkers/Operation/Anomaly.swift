@@ -14,7 +14,6 @@ package struct Anomaly: Sendable {
     package let type: String
     /// True if the anomaly makes the history invalid.
     package var isForbidden = true
-    /// The number of instances found.
     package var count: Int
     /// The first or clearest instance in a few words, such as `a message was lost: key 7`.
     package let summary: String
@@ -94,9 +93,7 @@ extension [Anomaly] {
 
 /// A line of a counterexample: something that a client did or observed.
 package struct Evidence: Hashable, Sendable {
-    /// The number of the client.
     package let process: Int
-    /// The position and the time of the event in the history.
     package let moment: HistoryOperation.Moment
     /// A clause without its subject, such as `read 3 from key 7`.
     package let text: String

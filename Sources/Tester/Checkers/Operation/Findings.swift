@@ -41,10 +41,8 @@ package struct Findings: Sendable {
         self.failureKind = failureKind
     }
 
-    /// The most severe anomaly that makes the history invalid; nil if there is none.
     package var worstForbiddenAnomaly: Anomaly? { anomalies.first(where: \.isForbidden) }
 
-    /// Returns the findings on a history that cannot be judged, for this reason.
     package static func unknown(because reason: String, _ anomalies: [Anomaly] = []) -> Findings {
         Findings(
             .unknown, reason: reason, results: ["error": .string(reason)], anomalies: anomalies)
@@ -64,7 +62,6 @@ package enum Validity: Comparable, Sendable {
     case unknown
     case valid
 
-    /// The verdict in capitals, such as `VALID`.
     package var uppercasedName: String { "\(self)".uppercased() }
 
     /// Maelstrom's exit status for this verdict.

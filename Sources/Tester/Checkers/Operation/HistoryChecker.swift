@@ -1,7 +1,5 @@
 /// A checker of the history of one run.
 ///
-/// The caller adds the operations one at a time, and asks for `findings()` to get the verdict.
-///
 /// This is the entry to the module `Checkers`, which has our counterparts of Elle and Knossos, the
 /// checkers of the test tool Jepsen. `HistoryOperation`s go in, and `Findings` come out. The module
 /// does not depend on the simulator. Read `HistoryOperation.swift` next. The other parts are:

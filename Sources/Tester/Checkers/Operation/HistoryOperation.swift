@@ -31,7 +31,6 @@ package struct HistoryOperation: Sendable {
         }
     }
 
-    /// The outcome for the client.
     package enum Outcome: Hashable, Sendable {
         case ok
         /// The operation did not take effect.
@@ -48,7 +47,6 @@ package struct HistoryOperation: Sendable {
     package let function: String
     /// The `:value` of the invocation, such as `[5, null]` for the read above.
     package let request: JSONValue
-    /// The entry with the invocation.
     package let begin: Moment
     package private(set) var outcome = Outcome.open
     /// The entry with the outcome; nil for an open operation.
@@ -66,7 +64,7 @@ package struct HistoryOperation: Sendable {
     /// slower than the last.
     package var compactReadValues: (any Sendable)?
 
-    /// Creates an operation. If `end` is nil, the operation is open.
+    /// If `end` is nil, the operation is open.
     package init(
         process: Int, function: String, request: JSONValue, begin: Moment,
         end: (moment: Moment, outcome: Outcome, result: JSONValue)? = nil, isFinal: Bool = false

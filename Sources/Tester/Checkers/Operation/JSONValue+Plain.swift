@@ -2,13 +2,11 @@ package import JSON
 
 /// Shorthands for reading JSON of an unknown shape, such as the requests and replies in a test.
 extension JSONValue {
-    /// The text of a string; nil for any other value.
     package var string: String? { if case .string(let text) = self { text } else { nil } }
 
     /// The elements of an array; empty for any other value.
     package var arrayOrEmpty: [JSONValue] { if case .array(let list) = self { list } else { [] } }
 
-    /// The object; nil for any other value.
     package var object: JSONObject? { if case .object(let object) = self { object } else { nil } }
 
     /// The text of a string without its quotation marks, and the JSON text of any other value.

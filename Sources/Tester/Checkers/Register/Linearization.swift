@@ -35,7 +35,6 @@ struct Linearization {
 
     /// A state that is possible at one point of the history.
     private struct State: Hashable {
-        /// The value of the register.
         var value: Int32
         /// The slots of the pending operations that have taken effect.
         var appliedPending = SlotSet()
@@ -112,7 +111,6 @@ struct Linearization {
 
     // MARK: The events of the history
 
-    /// The invocation or the completion of an operation.
     private struct Event {
         let historyIndex: Int
         let operation: Int
@@ -239,7 +237,6 @@ struct Linearization {
         return !states.isEmpty
     }
 
-    /// Returns the states after one more operation, pending or open, has taken effect.
     private func successors(of state: State) -> [State] {
         var successors: [State] = []
 
@@ -278,7 +275,6 @@ struct Linearization {
         return successors
     }
 
-    /// Returns the state after applying all pending reads that returned its value.
     private func applyingReads(to state: State) -> State {
         var state = state
         for (slot, index) in pendingOperationBySlot.enumerated() {

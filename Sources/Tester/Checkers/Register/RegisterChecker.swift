@@ -3,8 +3,7 @@ package import JSON
 /// The checker of the workload `lin-kv`: each key must be a linearizable register. It follows
 /// Maelstrom, and its checker Knossos.
 ///
-/// The checker sorts the operations by key, has `Linearization` judge each key, and explains the
-/// first key that fails: `a read of key 5 returned 1, a stale or future value`.
+/// It explains the first key that fails: `a read of key 5 returned 1, a stale or future value`.
 package struct RegisterChecker: HistoryChecker {
     /// The interned numbers of null, and of the initial value if it is not null.
     private static var nullValue: Int32 { 0 }
@@ -17,7 +16,6 @@ package struct RegisterChecker: HistoryChecker {
 
     private let initialValue: InitialValue
 
-    /// Creates the checker of a run whose registers begin with `initialValue`.
     package init(initialValue: InitialValue = .known(.null)) {
         self.initialValue = initialValue
         // These two come first, so that they get the numbers above.
@@ -25,7 +23,7 @@ package struct RegisterChecker: HistoryChecker {
         if case .known(let value) = initialValue { _ = values.intern(of: value) }
     }
 
-    /// Records `operation`. Always returns nil, because replies are judged only together.
+    /// Always returns nil, because replies are judged only together.
     @discardableResult
     package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         let (keyValue, argument) = operation.keyAndArgument
@@ -106,8 +104,7 @@ package struct RegisterChecker: HistoryChecker {
         return findings
     }
 
-    /// Returns the verdict with its reason. A key that fails outweighs a key that could not be
-    /// checked.
+    /// A key that fails outweighs a key that could not be checked.
     private func verdict(anomaly: Anomaly?, obstacle: String?) -> Findings {
         if let anomaly { return Findings(.invalid, reason: anomaly.summary, anomalies: [anomaly]) }
         if let obstacle { return Findings(.unknown, reason: obstacle) }

@@ -1,8 +1,6 @@
 import JSON
 
 /// The operations on one register.
-///
-/// It also finds evidence for advice, such as a value that the key had before any write.
 struct RegisterHistory: Sendable {
     /// The number of early operations that are searched for an initial value.
     private static var initialValueSearchLength: Int { 64 }
@@ -14,7 +12,7 @@ struct RegisterHistory: Sendable {
     /// The index in `operations` of each of the `constraints`.
     private var operationIndices: [Int] = []
 
-    /// Adds an operation. `constraint` is nil if it says nothing about the register.
+    /// `constraint` is nil if the operation says nothing about the register.
     mutating func add(_ operation: HistoryOperation, constraint: RegisterOperation?) {
         operations.append(operation)
         guard let constraint else { return }

@@ -16,7 +16,6 @@ struct RegisterOperation: Sendable {
     }
 
     let action: Action
-    /// The history index of the invocation.
     let invocationIndex: Int
     /// The history index of the successful completion; nil if the operation may take effect at any
     /// time after its invocation, or never.

@@ -8,7 +8,6 @@ struct ClojureHashOrder: Comparable {
     /// selects a branch, so these are the path to the list.
     private let branches: [UInt32]
 
-    /// Creates the sort key of a list of integers.
     init(_ list: some Collection<Int>) {
         // Clojure's hash of an ordered collection.
         var combined: UInt32 = 1

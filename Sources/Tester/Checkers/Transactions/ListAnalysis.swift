@@ -84,13 +84,11 @@ struct ListAnalysis {
         }
     }
 
-    /// Returns the transaction that appended `element`; nil if there is none.
     private func appender(of element: Int32) -> Int32? {
         let transaction = appends[Int(element)].transaction
         return transaction >= 0 ? transaction : nil
     }
 
-    /// Returns the transaction that appended `element`; nil if there is none, or if it failed.
     private func appenderUnlessFailed(of element: Int32) -> Int32? {
         guard let transaction = appender(of: element) else { return nil }
         return log[transaction: transaction].mayHaveCommitted ? transaction : nil
@@ -105,7 +103,6 @@ struct ListAnalysis {
         let list: ArraySlice<Int32>
     }
 
-    /// Replays each successful transaction, to find wrong reads and lost updates.
     private mutating func replayTransactions() {
         var states: [Int32: ListState] = [:]
         // The latest transaction that made each update.

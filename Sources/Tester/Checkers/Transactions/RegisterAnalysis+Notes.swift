@@ -45,7 +45,6 @@ extension RegisterAnalysis {
             let seen = readsOfTransactions[reader].prefix(Self.maxCheckedReadCount).map {
                 $0.version
             }
-            // Try each pair of versions once.
             for left in seen {
                 for right in seen where left < right {
                     guard areInterleaved(left, right, readBy: reader) else { continue }

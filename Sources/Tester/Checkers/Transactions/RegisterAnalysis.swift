@@ -163,7 +163,6 @@ struct RegisterAnalysis {
         }
     }
 
-    /// Replays each successful transaction, to find wrong reads and lost updates.
     private mutating func replayTransactions() {
         var states: [Int32: KeyState] = [:]
         // For each version, the latest transaction that read it and then overwrote it. The nil
@@ -317,7 +316,6 @@ struct RegisterAnalysis {
 
     // MARK: Dependencies
 
-    /// Orders the writer of each version before its readers.
     private mutating func addWriteReadDependencies() {
         for read in reads {
             guard let writer = successfulWriter(of: read.version) else { continue }
@@ -353,7 +351,6 @@ struct RegisterAnalysis {
         }
     }
 
-    /// Pairs each version with its `successfulWriter`, and leaves out the versions that have none.
     private func successfulWrites(of versions: [Int32]) -> [TransactionLog.Write] {
         versions.compactMap { version in
             guard let writer = successfulWriter(of: version) else { return nil }

@@ -2,8 +2,7 @@
 ///
 /// `ListAnalysis` or `RegisterAnalysis` fills this value. Some anomalies need no cycle detection,
 /// such as `a failed transaction's write was read: key 1, value 3`, and are added here by their
-/// names in Elle, Maelstrom's checker of transactions. The others are cycles in `graph`, which
-/// `TransactionChecker` searches afterwards.
+/// names in Elle. The others are cycles in `graph`, which `TransactionChecker` searches afterwards.
 ///
 /// Transactions, keys and versions are passed as their numbers in `log`.
 ///
@@ -31,7 +30,6 @@ struct TransactionAnomalies {
 
     private let log: TransactionLog
     private var found: [Anomaly] = []
-    /// The dependencies between transactions.
     var graph: DependencyGraph
     /// The reason why the history cannot be judged; nil if it can.
     var obstacle: String?
@@ -45,7 +43,7 @@ struct TransactionAnomalies {
     /// is none. It is shown only if a consistency model forbids the anomaly `internal`.
     private(set) var nullThenValueNote: String?
 
-    /// Starts without anomalies. `hasRegisters` is false if the keys hold lists.
+    /// `hasRegisters` is false if the keys hold lists.
     init(_ log: TransactionLog, hasRegisters: Bool) {
         self.log = log
         graph = DependencyGraph(
@@ -53,7 +51,6 @@ struct TransactionAnomalies {
         obstacle = log.obstacle
     }
 
-    /// The anomalies that need no cycle detection, in the order of `adviceByType`, with advice.
     var anomaliesWithoutCycles: [Anomaly] { found.ranked(by: Self.adviceByType) }
 
     /// Adds an instance of an anomaly, with the transactions' accesses to `key` as its evidence.

@@ -9,8 +9,8 @@ import Text
 /// transaction's write. A history is invalid if one of the consistency models, such as
 /// `serializable`, forbids one of its anomalies.
 ///
-/// Elle is Jepsen's checker of transactions. By default, the verdict is Maelstrom's. A mistake that
-/// Maelstrom overlooks becomes a *note*, and also the findings' *defect* if the history proves it.
+/// By default, the verdict is Maelstrom's. A mistake that Maelstrom overlooks becomes a *note*, and
+/// also the findings' *defect* if the history proves it.
 package struct TransactionChecker: HistoryChecker {
     /// The type of the keys' values.
     package enum Values: Sendable {
@@ -40,7 +40,7 @@ package struct TransactionChecker: HistoryChecker {
             initialValue: values == .registers ? initialValue : .null, readsLists: values == .lists)
     }
 
-    /// Records a transaction. Returns nil, because single replies are not judged on arrival.
+    /// Always returns nil, because replies are judged only together.
     @discardableResult
     package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         if operation.function == "txn" { log.add(operation) }
@@ -54,7 +54,6 @@ package struct TransactionChecker: HistoryChecker {
         findings(forModelGroups: models.map { [$0] })
     }
 
-    /// Returns a line for each transaction that used the key; nil if the key is unknown.
     package func keyHistory(ofKey key: String) -> [Evidence]? {
         log.keys.number(ofText: key).map { log.keyHistory(of: $0) }
     }
@@ -92,7 +91,6 @@ package struct TransactionChecker: HistoryChecker {
         }
     }
 
-    /// Returns the dependency graph and the anomalies that need no cycle, or else an obstacle.
     private func analyzeLog() -> TransactionAnomalies {
         switch values {
         case .lists: ListAnalysis(log).anomalies
@@ -100,7 +98,6 @@ package struct TransactionChecker: HistoryChecker {
         }
     }
 
-    /// The reason why the types of the keys prevent a verdict; nil if they do not.
     private var keyTypeObstacle: String? {
         guard values == .registers, log.hasMixedKeyTypes else { return nil }
         return "some keys are numbers and some are strings: return keys unchanged"

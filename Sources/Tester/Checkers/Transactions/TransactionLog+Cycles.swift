@@ -4,7 +4,6 @@
 ///     read key 1 without 1, which process 2 wrote
 ///     read key 2 without 1, which process 1 wrote
 extension TransactionLog {
-    /// Returns the anomaly for the cycles of one form, with the example cycle as its evidence.
     func anomaly(of finding: CycleSearch.Finding) -> Anomaly {
         let summary: String
         let advice: String
@@ -51,7 +50,6 @@ extension TransactionLog {
             self[transaction: cycle.steps[index].transaction].begin.index
         }
 
-        // Start with the transaction that was invoked first.
         let earliest = cycle.steps.indices.min {
             invocationIndex(ofStep: $0) < invocationIndex(ofStep: $1)
         }

@@ -10,7 +10,6 @@ extension TransactionLog {
             .map(Int32.init)
     }
 
-    /// Adds an edge to `graph` from each transaction to its successors, in the orders of `levels`.
     func addTimeEdges(to graph: inout DependencyGraph, _ levels: Set<Cycle.OrderingLevel>) {
         if levels.contains(.process) {
             var latestOfProcess: [Int: Int32] = [:]

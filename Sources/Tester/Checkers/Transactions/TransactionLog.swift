@@ -27,7 +27,6 @@ struct TransactionLog: Sendable {
     }
 
     struct Transaction: Sendable {
-        /// The number of the client.
         let process: Int
         let begin: HistoryOperation.Moment
         /// Nil if the history ends before the transaction does.
@@ -36,11 +35,9 @@ struct TransactionLog: Sendable {
         /// The range of its steps in the log's `steps`.
         let steps: Range<Int>
 
-        /// True unless the transaction is known to have failed.
         var mayHaveCommitted: Bool { outcome != .failed }
     }
 
-    /// A value of a key.
     struct Version: Sendable {
         let key: Int32
         /// The number of the value in `values`.
@@ -62,7 +59,6 @@ struct TransactionLog: Sendable {
     /// The versions in the lists that were read, one list after another.
     private(set) var elements: [Int32] = []
     private(set) var versions: [Version] = []
-    /// The distinct keys and values.
     private(set) var keys = Interner()
     private var values = Interner()
     /// The number of each version, by its key and its value packed into one number.
@@ -77,7 +73,6 @@ struct TransactionLog: Sendable {
 
     /// The value of each register before the first write; null unless the user specified another.
     private let initialValue: JSONValue
-    /// True if reads return lists.
     private let readsLists: Bool
 
     init(initialValue: JSONValue, readsLists: Bool) {
@@ -219,7 +214,6 @@ struct TransactionLog: Sendable {
         steps.append(Step(isRead: true, key: key, version: Self.nilVersion, listRange: range))
     }
 
-    /// Returns the number of a version, assigning the next number if the version is new.
     private mutating func internVersion(of key: Int32, _ value: JSONValue) -> Int32 {
         let valueNumber = values.intern(of: value)
         let keyAndValue = (UInt64(UInt32(key)) << 32) | UInt64(UInt32(valueNumber))
@@ -267,6 +261,5 @@ struct TransactionLog: Sendable {
         steps[transactions[Int(transaction)].steps]
     }
 
-    /// True if a client got the result of a transaction.
     var hasSuccessfulTransaction: Bool { transactions.contains { $0.outcome == .ok } }
 }

@@ -170,11 +170,9 @@ struct VersionOrder {
             let begin = log[transaction: transaction].begin.index
             for use in uses(in: transaction) {
                 if event.isCompletion {
-                    // Transactions that begin from now on must follow this use.
                     let finalVersion = FinalVersion(transaction: transaction, version: use.last)
                     frontiers[Int(use.key)].add(finalVersion, begin: begin, end: event.index)
                 } else {
-                    // An invocation: the use follows those that have completed so far.
                     for member in frontiers[Int(use.key)].members {
                         addEdge(from: member.finalVersion, to: use, in: transaction)
                     }

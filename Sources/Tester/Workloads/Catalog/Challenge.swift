@@ -1,11 +1,10 @@
 package import Engine
 
-/// One of the Gossip Glomers challenges, with the options of its command.
+/// A challenge, with the options of its `maelstrom test` command.
 ///
-/// Gossip Glomers is a series of exercises in distributed systems, each of which prescribes a
-/// `maelstrom test` command. Challenge 4, for example, runs a grow-only counter on 3 nodes for 20
-/// seconds, at 100 operations per second and with partitions. The broadcast challenges come from
-/// `BroadcastChallenge`; some of them also limit the messages and the latency.
+/// Challenge 4, for example, runs a grow-only counter on 3 nodes for 20 seconds, at 100 operations
+/// per second and with partitions. The broadcast challenges come from `BroadcastChallenge`; some of
+/// them also limit the messages and the latency.
 package struct Challenge: Sendable {
     /// The name on the challenge's page, such as `3d`.
     package let name: String
@@ -16,7 +15,6 @@ package struct Challenge: Sendable {
     var rate = 1_000.0
     /// The mean latency between nodes.
     var latencyMilliseconds = 0
-    /// True if the nemesis partitions the network.
     var hasPartitions = false
     /// The limits on messages and latency; nil if there are none.
     package var limits: ChallengeLimits?
@@ -63,7 +61,6 @@ package struct Challenge: Sendable {
             consistencyModel: model)
     }
 
-    /// Returns the challenge called `name`; nil if there is none.
     package static func named(_ name: String) -> Challenge? { all.first { $0.name == name } }
 
     /// True if nodes must pass a run with partitions. The command of 3d has no partitions, but that

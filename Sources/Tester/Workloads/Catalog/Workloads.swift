@@ -12,7 +12,6 @@ package enum Workloads {
 
     package static var names: [String] { all.map { $0.name } }
 
-    /// Returns the workload called `name`; nil if there is none.
     package static func named(_ name: String) -> (any MaelstromWorkload)? {
         all.first { $0.name == name }
     }

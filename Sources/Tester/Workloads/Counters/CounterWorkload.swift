@@ -68,7 +68,7 @@ private struct CounterChecker: HistoryChecker {
     /// The final reads, whose values may be too large for an `Int`.
     var finalReads: [HistoryOperation] = []
 
-    /// Records an operation. It returns no mistake, because reads are judged only at the end.
+    /// Returns no mistake, because reads are judged only at the end.
     mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         let delta = operation.function == "add" ? (operation.request.integer ?? 0) : 0
         switch operation.outcome {

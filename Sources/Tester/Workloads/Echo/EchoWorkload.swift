@@ -23,7 +23,6 @@ package struct EchoWorkload: MaelstromWorkload {
         }
     }
 
-    /// Returns the whole reply.
     package func historyValue(of reply: JSONObject, to request: JSONObject) -> JSONValue {
         .object(reply)
     }
@@ -38,7 +37,6 @@ private struct EchoChecker: HistoryChecker {
     /// The requests that were refused, or got a wrong echo.
     private var errors: [HistoryOperation] = []
 
-    /// Records an operation, and returns the node's mistake if it echoed something else.
     mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         switch operation.outcome {
         case .ok:

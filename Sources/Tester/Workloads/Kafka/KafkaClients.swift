@@ -30,7 +30,6 @@ struct KafkaClients: WorkloadClients {
         var highestOffsets: [String: Int] = [:]
     }
 
-    /// A send or a poll that has been drawn at random.
     private struct DrawnOperation {
         /// The slot of its key in `keys`.
         let slot: Int
@@ -42,7 +41,6 @@ struct KafkaClients: WorkloadClients {
 
     private var clients: [Client]
     private var keys: KeyPool
-    /// The highest offsets that any client has sent and polled.
     private var progress = KafkaProgress()
     private var random: RandomStream
     /// A send or a poll that comes after the assignment of its key.
@@ -233,7 +231,6 @@ struct KafkaClients: WorkloadClients {
 
 /// The offsets that all clients together have sent and polled.
 private struct KafkaProgress: Sendable {
-    /// The highest offsets of a key.
     private struct Offsets: Sendable {
         var sent = KafkaProgress.noOffset
         var polled = KafkaProgress.noOffset
@@ -243,7 +240,6 @@ private struct KafkaProgress: Sendable {
     static var noOffset: Int { -1 }
 
     private var offsetsByKey: [String: Offsets] = [:]
-    /// The keys with messages that no client has polled yet.
     private(set) var keysWithUnpolledMessages: Set<String> = []
 
     /// All keys with messages.

@@ -58,7 +58,6 @@ package struct KafkaWorkload: MaelstromWorkload {
 
     package func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker { KafkaChecker() }
 
-    /// Returns the messages that the dashboard shows for the result of a `send` or a `poll`.
     package func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
         guard let step = value.arrayOrEmpty.first?.arrayOrEmpty, step.first == .string(function)
         else { return nil }

@@ -74,8 +74,6 @@ package struct LinKVWorkload: MaelstromWorkload {
     }
 }
 
-/// The clients of `lin-kv`.
-///
 /// Each *group*, of two clients per node, shares a key, and moves to a fresh key after
 /// `maxProcessesPerKey` processes have used it. A client becomes a new process after each
 /// indeterminate operation.
@@ -89,9 +87,7 @@ package struct LinKVWorkload: MaelstromWorkload {
 ///     group 1     6   7   8    write or cas
 ///                 9  10  11    write or cas
 private struct LinKVClients: WorkloadClients {
-    /// The number of clients that a group has at each node.
     static let clientsPerNode = 2
-    /// The number of processes that may use a key.
     static let maxProcessesPerKey = 20
     /// The number of different values that clients write, from 0 up.
     private static let valueCount = 5
@@ -100,7 +96,6 @@ private struct LinKVClients: WorkloadClients {
         var key: Int
         /// The clients whose current process has used the key.
         var clients: Set<Int> = []
-        /// The number of processes that have used the key.
         var processCount = 0
     }
 

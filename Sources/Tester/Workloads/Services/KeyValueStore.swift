@@ -31,7 +31,6 @@ struct KeyValueStore: Service {
         }
     }
 
-    /// Sets the key to `to` if its value is `from`, or if it is missing and may be created.
     private mutating func compareAndSet(_ key: JSONValue, _ request: JSONObject) -> JSONObject {
         if let value = values[key] {
             let expected = request["from"] ?? .null

@@ -2,8 +2,7 @@ package import Checkers
 import Engine
 package import Maelstrom
 
-/// A Maelstrom service that nodes may call, such as a key-value store. It is reached over the
-/// network like a node, but partitions never affect it.
+/// A service is reached over the network like a node, but partitions never affect it.
 ///
 /// For example, a node sends `{"type": "read", "key": "sum"}` to the address `lin-kv`, and gets
 /// `{"type": "read_ok", "value": 3}`.
@@ -22,8 +21,6 @@ package struct Services: Sendable {
     /// The service at each of the `addresses`.
     private var services: [any Service]
 
-    /// Creates the services without any data.
-    ///
     /// If `isSequential` is true, clients of `seq-kv` never see it go back in time. In Maelstrom
     /// they may if they are 32 or more changes behind.
     package init(seed: UInt64, isSequential: Bool) {

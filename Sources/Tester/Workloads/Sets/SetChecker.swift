@@ -23,7 +23,6 @@ struct SetChecker: HistoryChecker {
 
     /// An addition or a read, without its values.
     fileprivate struct Step: Sendable {
-        /// The number of the client in the history.
         let process: Int
         let begin: Moment
         let end: Moment
@@ -54,7 +53,6 @@ struct SetChecker: HistoryChecker {
     /// Live clients add 0, 1, 2 …, so they need only the first kind. The limit can grow until the
     /// first value is interned.
     private var directIDLimit = 1 << 17
-    /// The values of the second kind.
     private var interned = Interner()
 
     private var states: [ValueID: ValueState] = [:]
@@ -63,7 +61,6 @@ struct SetChecker: HistoryChecker {
     private var knownValues = ValueSet()
     /// The values whose addition has ended, with any outcome.
     private var addedValues = ValueSet()
-    /// The number of reads that listed a value more than once.
     private var duplicateReadCount = 0
     /// The function name of additions: `broadcast` or `add`.
     private var additionName = ""
@@ -219,7 +216,6 @@ struct SetChecker: HistoryChecker {
 
     /// The added values by their fate, in the order of their additions.
     private struct Classification {
-        /// The number of values that clients tried to add.
         var attemptCount = 0
         var lost: [ValueID] = []
         var neverRead: [ValueID] = []
@@ -249,11 +245,9 @@ struct SetChecker: HistoryChecker {
             let lastAbsentIndex = state.lastAbsent?.begin.index ?? -1
             let lastPresentIndex = state.lastPresent?.begin.index ?? -1
             if lastAbsentIndex < lastPresentIndex {
-                // Stable: a read has the value, and no later read lacks it.
                 let latency = Self.milliseconds(from: state.knownSince, to: state.lastAbsent)
                 result.stableLatencies.append(latency)
             } else if let knownSince = state.knownSince, knownSince.index < lastAbsentIndex {
-                // Lost: the last read lacks the value, although it was known before.
                 let latency = Self.milliseconds(from: knownSince, to: state.lastPresent)
                 result.lost.append(id)
                 result.lostLatencies.append(latency)
@@ -314,7 +308,6 @@ struct SetChecker: HistoryChecker {
         return findings
     }
 
-    /// Returns the results with Maelstrom's names.
     private func results(from values: Classification) -> JSONObject {
         var results: JSONObject = [
             "stable-count": JSONValue(values.stableLatencies.count),

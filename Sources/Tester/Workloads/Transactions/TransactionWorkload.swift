@@ -25,12 +25,10 @@ package struct TransactionWorkload: MaelstromWorkload {
         return dataType == .registers ? common.union([.keyOrder, .initialValue]) : common
     }
 
-    /// Each key has a register.
     package static let registers = TransactionWorkload(
         name: "txn-rw-register", transactionStepNames: ["r", "w", "read", "write"],
         dataType: .registers)
 
-    /// Each key has a list, to which clients append.
     package static let lists = TransactionWorkload(
         name: "txn-list-append", transactionStepNames: ["r", "append"], dataType: .lists)
 
@@ -129,7 +127,6 @@ package struct TransactionWorkload: MaelstromWorkload {
     }
 }
 
-/// Clients that send transactions of random reads and writes.
 private struct TransactionClients: WorkloadClients {
     let keepsClientNames = true
     private let writeName: JSONValue

@@ -29,7 +29,6 @@ package struct UniqueIDsWorkload: MaelstromWorkload {
 /// Maelstrom also reports the lowest and the highest identifier, and gives up if they cannot be
 /// ordered, such as a number and a string. The verdict is then unknown.
 private struct IdentifierChecker: HistoryChecker {
-    /// The number of duplicates that the results list.
     private static let maxListedDuplicates = 48
 
     /// The times that one identifier was issued.
@@ -53,7 +52,7 @@ private struct IdentifierChecker: HistoryChecker {
     /// The first identifier that could not be ordered, after the lowest until then; nil if none.
     private var incomparable: (JSONValue, JSONValue)?
 
-    /// Counts an operation. It returns no mistake, because one reply alone cannot be wrong.
+    /// Returns no mistake, because one reply alone cannot be wrong.
     mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         attemptedCount += 1
         guard operation.outcome == .ok else { return nil }
@@ -127,7 +126,6 @@ private struct IdentifierChecker: HistoryChecker {
         }
     }
 
-    /// Returns the results with Maelstrom's names.
     private func results(with duplicates: [Duplicate]) -> JSONObject {
         let counts = duplicates.prefix(Self.maxListedDuplicates).map {
             ("\($0.id)", JSONValue($0.occurrences.count))

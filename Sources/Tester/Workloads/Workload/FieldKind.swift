@@ -39,14 +39,12 @@ package enum FieldKind: Sendable {
         }
     }
 
-    /// An element of a list or an object that has the wrong form.
     struct WrongElement {
         /// The element in a remark, such as `the step ["r",7]`.
         let text: String
         let advice: String
     }
 
-    /// Returns the first wrong element of a list or an object; nil if there is none.
     func firstWrongElement(in value: JSONValue) -> WrongElement? {
         switch (self, value) {
         case (.steps, .array(let steps)): Self.firstWrongStep(in: steps)

@@ -24,9 +24,7 @@ struct HistoryRecorder: Sendable {
     private var pending: [Int: PendingOperation] = [:]
     /// True from the recovery period on, if the workload has final reads.
     private var isInFinalPhase = false
-    /// True if the run ended before the final reads.
     private(set) var hasEndedBeforeFinalReads = false
-    /// The number of entries of the history so far.
     private(set) var entryCount = 0
 
     /// The history index of the oldest pending invocation; `entryCount` if there is none.

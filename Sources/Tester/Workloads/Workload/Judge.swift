@@ -32,7 +32,6 @@ package struct Judge: Sendable {
     /// Each client's latest final read of a counter; empty for other workloads. A client can have
     /// several final reads in old logs.
     private var finalReads: [FinalRead] = []
-    /// The entry count at which old operations are next settled.
     private var nextSettling = Judge.settlingInterval
     /// The counts for each type of request, in the order of their first appearance.
     private var countsByType: [(type: String, counts: OperationCounts)] = []
@@ -84,8 +83,7 @@ package struct Judge: Sendable {
         finalReads.append(FinalRead(client: client, operation: operation))
     }
 
-    /// Frees the state that is needed only for concurrent operations. Every operation invoked
-    /// before the entry `index` must have been added.
+    /// Every operation invoked before the entry `index` must have been added.
     package mutating func settle(before index: Int) { checker.settle(before: index) }
 
     /// Adds an operation that has ended, or one that is still open at the end of its history.

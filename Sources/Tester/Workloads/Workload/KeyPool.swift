@@ -22,7 +22,6 @@ struct KeyPool: Sendable {
         nextKeyNumber = options.keyCount
     }
 
-    /// Returns the slot of a random key.
     func drawSlot(_ random: inout RandomStream) -> Int {
         // Toss a coin for each slot from the last to the first, and start again if none wins.
         while true {
@@ -32,7 +31,6 @@ struct KeyPool: Sendable {
         }
     }
 
-    /// Returns the number of the key at `slot`.
     subscript(slot: Int) -> Int { keys[slot].number }
 
     /// Returns the next value for the key at `slot`: 1, 2, 3 …. Retires the key after its last.

@@ -38,7 +38,6 @@ package protocol MaelstromWorkload: Sendable {
     var hasDefiniteErrors: Bool { get }
     /// The error codes that correct nodes also return.
     var expectedErrorCodes: Set<Int> { get }
-    /// The options that apply to this workload.
     var supportedOptions: Set<WorkloadOption> { get }
     /// The fields in which messages between nodes carry the values that clients added to a set,
     /// such as `messages`; empty if the workload has no set.
@@ -59,7 +58,6 @@ package protocol MaelstromWorkload: Sendable {
     /// `neighbors` has the names of each node's neighbours.
     func setupRequest(neighbors: [(node: String, neighbors: [String])]) -> ClientRequest?
 
-    /// Creates the clients of a run.
     func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients
 
     /// Returns the value that the history records for a request.
@@ -71,7 +69,6 @@ package protocol MaelstromWorkload: Sendable {
     /// Returns a remark if a well-formed reply does not match its request.
     func mismatch(between reply: JSONObject, and request: JSONObject) -> ReplyMistake?
 
-    /// Creates the checker of a run.
     func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker
 
     /// Returns the dashboard's view of a successful operation with this value; nil to show nothing.

@@ -32,7 +32,6 @@ private let definiteErrorCodes: Set = [1, 10, 11, 12, 14, 20, 21, 22, 30]
 
 /// The type and the fields that the reply to one type of request must have.
 private struct ReplySchema {
-    /// The fields that any reply may have.
     private static let commonNames = ["type", "in_reply_to", "msg_id"]
 
     let requestType: String
@@ -40,8 +39,6 @@ private struct ReplySchema {
 
     private var replyType: String { "\(requestType)_ok" }
 
-    /// Looks for a wrong type, a wrong `msg_id`, a missing or wrong field, and an extra field, in
-    /// this order.
     func firstMistake(in reply: JSONObject) -> ReplyMistake? {
         guard reply["type"] == .string(replyType) else {
             let found = (reply["type"] ?? .null).summary
@@ -58,7 +55,6 @@ private struct ReplySchema {
         return extraField(in: reply)
     }
 
-    /// Looks for a missing field, a wrong element in it, and a value of the wrong kind.
     private func mistake(
         in field: MaelstromWorkload.ReplyField, of reply: JSONObject
     ) -> ReplyMistake? {

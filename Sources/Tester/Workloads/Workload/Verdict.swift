@@ -10,9 +10,7 @@ import Text
 /// 3. If required, enough operations must succeed: `3 operations failed, and all must succeed`.
 package struct Verdict: Sendable {
     package var findings: Findings
-    /// The counts for each type of request.
     package let countsByType: [(type: String, counts: OperationCounts)]
-    /// The counts of all types together.
     package let total: OperationCounts
     /// The share of operations that must succeed; nil if there is no requirement.
     package let requiredAvailability: Double?
@@ -25,7 +23,6 @@ package struct Verdict: Sendable {
         countsByType.filter { !$0.counts.hasSuccess(for: $0.type) }.map(\.type)
     }
 
-    /// True if enough operations succeeded.
     package var isAvailable: Bool {
         guard let requiredAvailability else { return true }
         return okShare >= requiredAvailability
@@ -69,7 +66,6 @@ package struct Verdict: Sendable {
     }
 }
 
-/// The number of operations with each outcome.
 package struct OperationCounts: Hashable, Sendable {
     package internal(set) var ok = 0
     /// The operations that certainly did not take effect.
@@ -88,7 +84,6 @@ package struct OperationCounts: Hashable, Sendable {
         }
     }
 
-    /// Returns the counts with Maelstrom's names.
     fileprivate func json(isValid: Bool) -> JSONObject {
         [
             "valid?": .bool(isValid), "count": JSONValue(all), "ok-count": JSONValue(ok),

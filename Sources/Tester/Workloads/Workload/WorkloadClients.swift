@@ -19,7 +19,6 @@ package protocol WorkloadClients: Sendable {
     /// Otherwise, its next request comes from a new name.
     var keepsClientNames: Bool { get }
 
-    /// Begins an operation.
     mutating func begin(_ turn: ClientTurn) -> OperationStart
 
     /// Returns the next step of an operation after a well-formed reply to its request `call`.
@@ -61,12 +60,10 @@ struct StatelessClients: WorkloadClients {
 
 /// The moment at which a client begins an operation.
 package struct ClientTurn: Sendable {
-    /// The number of the client.
     package let client: Int
     /// The operation that the simulation drew from `MaelstromWorkload.requestKinds`, such as a read
     /// or the broadcast of value 2.
     package let action: ClientOperation.Action
-    /// True in the final phase.
     package let isFinal: Bool
     package let startTime: Instant
 
@@ -84,13 +81,10 @@ package struct ClientTurn: Sendable {
 /// `{"type": "add", "element": 2}`, and `step` is the first thing that the client does.
 package typealias OperationStart = (request: JSONObject, step: ClientStep)
 
-/// A step of an operation.
 package enum ClientStep: Sendable {
-    /// The client sends a request.
     case send(ClientRequest)
     /// The operation succeeds with this result, which is usually the reply.
     case succeed(JSONObject)
-    /// The operation ends as indeterminate.
     case endIndeterminate
 }
 
@@ -100,11 +94,10 @@ package struct WorkloadSetup: Sendable {
     package let clientCount: Int
     /// The mean latency between nodes.
     package let latency: TimeSpan
-    /// The random numbers of the clients.
     package let random: RandomStream
     package let options: WorkloadOptions
 
-    /// Creates the setup of a run of `scenario`. By default, there is one client for each node.
+    /// By default, there is one client for each node.
     package init(_ scenario: Scenario, _ options: WorkloadOptions = WorkloadOptions()) {
         self.options = options
         nodeCount = scenario.nodeCount
@@ -128,7 +121,6 @@ package struct ClientRequest: Sendable {
         self.fields = fields
     }
 
-    /// The type of the reply.
     package var replyType: String { type + "_ok" }
 
     /// The body of the request without `msg_id`.

@@ -13,7 +13,6 @@ package enum WorkloadKind: Sendable {
 }
 
 extension MaelstromWorkload {
-    /// True if the run ends with final reads.
     package var hasFinalReads: Bool { kind == .set || kind == .counter || kind == .log }
     /// True if the final reads may be repeated: each returns its node's whole state.
     package var canRepeatFinalReads: Bool { kind == .set || kind == .counter }

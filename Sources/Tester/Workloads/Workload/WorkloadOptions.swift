@@ -42,7 +42,6 @@ package struct WorkloadOptions: Sendable {
 
     package init() {}
 
-    /// The numeric options, with their key paths.
     package static var numericOptions:
         [(option: WorkloadOption, keyPath: WritableKeyPath<Self, Int>)]
     {
