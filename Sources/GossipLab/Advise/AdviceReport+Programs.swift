@@ -26,9 +26,8 @@ extension AdviceReport {
             subject += hasGivenSettings ? " in \(names)" : " of \(names)"
         }
 
-        let memberlistTrial = shownTrial
         let programTrials = unchanged.compactMap(\.recommendedTrial)
-        let runs = lowestShareText(among: [memberlistTrial] + programTrials)
+        let runs = lowestShareText(among: [shownTrial] + programTrials)
         return ["Keep \(subject): they suffice\(runs).", ""]
     }
 
@@ -64,9 +63,8 @@ extension AdviceReport {
     func caveat(for result: ProgramAdvice) -> String? {
         guard result.isSimulated, let caveat = result.program.defaultsCaveat else { return nil }
 
-        let minNodeCount = caveat.nodeCount
         let isClusterLargeEnough = question.conditionScenarios.contains {
-            $0.nodeCount >= minNodeCount
+            $0.nodeCount >= caveat.nodeCount
         }
         return isClusterLargeEnough ? caveat.words : nil
     }

@@ -111,8 +111,7 @@ extension RaceReport {
     }
 
     private static func mean(of metric: Metric, in outcomes: [RunOutcome]) -> Double? {
-        let estimate = outcomes.mean(of: metric)
-        return estimate.mean
+        outcomes.mean(of: metric).mean
     }
 
     // MARK: Metrics of two contenders

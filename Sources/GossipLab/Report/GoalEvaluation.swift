@@ -110,8 +110,7 @@ struct GoalEvaluation {
     }
 
     private func mean(of metric: Metric, in combination: SweepReport.Combination) -> Double? {
-        let estimate = combination.outcomes.mean(of: metric)
-        return estimate.mean
+        combination.outcomes.mean(of: metric).mean
     }
 
     private func isNearerToGoals(_ one: SweepReport.Combination, _ other: SweepReport.Combination)

@@ -48,8 +48,7 @@ extension LatencyHistogram {
     fileprivate var json: JSONValue {
         guard count > 0 else { return .null }
 
-        let reportedShares = Quantiles<Int>.shares
-        let quantiles = reportedShares.map { share in
+        let quantiles = Quantiles<Int>.shares.map { share in
             (share.compactText, JSONValue(quantile(share)?.inMilliseconds))
         }
         return JSONValue(members: quantiles)

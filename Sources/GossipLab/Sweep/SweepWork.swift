@@ -94,8 +94,7 @@ struct SweepWork {
     {
         runs.contains { run in
             guard let run else { return false }
-            let noCriteria = SweepCriteriaText()
-            return (run.criteria ?? noCriteria) != criteria
+            return (run.criteria ?? SweepCriteriaText()) != criteria
         }
     }
 
