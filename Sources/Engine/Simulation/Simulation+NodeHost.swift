@@ -89,6 +89,10 @@ extension Simulation: NodeHost {
 
     // MARK: Protocol files
 
+    var isObserved: Bool {
+        mutating get { trace.isObserved }
+    }
+
     var hasFailed: Bool { protocolFailure != nil }
 
     mutating func stop(after failure: ProtocolFailure) {
