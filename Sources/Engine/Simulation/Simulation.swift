@@ -8,12 +8,14 @@
 /// methods take as an argument. `SimulatedCluster` pairs the simulation with simulated nodes, and
 /// `LiveSimulation` with real programs.
 ///
-/// Three rules make a run repeatable:
+/// Two rules make a run repeatable:
 ///
 /// - Events at the same instant are handled in the order in which they were queued.
-/// - Events are not cancelled. An outdated event stays in the queue, and its handler ignores it.
 /// - The network, the clients and the faults each have their own random stream, so that a draw by
 ///   one does not shift the random numbers of the others.
+///
+/// Removing an event from the queue is costly, so only a command on a single message does it. Any
+/// other outdated event, such as that of a cancelled timer, stays, and its handler ignores it.
 ///
 /// The clock, the phase and the scenario change only in this file. Each other part is a type that
 /// guards its own state, and the handlers in the extensions connect the parts:
@@ -26,10 +28,13 @@
 ///     +Faults, +Commands  faults; the commands of a user or a script
 ///     +Convergence        ending a run once its gossip is over, with +Monitor and +Reachability
 ///
-/// A node is *stopped* if it is paused or down. A restarted node is at first *dormant*: it counts
-/// as running, but its code starts only with its first input, or after `dormancyDuration`. This
-/// imitates the real node program, which waits because under Maelstrom its peers may not be running
-/// yet. A protocol's *monitor* (`ProtocolMonitor`) follows its progress in periodic *samples*.
+/// A node is *stopped* if it is paused or down. At time zero, the simulation starts all nodes. A
+/// restarted node is instead *dormant* at first: it counts as running, but its code starts only
+/// with its first input or, in some protocols, after `dormancyDuration`. This imitates the real
+/// node program, which waits because under Maelstrom its peers may not be running yet.
+///
+/// A protocol may have a *monitor* (`ProtocolMonitor`), which follows its progress in periodic
+/// *samples*.
 struct Simulation: Sendable {
     let initialScenario: Scenario
     /// The scenario with the changes made since the start.

@@ -19,7 +19,7 @@ package struct Session: Equatable {
     package let end: WatchedRun.Moment?
     /// The digest of the events up to `end`; nil if it is not known.
     package let digest: UInt64?
-    /// Another revision may differ in details.
+    /// The revision of the simulator that made the run. Another revision may differ in details.
     package let engine: EngineVersion
     /// The commands as they were typed in `--do`; nil for a session of the dashboard. This has
     /// `kill 30%` where `entries` has the nodes that this run chose.

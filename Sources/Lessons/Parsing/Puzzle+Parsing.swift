@@ -147,6 +147,7 @@ extension Puzzle {
         _ field: ChapterFields.Field, in fields: ChapterFields, over scenario: Scenario,
         sparing allowedChanges: [Change]
     ) throws(LessonError) -> FaultRequirement {
+        // 'any one crash' means 'any crash'.
         let phrase = field.value.lowercased().replacing(" one ", with: " ")
         switch phrase {
         case "any crash": return .crashes(1)

@@ -39,7 +39,7 @@ struct HubMessage: Hashable, Sendable {
         /// The position in the hub's series of batches, from 0, by which a node notices a gap.
         let number: Int
         /// In a heartbeat, the fingerprint of the hub's vector, by which a node checks that it has
-        /// the same values as the hub. In any other batch, 0.
+        /// the same values as the hub. In any other batch it is 0, and ignored.
         let fingerprint: Int
         /// A receipt for each report that has arrived since the previous batch.
         var receipts: [Receipt] = []

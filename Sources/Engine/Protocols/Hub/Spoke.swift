@@ -62,7 +62,7 @@ struct Spoke: Sendable {
         followingSince = host.now
 
         // This node and the new hub may have received different batches from the previous hub, so a
-        // spoke has to compare vectors.
+        // spoke has to compare vectors. If this node is the new hub, it has nobody to compare with.
         gaps = BatchGaps(mayHaveUnknownGaps: other.hub != id)
         confirmations.recordChangeOfHub(at: host.now)
         timing.recordChangeOfHub()

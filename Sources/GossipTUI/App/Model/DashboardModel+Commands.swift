@@ -89,6 +89,7 @@ extension DashboardModel {
 
     /// Returns the clause that tells the user where the replaced part of the run can still be seen.
     private mutating func finishFork() -> String {
+        // The run has left the stored session, so playback no longer pauses at that session's end.
         state.run.clock.sessionEnd = nil
         updateState()
 

@@ -104,6 +104,7 @@ extension DashboardModel {
             let hasFoundEvent = clusters.stepBack(unit)
             if !hasFoundEvent { return Notice("no \(unit.name) in the 30 s before") }
         case .advance(let waypoint):
+            // Skip to the latest simulated moment, and run on from there.
             clusters.seek(to: .distantFuture)
             return continueRunning(for: waypoint)
 

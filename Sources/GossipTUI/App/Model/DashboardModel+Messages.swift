@@ -122,6 +122,7 @@ extension DashboardModel {
 
         runStack.push(clusters, shownAs: previous)
         clusters = changed
+        // The run has left the stored session, so playback no longer pauses at that session's end.
         state.run.clock.sessionEnd = nil
 
         // Keep a delayed message on the screen if it is selected, so that its delay can be seen.

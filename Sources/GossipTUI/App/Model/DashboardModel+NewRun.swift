@@ -11,6 +11,9 @@ import Engine
 /// * The run cannot take a new topology midway, as `chooseRunForTopology` decides.
 ///
 /// Real nodes get a new topology at once, to show how they cope.
+///
+/// `perform` first asks `chooseRun`. For a new run, it then calls `prepareNewRun`, which resets the
+/// screen's state, and `restart(as:after:)`, which replaces the clusters.
 extension DashboardModel {
     enum RunChoice {
         /// The present run continues. `drainedCopy` is nil if the choice did not need a drain.
@@ -19,6 +22,7 @@ extension DashboardModel {
     }
 
     func chooseRun(for commands: [LiveCommand]) -> RunChoice {
+        // Some modes, such as a race or a lesson, do not let a change start a new run.
         guard state.run.mode.traits.mayBroadcastOrStartNewRun, state.run.cluster.isSingleSimulation
         else { return .presentRun() }
 

@@ -247,7 +247,8 @@ extension DashboardModel {
 
     // MARK: Real nodes
 
-    /// Sets the speed of paced nodes, and fetches the new events of real nodes.
+    /// Sets the speed of paced nodes, and fetches the new events of real nodes. Call it once for
+    /// each frame.
     private mutating func synchronizeRealNodes() {
         let isPaced = clusters.first.hasPacedNodes
         if isPaced { setSpeedOfPacedNodes() }

@@ -2,7 +2,8 @@ import Drawing
 import Engine
 
 /// The parts of a run that the screen needs beside its snapshot. The panes have no access to the
-/// simulator, so these parts are copied into a `RunDetails` for each frame.
+/// simulator, so these parts are copied into a `RunDetails` for each frame. Several are fetched
+/// only if their pane is visible.
 ///
 /// They concern up to three values, which are often the same one: the `value`, the `finishedValue`
 /// and the `explainedValue` of `ShownValue`.

@@ -13,9 +13,13 @@ struct ClusterRun: Sendable {
     private(set) var history: RunHistory
     /// Nil for a simulated cluster.
     @Indirect private(set) var realCluster: RealCluster?
+    /// The timed commands of a lesson or a race.
     private var script = ScriptedCommands()
     private var stepper = Stepper()
+    /// The parts of the run that are no longer in `history`: the run before the user rewound and
+    /// changed it, and the commands of a run that has failed.
     private(set) var branches = Branches()
+    /// Measures the effect of the latest change of settings.
     private(set) var comparisonRunner = ComparisonRunner()
 
     private var isSimulated: Bool { realCluster == nil }

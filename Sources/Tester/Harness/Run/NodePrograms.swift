@@ -137,7 +137,8 @@ final class NodePrograms {
 
     // On a busy machine, a correct node may look slow or silent.
 
-    /// Notes the waits so far, so that `longestCPUWait` can leave them out.
+    /// Notes the waits during each node's start, which the machine's totals include, so that
+    /// `longestCPUWait` can leave them out.
     func beginMeasuringCPUWaits() {
         initialCPUWaits = nodeNames.indices.map(machine.totalCPUWait)
     }

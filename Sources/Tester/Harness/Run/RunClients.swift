@@ -91,6 +91,8 @@ final class RunClients {
         // `.broadcast` stands for any operation that adds a new value to the nodes' set.
         if case .broadcast = operation.action { valueCount += 1 }
 
+        // An operation that the user has ordered, as with `broadcast n4`, has no client. The index
+        // of the node then stands in for the client's number.
         let turn = ClientTurn(
             client: client ?? operation.node.index, action: operation.action, isFinal: isFinal,
             at: instant)

@@ -21,7 +21,7 @@ final class RunClock {
     /// The time of the latest call of `check`, on the machine's clock.
     private var latestCheck: Instant
     /// The deadline for the replies to the current setup request, on the machine's clock. A
-    /// suspension moves it forward.
+    /// suspension moves it forward. If a node misses it, the run is abandoned.
     private var setupDeadline: Instant
     private var isInSetup = true
     /// The time at which the tester last resumed from a suspension of over a second.
