@@ -18,7 +18,7 @@ extension Measurements {
         }
     }
 
-    /// Call it before the ledger records the new holder.
+    /// Records that `node` has learned `value`. Call it before the ledger records the new holder.
     @inline(never)
     mutating func trackLateness(
         of value: ValueID, at node: NodeID, from source: NodeID?, instant: Instant

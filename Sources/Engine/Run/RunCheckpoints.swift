@@ -31,7 +31,7 @@ struct RunCheckpoints: Sendable {
 
     /// The size limit of all checkpoints together, by `WatchedRun.estimatedBytes`.
     private static let maxBytes = 80_000_000
-    /// More checkpoints shorten a replay, but take more memory.
+    /// The maximum number of checkpoints. More of them shorten a replay, but take more memory.
     private static let maxCount = 64
 
     /// The limits for the nearby checkpoints among them.

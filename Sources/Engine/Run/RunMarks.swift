@@ -4,7 +4,7 @@
 /// A run's own `Journal` has only the latest events up to the moment shown. The marks also include
 /// the events after that moment, so they stay the same when the user rewinds.
 struct RunMarks: Sendable {
-    /// Bounds the memory of a long run.
+    /// The number of marks that are kept, which bounds the memory of a long run.
     private static let maxCount = 10_000
     private static let markedKinds: [Journal.Kind] = [.faults, .changes]
 

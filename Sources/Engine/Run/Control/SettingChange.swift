@@ -2,6 +2,7 @@
 /// `ControlledExperiment` measures its effect, by repeating the run without it.
 package struct SettingChange: Hashable, Sendable {
     @Indirect package private(set) var previousScenario: Scenario
+    /// The time of the change.
     package let start: Instant
     /// The indices in `RunHistory.entries` of the commands that made the change. Some settings,
     /// such as TCP, cannot change during a run. Changing one starts a new run, and this range is

@@ -12,6 +12,8 @@ extension Metric {
         path: ["propagation", "delivery-latencies", "mean"], deliveryDefinition,
         .statistics { $0.deliveryLatencies.meanMilliseconds })
 
+    /// Returns the metric for a quantile of the latencies per delivery. `share` is 0.5 for the
+    /// median, and 1 for the maximum.
     package static func deliveryLatency(_ share: Double) -> Metric {
         Metric(
             "delivery-\(share.quantileName)", .milliseconds,

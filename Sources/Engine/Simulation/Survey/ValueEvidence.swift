@@ -19,7 +19,7 @@ final class ValueEvidence {
     private let simulation: Simulation
     private let nodes: [HostedNode]
     private let protocolInUse: BroadcastProtocol
-    /// The reactions of a protocol file cannot be foreseen.
+    /// True if the nodes run a protocol file, whose reactions cannot be foreseen.
     private let runsProtocolFile: Bool
 
     /// Begins without any evidence on the `incomplete` values, which must be in ascending order.
