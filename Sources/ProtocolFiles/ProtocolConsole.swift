@@ -31,7 +31,7 @@ package enum ProtocolConsole {
         return "[\(name(scenario))] "
     }
 
-    /// Does nothing while the console is off.
+    /// Writes a line, and ends the program if it `isFatal`. Does nothing while the console is off.
     fileprivate static func write(_ text: String, isFatal: Bool) {
         // The lock stays held during the exit, so that parallel runs report only one failure.
         failureStatus.withLock { status in

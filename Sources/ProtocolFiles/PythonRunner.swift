@@ -124,7 +124,7 @@ final class PythonRunner: ProtocolRunner {
 
     // MARK: Other requests
 
-    /// Returns no fields if they cannot be had.
+    /// Returns the node's Python attributes, for display; empty if they cannot be had.
     func fields(of node: NodeContext) -> [ProtocolField] {
         let hasHadEvents = node.state.version != 0
         guard hasHadEvents, let slot = usableSlot(for: node) else { return [] }

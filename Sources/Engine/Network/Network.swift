@@ -61,7 +61,7 @@ struct Network: Sendable {
         updateCachedValues()
     }
 
-    /// Every message reads these values.
+    /// Recomputes the values that are cached because every message reads them.
     private mutating func updateCachedValues() {
         constantLatency = model.constantLatency
         loss = Probability(model.loss)

@@ -138,7 +138,7 @@ extension BroadcastProtocol {
         return replacesRounds || repairsLossesItself
     }
 
-    /// Call this after the switch to `new`.
+    /// Turns off the settings that `new` cannot use. Call this after the switch to it.
     private mutating func resetSettings(unsupportedBy new: DisseminationRule) {
         let ignoresBatching =
             new.sendsNothing || new.roundInterval != nil || traits.sending.decidesWhenToSend

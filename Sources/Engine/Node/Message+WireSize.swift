@@ -108,7 +108,7 @@ private enum FixedText {
 
     private static let lineEnd = 1
 
-    /// The compiler can reduce this to a constant.
+    /// Returns the length of a literal, which the compiler can reduce to a constant.
     private static func size(_ text: StaticString) -> Int { text.utf8CodeUnitCount }
 }
 

@@ -44,7 +44,7 @@ struct MessageStore: Sendable {
         return contents[compact.slot]
     }
 
-    /// Frees the slot if no other message uses it.
+    /// Returns the full content of a message, and frees its slot if no other message uses it.
     mutating func remove(_ compact: QueuedMessage.Content) -> Message.Content {
         if let value = compact.value { return .disseminating(value) }
 

@@ -34,6 +34,7 @@ extension BroadcastProtocol {
         return hasTwoRepairs ? Repair(name: "repair", scope: .allValues) : .antiEntropy
     }
 
+    /// True if the protocol has anti-entropy, or its rule declares that it needs none.
     package var hasFullLossRepair: Bool {
         antiEntropy != nil || traits.recovery.hasBuiltInFullRepair
     }

@@ -182,6 +182,7 @@ extension VersionVector {
             return product ^ (product >> 29)
         }
 
+        // Keep the highest 31 bits.
         return Int(mixed >> 33)
     }
 }

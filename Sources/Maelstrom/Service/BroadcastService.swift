@@ -122,7 +122,7 @@ public struct BroadcastService: Sendable {
 
     // In these methods, `client` is nil if no reply is due, as for a request without a `msg_id`.
 
-    /// The node sends the reply.
+    /// Gives the node a value from `client`. The node sends the reply.
     private mutating func broadcast(_ value: ValueID, for client: Packet.Sender?, at now: Instant) {
         advanceAndStartIfNeeded(to: now)
         node?.broadcast(value, host.register(client), on: &host)

@@ -26,6 +26,7 @@ public struct NodeSettings: Hashable, Sendable {
     /// so nodes with the same seed still draw different numbers.
     public var seed: UInt64
 
+    /// The topology in the engine's own form; nil to use Maelstrom's.
     package var overlay: Overlay?
 
     /// Creates settings; by default with the neighbours that Maelstrom suggests.

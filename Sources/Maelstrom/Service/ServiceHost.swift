@@ -27,6 +27,7 @@ struct ServiceHost: Sendable {
     /// `deadlines[i]` is the time at which timer i fires; nil if it is not set.
     var deadlines: [Instant?] = []
 
+    /// The file that keeps the clients' values through a crash; nil if the node has none.
     var valueStore: ValueStore?
 
     // MARK: The current request
@@ -145,7 +146,7 @@ struct ServiceHost: Sendable {
         if lines.count > Self.bufferLimit { writeLines() }
     }
 
-    /// An error is kept in `failure`.
+    /// Writes the waiting lines to `output`. An error is kept in `failure`.
     mutating func writeLines() {
         guard failure == nil, !lines.isEmpty else { return }
         do {
@@ -161,8 +162,9 @@ struct ServiceHost: Sendable {
 }
 
 extension ServiceHost: NodeHost {
-    /// With 25 processes on two busy cores, nearly all messages came less than 40 ms late. Without
-    /// a margin, values missed the hub's batch by up to 20 ms.
+    /// The margin for processes that run late. With 25 processes on two busy cores, nearly all
+    /// messages came less than 40 ms late. Without a margin, values missed the hub's batch by up to
+    /// 20 ms.
     var headStart: TimeSpan { .milliseconds(30) }
 
     // MARK: Values

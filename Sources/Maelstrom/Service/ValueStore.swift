@@ -150,6 +150,7 @@ struct ValueStore: Sendable {
         needsSync = true
     }
 
+    /// Syncs the values to disk, so that they survive a power failure.
     mutating func synchronize() throws(Failure) {
         guard needsSync else { return }
         do {

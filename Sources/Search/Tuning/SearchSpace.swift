@@ -111,6 +111,7 @@ package struct SearchSpace: Hashable, Sendable {
 
     // MARK: Names of settings
 
+    /// Returns true if a search may change the setting called `name` in `scenario`.
     package static func isSearchable(
         _ name: String, for scenario: Scenario, isAboutFailureDetection: Bool = false
     ) -> Bool {

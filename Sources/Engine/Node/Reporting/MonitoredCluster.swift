@@ -88,7 +88,7 @@ struct MonitoredCluster {
         return Array(spreadsSinceSettingsChange.lazy.filter(isFinished).prefix(count))
     }
 
-    /// O(nodes).
+    /// Returns the live nodes that run a strategy of this type. O(nodes).
     func liveNodes<Strategy: DisseminationStrategy>(
         running type: Strategy.Type
     ) -> some Sequence<(id: NodeID, strategy: Strategy)> {

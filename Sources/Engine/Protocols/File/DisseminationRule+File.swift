@@ -1,5 +1,5 @@
 extension DisseminationRule {
-    /// A switch to this rule turns anti-entropy off.
+    /// Creates the rule that `file` defines. A switch to this rule turns anti-entropy off.
     package init(_ file: ProtocolFile) {
         // By convention, a setting called `validation` is the time in seconds for which a node
         // checks a value before forwarding it. The cap keeps the microseconds within an `Int64`.

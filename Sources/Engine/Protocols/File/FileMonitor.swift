@@ -2,6 +2,9 @@ import Text
 
 /// The observer of a protocol file, which collects the recorded numbers, the marks and the links of
 /// its nodes. Each of its samples is a `NodeCensus`.
+///
+/// The map can *feature* one of the recorded numbers: it then shows each node's number below the
+/// node's name.
 struct FileMonitor: ProtocolMonitor {
     /// The most samples in `history`. When it is full, every second sample is dropped.
     private static let historyLength = 240

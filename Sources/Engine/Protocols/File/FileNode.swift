@@ -168,7 +168,7 @@ struct FileNode: DisseminationStrategy {
 
     // MARK: Running a handler
 
-    /// A failure stops the host.
+    /// Has the runner handle `event`, and performs the effects. A failure stops the host.
     private mutating func handle(_ event: NodeEvent, on host: inout some NodeHost) {
         if host.hasFailed { return }
 

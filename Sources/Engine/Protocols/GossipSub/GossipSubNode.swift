@@ -297,7 +297,7 @@ struct GossipSubNode: DisseminationStrategy {
         entry.heartbeat > heartbeatCount - parameters.heartbeatsToGossip
     }
 
-    /// The newest entry of the cache decides this.
+    /// True if there is a value to announce. The newest entry of the cache decides that.
     private var hasGossip: Bool {
         guard let newest = cache.last else { return false }
         return isGossiped(newest)

@@ -56,8 +56,8 @@ struct GossipSubParameters: Sendable {
     /// True if heartbeats send IHAVE.
     var gossips: Bool { heartbeatsToGossip > 0 && (minGossipPeerCount > 0 || gossipFactor > 0) }
 
-    /// Silent nodes are evenly spaced by their numbers: with a share of 25 %, they are n3, n7, n11
-    /// and so on.
+    /// Returns true if `node` passes on only its own clients' values. Silent nodes are evenly
+    /// spaced by their numbers: with a share of 25 %, they are n3, n7, n11 and so on.
     func isSilent(_ node: NodeID) -> Bool {
         // The number of silent nodes among the first k is k × share, rounded down. A node is silent
         // if counting it raises that number. The share is in millionths, so that this is exact.

@@ -107,6 +107,8 @@ struct PushBudget: Sendable {
             && !mayPush(host.size(of: arrivals[offeredEntryCount].value))
     }
 
+    /// Returns true if a value of this size may be pushed now.
+    ///
     /// An oversized value cannot be split. A single lost message should not cost a megabyte, so
     /// such a value waits for a series of misses that loss alone rarely causes.
     private func mayPush(_ bytes: Int) -> Bool {

@@ -1,6 +1,7 @@
 /// The gossip settings of a `MemberlistNode` or a `SWIMNode`.
 struct GossipSettings: Hashable, Sendable {
     let interval: TimeSpan
+    /// The number of peers that get a packet in each round.
     let fanout: Int
     private let multiplier: Int
     /// The time between two push/pulls in a small cluster.

@@ -13,6 +13,7 @@ struct Gossiper: Sendable {
 
     /// The bytes that remain in a UDP packet beside a ping.
     private static let piggybackRoom = 1_320
+    /// The limit on the draws of `randomMembers`, per node of the cluster.
     private static let maxDrawsPerNode = 3
 
     let id: NodeID

@@ -106,7 +106,7 @@ struct MemberList: Sendable {
             + bytesPerArrayOfSources * suspicions.count
     }
 
-    /// Returns the oldest suspicion first.
+    /// Returns the nodes whose suspicion has timed out, oldest suspicion first.
     func expiredSuspects(at now: Instant) -> [NodeID] {
         guard nextDeadline <= now else { return [] }
         return suspicions.filter { $0.deadline <= now }.sorted { $0.number < $1.number }.map(\.node)

@@ -238,7 +238,7 @@ struct Prober: Sendable {
         finishProbe(scoreChange: penalty, with: &gossiper, on: &host)
     }
 
-    /// A lower health score is better.
+    /// Finishes a probe whose target has answered. That lowers, and so improves, the health score.
     private mutating func finishSuccessfulProbe(
         with gossiper: inout Gossiper, on host: inout some NodeHost
     ) {

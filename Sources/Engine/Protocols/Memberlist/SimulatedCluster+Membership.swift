@@ -70,7 +70,8 @@ extension SimulatedCluster {
         return declaredDead.count { simulation.outages.states[$0.index] != .down }
     }
 
-    /// Nil if the nodes run no failure detector. The row of a node that is down is nil.
+    /// The membership lists of all nodes, and the indirect probes in progress; nil if the nodes run
+    /// no failure detector. The row of a node that is down is nil.
     var membership: MembershipMatrix? {
         guard current.detectsFailures else { return nil }
 
