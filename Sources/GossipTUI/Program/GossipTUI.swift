@@ -181,6 +181,7 @@ struct GossipTUI: ParsableCommand {
         return configuration.hasIntro && !hasChosenScenario && !hasChosenDisplay
     }
 
+    /// Prints the opening animation. Returns false if `--print` was not given.
     private func printIntroIfRequested(_ configuration: Configuration) throws -> Bool {
         try output.printIfRequested(ClusterRun(Intro.scene), speed: .realTime, configuration) {
             state in

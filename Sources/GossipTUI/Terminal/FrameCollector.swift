@@ -45,6 +45,7 @@ struct FrameCollector {
             return nil
         }
 
+        // Child processes must not inherit the two descriptors.
         for descriptor in [file, terminal] { _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC) }
         self.output = output
         self.synchronizes = synchronizes

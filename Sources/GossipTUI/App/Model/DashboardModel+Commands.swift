@@ -111,6 +111,7 @@ extension DashboardModel {
     private struct CommandPreparation {
         /// The commands still to be applied: the user's, adapted to the anti-entropy and the drain.
         var pendingCommands: [LiveCommand]
+        /// The anti-entropy that is switched on for the commands; nil if there is none.
         var antiEntropy: AntiEntropyActivation?
         /// The words that announce the clients' new pace; nil if the commands set none.
         var paceClause: String?

@@ -94,6 +94,7 @@ extension DashboardModel {
         return "to see older messages, rewind with \(rewindKey)"
     }
 
+    /// Selects the last visible row. Returns a notice if there is none.
     private mutating func selectLastRow() -> String? {
         guard let last = state.run.cluster.details.messageWindow.rows.last else {
             return "there is no message to select"

@@ -223,7 +223,7 @@ extension DashboardModel {
 
         case .missedMilestone:
             state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
-            // The 30 s are `StepUnit.maxSearchSpan`.
+            // A step looks for its milestone for 30 s (`StepUnit.maxSearchSpan`).
             guard let event = waypoint.milestone?.eventName else { return nil }
             return Notice("no \(event) \(clusters.isOver ? "before the end" : "in the next 30 s")")
         }

@@ -15,6 +15,7 @@ struct CommandLine: Hashable {
     private var historyIndex: Int
     /// The unfinished line, kept while the user browses the history.
     private var draft = ""
+    /// The number of times that Tab was pressed on this line.
     private(set) var tabCount = 0
     /// True if the whole text is selected, as it is after the line was refused. Typing then
     /// replaces the text, whereas an editing key only ends the selection.

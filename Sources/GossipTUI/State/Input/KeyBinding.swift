@@ -1,4 +1,4 @@
-/// A row of `KeyTable`.
+/// The keys for an action, and its description: a row of `KeyTable`.
 struct KeyBinding: Hashable {
     /// The section of the help.
     enum Group: String, CaseIterable, Hashable {

@@ -59,6 +59,8 @@ struct RaceMode: ModeBehavior, Hashable {
         return .perform(.endRace, notice: "the race is over; \(race.names[0]) continues")
     }
 
+    /// Returns the reason why a race does not offer `feature`; nil if it does.
+    ///
     /// `.clusterSettings` is the changing of a running cluster. `.protocolSettings` only means that
     /// the protocol has settings that the dashboard controls, which is true in a race too.
     func refusal(of feature: Feature, keys: KeyMap) -> String? {

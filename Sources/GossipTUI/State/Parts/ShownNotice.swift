@@ -45,6 +45,7 @@ struct ShownNotice: Hashable {
 ///     └───────── facts ─────────┘  └────────── advice ───────────┘
 struct Notice: Hashable {
     fileprivate static let longDuration = Duration.seconds(12)
+    /// The time that the user is given to read one character.
     private static let timePerCharacter = Duration.milliseconds(40)
 
     /// The clauses that say what has happened, separated by semicolons.

@@ -16,6 +16,7 @@ struct Race: Hashable {
     var loadTests: [ClusterSnapshot] = []
     /// The time at which the race started its latest value; nil before the first value.
     var latestValueRequestTime: Instant?
+    /// The time that the slowest cluster is expected to need for a value.
     var expectedTime = TimeSpan.zero
     /// The number of laps that were finished when the previous value was due to start. If `course`
     /// has finished more by now, a lap has just ended.

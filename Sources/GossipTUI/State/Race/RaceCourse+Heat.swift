@@ -111,8 +111,9 @@ extension RaceCourse.Heat {
         return isDuringHeat(fault.start, later) ? fault.start : nil
     }
 
-    /// If all runs have finished, the heat ends with the latest arrival. Otherwise it lasts to the
-    /// end of its lap, because even a stopped value may go on.
+    /// Returns true if `time` lies in the heat. If all runs have finished, the heat ends with the
+    /// latest arrival. Otherwise it lasts to the end of its lap, because even a stopped value may
+    /// go on.
     private func isDuringHeat(_ time: Instant, _ later: LaterEvents) -> Bool {
         guard start < time, time < later.lapEnd else { return false }
         if isFinishedInAllClusters { return time <= latestArrivalTime }
