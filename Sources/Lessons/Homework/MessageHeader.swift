@@ -80,7 +80,7 @@ struct MessageHeader {
         // `10:02,Ada,link n0 n6` is a row of a table.
         guard let first = rest.first, first != ",", first != ";" else { return false }
 
-        // Without a colon, all is label.
+        // `Ada: text` has the label `Ada`. Without a colon, all is label.
         let labeled = LabeledText(String(rest))
         let label = labeled?.label ?? String(rest)
         guard !label.containsBytes(SolutionScanner.solutionOption) else { return false }

@@ -161,6 +161,7 @@ package struct SubmissionFile: Sendable {
         var failures: [String] = []
     }
 
+    /// The most files and folders of one student that are read.
     private static let maxFileCount = 200
 
     /// Reads the folder at `path`, which has a file or a folder for each student, as learning

@@ -35,6 +35,7 @@ struct SubmissionLineReader {
     private let scanner: SolutionScanner
     private var unread: ArraySlice<Line>
 
+    /// The most lines that are joined to the first line of a solution.
     private static let maxContinuationCount = 20
 
     /// Prepares to read `text`. Its lines are numbered from 1, unless all get a `fixedNumber`.

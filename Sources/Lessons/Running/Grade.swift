@@ -219,6 +219,7 @@ extension Grade {
             runName: runs[worst].scene.name)
     }
 
+    /// Returns the worst score of `runs`; nil if a run has none.
     private static func worstScore(by ranking: Puzzle.Score, in runs: [Run]) -> Double? {
         let scores = runs.compactMap { $0.readings[ranking.quantity] }
         guard scores.count == runs.count else { return nil }

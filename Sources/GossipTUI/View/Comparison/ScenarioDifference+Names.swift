@@ -39,7 +39,7 @@ extension ScenarioDifference {
         }
     }
 
-    /// True if the sides differ in several independent choices.
+    /// True if the sides differ in several independent choices. Both labels record this alike.
     var changesSeveralSettings: Bool { sideLabels.changed.differsInSeveralSettings }
 
     private var changesRule: Bool { scenarios.differs { $0.broadcastProtocol.rule.name } }
@@ -49,6 +49,7 @@ extension ScenarioDifference {
     private func isDetail(_ setting: Setting, among differing: [Setting]) -> Bool {
         guard setting.dependsOnProtocol else { return false }
 
+        // A change of rule counts as one choice, which covers all settings of the protocol.
         if changesRule { return true }
         // The setting belongs to a feature, such as gossip, that is on for only one side.
         if scenarios.differs(in: setting.isActive) { return true }

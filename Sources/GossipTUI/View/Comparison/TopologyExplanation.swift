@@ -140,6 +140,7 @@ struct TopologyExplanation {
         ]
     }
 
+    /// Returns the sentence that compares the diameters of the graphs, which are `hops`.
     private func farthestNodes(hops: Pair<Int>) -> [String] {
         // An inexact profile covers only some origins, so the true diameter may be larger.
         let bound = graphs.both.allSatisfy(\.profile.isExact) ? "" : "at least "

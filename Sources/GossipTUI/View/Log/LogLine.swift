@@ -45,8 +45,8 @@ struct LogLine {
         }
     }
 
-    /// The `usualText` assumes that nodes broadcast values, so the texts for other workloads come
-    /// first.
+    /// The description of the event. The `usualText` assumes that nodes broadcast values, so the
+    /// texts for other workloads come first.
     var text: StyledText { textWithSummary ?? textWithoutValues ?? usualText }
 
     private var textWithSummary: StyledText? {

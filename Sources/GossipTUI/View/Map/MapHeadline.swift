@@ -17,7 +17,8 @@ struct MapHeadline {
 
     private var snapshot: ClusterSnapshot { cluster.snapshot }
 
-    /// `suspicion` is a failure detector's rumor that a node is suspected or dead.
+    /// Returns the first headline that applies. `suspicion` is a failure detector's rumor that a
+    /// node is suspected or dead.
     func content(suspicion: RumorView?) -> ProtocolState.Headline {
         if let own = snapshot.protocolState.headline { return own }
         if let suspicion { return suspicion.headline }

@@ -29,7 +29,8 @@ enum MessagesView: DashboardView {
         layout.layOutBesideMap(.messages, from: minColumnsWithMap)
     }
 
-    /// An action that is listed twice has the priority of its first mention.
+    /// Returns the keys of the footer. An action that is listed twice has the priority of its first
+    /// mention.
     static func footer(in state: DashboardState) -> FooterKeys {
         let pauseAndFilter: [Action] = [.time(.togglePause), .view(.filterLog(nil))]
         var actions: [Action] = [.view(.next), .message(.move(1))]

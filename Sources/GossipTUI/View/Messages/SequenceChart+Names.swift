@@ -98,6 +98,7 @@ extension SequenceChart {
     }
 
     private func style(of participant: SequenceDiagram.Participant) -> Style {
+        // Clients and services have no state to show.
         guard case .node(let node) = participant, node.index < snapshot.nodeStates.count else {
             return .label
         }

@@ -61,6 +61,7 @@ struct RaceCommentary {
             return ["it is about to start in \(bothOrAll).", "Which will finish first?"].abridgments
         }
 
+        // The origin is the same in all clusters.
         let origin = clusters[0].names[heat.origin]
         if heat.isInterrupted {
             let again = "\(origin) will run again."
@@ -71,7 +72,7 @@ struct RaceCommentary {
         }
         if let stranded = wordingsIfStranded(heat) { return stranded }
 
-        // Such as `n12, in the middle of the grid`, and `n12`.
+        // The wordings of the origin, such as `n12, in the middle of the grid`, and `n12`.
         var places = [origin]
         if let role = role(of: heat.origin) { places.insert("\(origin), \(role)", at: 0) }
 

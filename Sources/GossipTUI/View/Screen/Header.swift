@@ -68,6 +68,7 @@ struct Header {
         return past + motionText(speedWord: hasSpeedWord ? .label(" speed") : .empty)
     }
 
+    /// The reason why the run cannot continue; nil if it can.
     private var stopReason: StyledText? {
         let hasProtocolFileFailed = cluster.fileStatus.failure != nil
         if hasProtocolFileFailed { return StyledText("error", .fail) }

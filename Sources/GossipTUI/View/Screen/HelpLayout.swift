@@ -13,6 +13,7 @@ struct HelpLayout {
 
     private static let minStripWidth = 12
     private static let maxStripWidth = 52
+    /// The least room inside the frame for two and for three strips.
     private static let minColumnsForTwoStrips = 70
     private static let minColumnsForThreeStrips = 116
     /// The columns between two strips.

@@ -152,7 +152,8 @@ struct ScreenLayout: Hashable {
 
     func hasFrame(for pane: PaneKind) -> Bool { frame(of: pane) != nil }
 
-    /// Some details, such as the log, are fetched only while their pane is visible.
+    /// Returns true if the pane has a frame or a summary line. Some details, such as the log, are
+    /// fetched only while their pane is visible.
     func isVisible(_ pane: PaneKind) -> Bool {
         hasFrame(for: pane) || summaryLines.contains { $0.pane == pane }
     }

@@ -69,6 +69,7 @@ struct PathCause {
             + reason(for: runnerUp)
     }
 
+    /// The sentence that follows `mainSentence`; nil if there is nothing to add.
     var secondSentence: String? {
         switch blame {
         case .only(.waiting), .flightAnd(runnerUp: .waiting):

@@ -17,6 +17,7 @@ import Text
 /// ```
 struct ValuePane: Pane {
     let snapshot: ClusterSnapshot
+    /// The value that the user follows; nil for none.
     let value: ValueID?
     /// The arrivals of the value at nodes; nil if it has not started, or is too old.
     let arrivals: ValueArrivals?
