@@ -62,6 +62,8 @@ extension SequenceDiagram {
             let recordIndex: Int
             let kind: Kind
 
+            /// Orders events by time.
+            ///
             /// Within one instant, the messages that were sent earlier end first, because their
             /// arrival may have caused the sendings. The sendings follow in order, each directly
             /// before its `immediateEnd`, if it has one.

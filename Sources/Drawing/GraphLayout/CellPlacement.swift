@@ -122,8 +122,8 @@ struct CellPlacement {
     /// The difference, as a share of the layout's extent, up to which coordinates share a rank.
     private static let rankTolerance = 0.002
 
-    /// Returns the targets for a layout. It tries several blends, and takes the one with the least
-    /// sum of crowding and distortion.
+    /// Returns the targets for a layout, at which the boxes may still overlap. It tries several
+    /// blends, and takes the one with the least sum of crowding and distortion.
     func targets(for points: [LayoutPoint]) -> [LayoutPoint] {
         // Bring the coordinates into 0...1, with y growing downwards as rows do. A layout that is
         // nearly a line is centred across that line, so that its tiny deviations are not magnified.

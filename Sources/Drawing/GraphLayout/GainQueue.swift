@@ -1,5 +1,6 @@
 /// A binary heap of nodes with the highest gain on top, and among equal gains the entry that was
-/// inserted last. The children of entry i are the entries 2i + 1 and 2i + 2.
+/// inserted last. The children of entry i are the entries 2i + 1 and 2i + 2. `GraphCut` defines the
+/// gains.
 struct GainQueue {
     struct Entry {
         let gain: Int

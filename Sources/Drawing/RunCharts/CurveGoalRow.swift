@@ -1,7 +1,7 @@
 import Text
 
-/// The goal row of a `CurveChart`. Each complete curve has its mark at its finishing time, and a
-/// label beside it.
+/// The row of a `CurveChart` that stands for the goal: all nodes have the value. Each complete
+/// curve has its mark at its finishing time, and a label beside it.
 ///
 /// ```
 ///     pull 12 ○    ● push 16
@@ -20,6 +20,7 @@ struct CurveGoalRow {
         let column: Int
     }
 
+    /// Draws the marks, and then labels them in the room that is left.
     /// `offsetOfTime` returns the column of a time, counted from the left of the row.
     func draw(on canvas: inout Canvas, offsetOfTime: (Double) -> Int) {
         var finishes: [Finish] = []

@@ -20,6 +20,7 @@ package struct ValueRaster {
     /// The places within `area`.
     private let grid: RasterGrid
     private let values: RasterValues
+    /// The node that is highlighted; nil for none.
     package var selectedNode: NodeID?
 
     /// The widest label. Longer names are cut.

@@ -178,7 +178,7 @@ package struct HopScale {
     // MARK: Spacing
 
     /// The distribution of the rows over the lines. The free lines between the rows are for the
-    /// branches. The *heading* is `hop ms new`.
+    /// branches. The *heading*, `hop ms new`, names the labels at the left of each row.
     private struct Spacing {
         /// The number of lines from one row to the next, 1 to `maxPitch`: 2 in the left example
         /// above, and 1 in the right one.

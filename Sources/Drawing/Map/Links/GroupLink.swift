@@ -241,6 +241,8 @@ struct GroupLink: Hashable {
 
     // MARK: The label
 
+    // A label stands beside the line or, if there is no room there, *inline*: `───80 ms───`.
+
     /// The cells of a line that must stay visible on each side of an inline label.
     private static let inlineLabelMargin = 2
 

@@ -67,7 +67,7 @@ struct LabelPlacement {
         return true
     }
 
-    /// Of forms that leave equally few of `nodes` without a label, the first wins.
+    /// Returns the form that leaves the fewest of `nodes` without a label; of several, the first.
     private func formWithFewestMisfits(for targets: [[NodeID]], of nodes: [Int]) -> Form {
         var best = Form.stacked
         var fewestMisfits = Int.max

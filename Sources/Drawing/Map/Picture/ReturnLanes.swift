@@ -52,6 +52,7 @@ struct ReturnLanes {
         }
     }
 
+    /// Returns true if `plan.links[link]` has a lane for each direction.
     func hasLane(_ link: Int) -> Bool { link < offsets.count && offsets[link] != nil }
 
     /// Returns the cell of the return lane beside `cell` of a link; `cell` itself without a lane.

@@ -16,6 +16,7 @@ struct TerritoryShading {
     private let glyphs: ClusterGlyphs
     /// True if the picture shows the levels of a tree (`HopLevels`), and false for a `TileGrid`.
     private let isTree: Bool
+    /// True if the picture shows which nodes are up to date, instead of one value.
     private let isAboutAllValues: Bool
     /// The *empty* cell, for nodes without the value.
     private let lackingFill: Cell
