@@ -361,6 +361,7 @@ package struct NodeResolver: Sendable {
     func unambiguous(_ line: String) -> String {
         guard hasMisleadingName else { return line }
 
+        // Words end at spaces, `|`, `>` and commas: `cut`, `n0-n4` and `n7` in `cut n0-n4|n7`.
         return line.replacing(#/[^\s|>,]+/#) { match in
             let word = match.output
             return Self.isPositionOrRange(word) ? replacingPositions(in: word) : String(word)

@@ -130,6 +130,7 @@ struct LinkLatencyReader {
         var candidatesByNode = [[Candidate]](repeating: [], count: graph.nodeCount)
         for (value, number) in zip(values, numbers) {
             guard let number, let latency = notation.latency(of: number) else {
+                // A cell that was parsed fails only if the column leaves its meaning open.
                 let isAmbiguous = number != nil
                 throw badValueError(value, columnName: column.name, isAmbiguous: isAmbiguous)
             }
@@ -229,6 +230,7 @@ struct LinkLatencyReader {
     ///    placed before it, working outwards from the nodes with a location.
     /// 3. The middle of all nodes with a location.
     private func placesOfNodes() -> [EarthPoint] {
+        // Entry i is nil as long as node i is not placed.
         var vectors = metadata.locations.map { location in location.map(Self.unitVector(to:)) }
         let middleOfAll = Self.middle(of: vectors.compactMap(\.self))
         placeAmidNeighbors(&vectors)

@@ -85,6 +85,7 @@ struct LatencyTableRow {
             grid.allSatisfy { cells in cells.count <= column || cells[column].isEmpty }
         }
 
+        // Remove from the right, so that the remaining indices stay valid.
         for column in blankColumns.reversed() {
             for row in grid.indices where grid[row].count > column {
                 grid[row].remove(at: column)

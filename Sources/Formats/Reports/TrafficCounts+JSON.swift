@@ -8,6 +8,8 @@ package import JSON
 /// The names are those of Maelstrom. `clients` counts the messages between clients and nodes, and
 /// `servers` the messages between nodes.
 extension TrafficCounts {
+    /// Returns the traffic as JSON.
+    ///
     /// - Parameters:
     ///   - forwardCount: The messages that nodes forwarded on behalf of clients. They count as
     ///     clients' messages.

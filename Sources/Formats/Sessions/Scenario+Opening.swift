@@ -65,6 +65,7 @@ extension Scenario {
         // A run with a time limit must have the same statistics as in the batch tool, `gossip-lab`.
         guard workload.timeLimit == nil else { return false }
 
+        // A warm-up delays the first value, and a script has its own list of timed commands.
         guard workload.warmUp == .zero, script == nil else { return false }
 
         // A protocol file may ignore values. It then gets the broadcast only if the run has clients

@@ -121,6 +121,7 @@ extension Session {
         }
 
         var entries: [RunHistory.Entry] = []
+        // Each command is parsed for the scenario that the earlier commands have left.
         var current = scenario
         for (index, item) in items.enumerated() {
             let name = "command \(index + 1)"

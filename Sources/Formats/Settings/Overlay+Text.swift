@@ -182,6 +182,8 @@ extension Overlay {
     /// - `~n0>n1` removes a one-way link.
     /// - `=25+node~n7` starts with 25 nodes, adds a node, and removes n7.
     private func withEdits(in text: Substring) throws -> Overlay {
+        // In `=25+node~n7`, the size is `=25`, and the matches are `+node` and `~n7`. Without a
+        // size, `sizeText` is empty.
         let sizeText = text.prefix { !Self.beginsEdit($0) }
         let matches = text[sizeText.endIndex...].matches(of: #/[+~][^+~]*/#)
         let edits = try matches.map { try TopologyEdit(word: $0.output) }

@@ -8,8 +8,8 @@ import Text
 /// The `set` of `--protocol` and of `--set` does nothing, because `GivenSettings` applies these two
 /// together.
 extension Setting {
-    /// Its value is first tried as the name of a built-in protocol, such as `plumtree`, and is
-    /// otherwise the path of a file.
+    /// The value of `--protocol` is first tried as the name of a built-in protocol, such as
+    /// `plumtree`, and is otherwise the path of a file.
     package static let protocolFile = Setting(
         "protocol", .spreading, isLive: false,
         "The protocol: flood, acked-flood, plumtree, gossipsub, push-pull and more, or a Python file. (default: flood)",
@@ -42,8 +42,8 @@ extension Setting {
         return code.contains("gossip_lab")
     }
 
-    /// All settings that a file defines share this option, because their names are known only after
-    /// the file has run.
+    /// All settings that a file defines share the option `--set`, because their names are known
+    /// only after the file has run.
     package static let assignments = Setting(
         "set", .spreading, isLive: false,
         "Change a setting of the protocol file: an attribute of its class. May be repeated.",
@@ -65,6 +65,7 @@ extension Setting {
         },
         value: { .texts($0) })
 
+    /// While the flag is off, a scenario has no value for it, rather than `false`.
     package static let legacyCopying = Setting(
         "legacy-copying", .run, isLive: false,
         """

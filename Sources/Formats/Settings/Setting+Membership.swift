@@ -150,7 +150,7 @@ extension MembershipSettings {
         }
     }
 
-    /// A multiplier of 1 switches its part off.
+    /// Returns true if `part` is on. A multiplier of 1 switches its part off.
     private func has(_ part: LifeguardPart) -> Bool {
         switch part {
         case .health: maxHealthMultiplier > 1

@@ -24,7 +24,7 @@ extension Setting {
         get: { $0.overlay }, set: { $0.useTopology($1) }
     ).deferringFileErrors()
 
-    /// Its `set` does nothing, because the format takes effect in step 2.
+    /// The `set` of `--topology-format` does nothing, because the format takes effect in step 2.
     static let topologyFormat = Setting(
         "topology-format", .cluster, isLive: false,
         """

@@ -82,6 +82,8 @@ package struct Setting: Sendable {
     /// Returns the reason why the setting is inactive in a scenario; nil if it is active.
     let inactivity: @Sendable (Scenario) -> Inactivity?
 
+    /// Creates a row of the table.
+    ///
     /// - Parameters:
     ///   - isLive: The value of `canChangeWhileRunning`.
     ///   - steps: The values that the menu steps through; by default, the choices of `format`.

@@ -54,12 +54,14 @@ struct DOTParser {
         return true
     }
 
+    /// Consumes `,` or `;` if it comes next. Returns true if it did.
     private mutating func takeSeparator() throws(GraphFileError) -> Bool {
         guard token.kind == .symbol(",") || token.kind == .symbol(";") else { return false }
         try advance()
         return true
     }
 
+    /// Consumes `--` or `->` if it comes next. Returns true if it did.
     private mutating func takeEdgeOperator() throws(GraphFileError) -> Bool {
         guard case .edge(let isArrow) = token.kind else { return false }
         guard isArrow == graph.isDirected else {

@@ -120,6 +120,7 @@ extension GraphJSONParser {
     /// 4. Only some ends name listed nodes, as in `["a", "c"]`: the rest are added, with a warning.
     private mutating func resolveEnds(_ ends: [Element]) throws(GraphFileError) -> [Int] {
         let listedCount = builder.nodeNames.count
+        // An entry is nil if no listed node has that end as its name.
         let listedNodes = ends.map { $0.nodeName.flatMap(builder.existingNode) }
 
         // Rule 1.

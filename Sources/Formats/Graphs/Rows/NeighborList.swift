@@ -74,7 +74,8 @@ extension [NeighborList] {
         }
     }
 
-    /// The lists in which each neighbour includes its weight: `a b:3 c:5`.
+    /// The lists in which each neighbour includes its weight: `a b:3 c:5`. Nil unless every
+    /// neighbour can be read as a name and a weight.
     var withAttachedWeights: Self? {
         guard let firstNeighbor = lazy.compactMap(\.neighbors.first).first?.name,
             Self.weightedNeighbor(in: firstNeighbor) != nil

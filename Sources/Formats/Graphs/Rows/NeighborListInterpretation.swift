@@ -31,7 +31,8 @@ struct NeighborListInterpretation {
     /// True if a symbol follows each node, as the colon does in `a: b c`.
     private(set) var hasSeparatorAfterNodes = false
     private(set) var direction = NeighborListGraph.Direction.inferredFromConnectivity
-    /// The number of the first row's node, 0 or 1, if the rows have only neighbours; otherwise nil.
+    /// The number of the first row's node, 0 or 1, if the nodes are *implicit*: row i then has only
+    /// the neighbours of node i. Nil if the rows begin with their nodes.
     let firstImplicitNodeNumber: Int?
 
     private init(_ graph: NeighborListGraph, _ evidence: Evidence, firstNumber: Int? = nil) {

@@ -256,9 +256,10 @@ struct StrayTextDetector {
 
     // The examples show a line as its fields: `a b; b c` is split into ["a b", "b c"].
 
-    /// Returns a warning unless each of `rows` is plainly one link, such as `a b 5 ms`. Throws if
-    /// the two names are pieces of a list. In a longer list, recurring names can confirm the
-    /// reading. Here nothing does, so every part of the line must be understood.
+    /// Checks an edge list with at most two nodes. Returns a warning unless each of `rows` is
+    /// plainly one link, such as `a b 5 ms`. Throws if the two names are pieces of a list. In a
+    /// longer list, recurring names can confirm the reading. Here nothing does, so every part of
+    /// the line must be understood.
     private static func checkIsSingleLink(
         _ rows: [TableRow]
     ) throws(GraphFileError) -> GraphFileError? {
