@@ -24,6 +24,7 @@ struct CounterModel {
         let number: Int
     }
 
+    /// A message from another node, such as `{"type":"share","by":4}`, with the numbers in it.
     struct Update {
         let message: TrafficLog.Message
         let entries: [Entry]

@@ -39,6 +39,7 @@ struct TrafficLog: Sendable {
         /// Nil if the message has not arrived.
         fileprivate(set) var arrivalOrder: Int?
         fileprivate(set) var arrivedAt: Instant?
+        /// Nil if the message was not dropped.
         fileprivate(set) var dropReason: DropReason?
         /// The index of the message that it answers; nil if there is none.
         fileprivate(set) var requestIndex: Int?

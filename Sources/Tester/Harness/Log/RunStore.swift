@@ -78,6 +78,7 @@ package final class RunStore {
         }
     }
 
+    /// The number of buffered bytes beyond which the files are flushed.
     private static let flushThreshold = 1 << 18
     /// The maximum size of a history in bytes. It can grow fast, because each read of a set lists
     /// all its values.
@@ -88,6 +89,7 @@ package final class RunStore {
     /// The history; nil if it grew too large and was deleted.
     private var history: AppendOnlyFile?
     private let links: [Link]
+    /// The error that stopped all writing; nil if there was none.
     package private(set) var failure: SystemFailure?
 
     /// The failure with advice, as a sentence without its full stop; nil if there is none.
@@ -280,6 +282,7 @@ package final class RunStore {
     ///     {…,"event":"entered","phase":"finished"}
     ///     {…,"event":"end",…,"failure":null,…}
     package static func isUnfinished(logAt path: String) -> Bool {
+        // A file that does not begin like a log belongs to no run.
         let headerStart = #"{"trace":"#.utf8
         let firstBytes = FilePart(of: path, atMost: Int64(headerStart.count)).bytes
         guard firstBytes.elementsEqual(headerStart) else { return false }

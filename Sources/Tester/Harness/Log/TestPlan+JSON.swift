@@ -44,6 +44,7 @@ extension TestPlan {
             members.append(("arguments", .array(typedArguments.words.map { .string($0) })))
         }
 
+        // The engine draws the requests and the random faults from the scenario's seed.
         members.append(("scenario", scenario.json))
         return JSONValue(members: members)
     }

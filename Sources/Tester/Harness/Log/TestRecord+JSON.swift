@@ -62,8 +62,8 @@ extension TestRecord {
         ]
     }
 
-    /// The `hidden` members are the amounts by which the lost time may have lowered the measured
-    /// latencies and messages per operation.
+    /// The time that the run lost to a busy machine. The `hidden` members are the amounts by which
+    /// that may have lowered the measured latencies and messages per operation.
     private var latenessJSON: JSONValue {
         guard let lateness else { return .null }
         let hidden = lateness.possibleUnderstatement

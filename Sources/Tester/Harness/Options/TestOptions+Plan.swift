@@ -199,7 +199,8 @@ extension TestOptions {
     /// Returns the names of the nodes, by the first rule that applies:
     ///
     /// 1. `--node-count` is given: that many numbered names.
-    /// 2. `--nodes-file`, `--nodes` or `--node` is given: the names in all of them.
+    /// 2. `--nodes-file`, `--nodes` or `--node` is given: the names in all of them, as in
+    ///    `--nodes a,b -n c`.
     /// 3. There is a `defaultCount`: that many numbered names.
     /// 4. Otherwise n1 to n5, as in Maelstrom.
     ///

@@ -64,6 +64,7 @@ struct BuildAdvice: CustomStringConvertible {
         case ("zig", "run"), ("nim", "r"), ("crystal", "run"), ("dart", "run"):
             return operands.first.flatMap(ofFile)
         case ("java", let fileOrClass):
+            // Both `java Main.java` and `java Main` lead to the file `Main.java`.
             return ofFile(at: fileOrClass.hasSuffix(".java") ? fileOrClass : "\(fileOrClass).java")
         default:
             return nil

@@ -69,6 +69,8 @@ extension ProcessRun {
     private static let addressAdvice =
         "In a reply, 'dest' is the 'src' of the request, and 'src' the node's own name."
 
+    /// Returns a reply to `request` that went to the wrong receiver; nil if there is none.
+    ///
     /// * Symptom: the request has timed out.
     /// * Evidence: after it, the node sent a reply with its ID to somebody else. That reply answers
     ///   no known request.

@@ -201,6 +201,7 @@ extension ProcessRun {
                 advice: "The poll before it then counts as failed, too, and its messages as not "
                     + "read. Try the commit again in the node.")
         } else if isNotLeader {
+            // Followers reply that they are not the leader.
             let node = plan.nodeNames[reply.nodeIndex]
             reporter.deferNotLeaderError(
                 Mistake(.errorReply, of: node, at: now, finding, advice: advice))

@@ -21,7 +21,7 @@ struct ReadListParser {
         /// The text between the brackets: `0,1,…,199`.
         let list: [UInt8]
 
-        /// In bytes.
+        /// The minimum length of a line to split, in bytes.
         private static var minLineLength: Int { 512 }
         /// The maximum length of the text before the list, and of the text after it, in bytes.
         private static var maxMarginLength: Int { 200 }

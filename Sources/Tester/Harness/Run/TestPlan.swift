@@ -34,7 +34,7 @@ package struct TestPlan: Sendable {
     package var isForgiving = false
     /// True if clients of the service `seq-kv` never see it go back in time (monotonic reads).
     package var hasMonotonicSeqKV = false
-    /// Threads are stalled only if the nodes are traced (see `Stress`).
+    /// True if the run has `Stress`. Threads are stalled only if the nodes are traced.
     package var isStressed = false
     /// The command that builds the program; nil for none, and in a plan from a run's log.
     package var build: Build?
@@ -65,6 +65,7 @@ package struct TestPlan: Sendable {
     var isSecondAttempt = false
     /// True if the run ends as soon as it can no longer be valid.
     package var failsFast = false
+    /// True if the nodes' programs run with a lower scheduling priority.
     package var isLowPriority = false
     package var reportsClientMessages = false
 

@@ -18,6 +18,7 @@ struct TesterLoad {
     /// The share below which the tester's own work cannot be the reason for a delay.
     private static let negligibleShare = 0.1
 
+    /// True once the tester has computed for nearly a whole period.
     private(set) var isSaturated = false
 
     private var totalWork = TimeSpan.zero

@@ -21,6 +21,7 @@ struct ThreadStack: Hashable, Sendable {
         case write = "are blocked in a write"
         case unscheduled =
             "have no scheduled task left (Java's executors cancel a periodic task that throws)"
+        /// A wait for no particular thing.
         case waiting = "wait"
         case running = "are running"
         /// The sentence tells only where the threads are: `3 threads are at node.py:12`.

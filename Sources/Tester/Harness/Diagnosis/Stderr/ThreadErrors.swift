@@ -38,6 +38,7 @@ struct ThreadErrors: Sendable {
 
     private static let maxReportLines = 200
 
+    /// Finds the errors in a program's output; nil if there are none.
     init?(in output: StderrLines) {
         let reports = Self.reports(in: output)
         guard let firstReport = reports.first else { return nil }
