@@ -33,8 +33,8 @@ extension AdviceReport {
         ]
     }
 
-    /// `line` is the configuration to copy, and `condition` is an assumption under which the
-    /// program was simulated.
+    /// Returns a program's entry. Its member `line` is the configuration to copy, and `condition`
+    /// is an assumption under which the program was simulated.
     private func json(of result: ProgramAdvice) -> JSONValue {
         [
             "name": .string(result.program.name),

@@ -24,7 +24,8 @@ struct ProgramAdvice {
     /// this many times as much as the `baselineTrial`.
     private static let maxCostFactorForReuse = 2.0
 
-    /// `best` holds the best settings for memberlist itself; empty if there are none.
+    /// Finds the settings with which `program` meets the goals of `question`. `best` holds the best
+    /// settings for memberlist itself; empty if there are none.
     init(
         _ program: MemberlistProgram, in question: AdviceQuestion,
         best: [SearchSpace.SettingChoice],

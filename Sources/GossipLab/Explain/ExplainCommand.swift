@@ -55,6 +55,7 @@ struct ExplainCommand: ParsableCommand {
 
     @Flag var notable: NotableValue?
 
+    /// The value that the user has given by its number, if any.
     private var number: ValueID?
 
     /// True if value 0 is explained because the user chose none.

@@ -51,7 +51,8 @@ extension Explanation {
         return facts
     }
 
-    /// The causes stand beside the row if they fit, or else below it.
+    /// Returns the `row` of a hop with the causes of its delays: beside the row if they fit, or
+    /// else below it.
     private func rowFacts(of hop: Hop, row: String, linkWidth: Int) -> [Fact] {
         let link = hop.carrier.linkText
         let causes = causes(of: hop).joined(separator: "; ")

@@ -31,6 +31,7 @@ final class HistoryCheck {
     private var nextSettling = 0
     private(set) var errors = RecordedErrors()
 
+    /// Nil as long as all operations are part of the workload.
     private var foreignOperations: ForeignOperations?
     private var candidateWorkloads = CandidateWorkloads()
 

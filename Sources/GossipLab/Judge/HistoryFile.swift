@@ -20,6 +20,7 @@ struct HistoryFile: ~Copyable {
     /// The line that `detectHistoryPerLine` has looked at, until it is read again.
     private var peekedLine: LineReader.Line?
 
+    /// Opens the file at `path`, or the history in the folder at `path`.
     init(path: String) throws(InputFailure) {
         let historyPath = HistoryFolder.historyPath(in: path) ?? path
 
@@ -83,6 +84,7 @@ struct HistoryFile: ~Copyable {
 
     private static let historyKey = Array("\"history\"".utf8)
 
+    /// Returns the history in the next line; nil at the end.
     mutating func next() throws(InputFailure) -> RecordedHistory? {
         guard let line = try nextLine(maxLength: Self.maxLineLength) else { return nil }
         do {

@@ -194,6 +194,7 @@ struct JudgeCommand: ParsableCommand {
         let isFinished = isHistoryFinished && !file.hasUnfinishedLog
 
         if let explain {
+            // An unfinished history can be explained, although it gets no verdict.
             guard let keyHistory = check.keyHistoryText else { throw unusedKeyError(explain) }
             try StandardOutput.writeLine(keyHistory)
             if !isFinished { throw Self.noVerdict }

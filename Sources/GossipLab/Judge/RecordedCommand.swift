@@ -54,6 +54,7 @@ struct RecordedCommand {
         let wordsIgnoringQuotes = line.split(whereSeparator: \.isWhitespace).map { String($0) }
         var words = ((try? line.shellWords()) ?? wordsIgnoringQuotes)[...]
         while let word = words.popFirst(), word != "--" {
+            // The value is joined, as in `--workload=echo`, or it is the next word.
             let parts = word.split(separator: "=", maxSplits: 1).map { String($0) }
             let value = parts.count == 2 ? parts[1] : words.first
             switch parts.first {

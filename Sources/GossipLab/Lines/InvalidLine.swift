@@ -8,7 +8,7 @@ import Formats
 ///
 ///     'a.ndjson', line 7: it is cut off, without a line break at its end: make the run again.
 struct InvalidLine: Error, Equatable {
-    /// An *engine* is a version of the simulator.
+    /// The reason why the line is invalid. An *engine* is a version of the simulator.
     enum Flaw: Error, Equatable {
         /// The line by itself cannot be read as a run.
         case unusable(RunLine.Failure)
@@ -26,6 +26,7 @@ struct InvalidLine: Error, Equatable {
         case otherEngine(Provenance)
         /// The file ends within the line.
         case cutOff
+        /// The line begins with zero bytes.
         case zeroFilled
     }
 

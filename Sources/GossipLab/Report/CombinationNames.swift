@@ -30,6 +30,7 @@ struct CombinationNames {
     private let common: CommonOptions
     /// The preset of each combination, by its scenario with seed 0; empty unless presets differ.
     private let presets: [Scenario: String]
+    /// True if some runs of the sweep are known to be missing.
     private let isPartial: Bool
 
     private static let maxPanelCount = 4

@@ -52,8 +52,9 @@ struct CommonOptions {
         options = listed
     }
 
-    /// A preset or a protocol sets several options at once. With those values in the baseline, the
-    /// list shows its one name in their place.
+    /// Returns the defaults that suit the kind of sweep. A preset or a protocol sets several
+    /// options at once. With those values in the baseline, the list shows its one name in their
+    /// place.
     private static func baseline(for report: SweepReport, beginningWith first: Scenario) -> Baseline
     {
         var baseline = Baseline()

@@ -30,6 +30,7 @@ struct ComparisonOptions: ParsableArguments {
         SweepCriteriaText(goals: goals, xAxis: xAxis, yAxis: yAxis)
     }
 
+    /// Returns `text` if an axis can show it, such as `d` or `bytes / 1000`, and throws otherwise.
     private static func checkedAxis(_ text: String) throws -> String {
         _ = try Quantity(parsing: text)
         return text

@@ -162,6 +162,7 @@ struct RunCollection {
         return report
     }
 
+    /// A warning if the runs come from engines that produce different events; otherwise nil.
     var mixedEnginesWarning: String? {
         let engines = Set(origins.map(\.engine))
         guard let first = engines.first else { return nil }

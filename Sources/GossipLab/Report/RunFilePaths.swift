@@ -55,6 +55,7 @@ struct RunFilePaths {
         let first = all[0]
         let fileExtension = first.lastIndex(of: ".").map { String(first[$0...]) } ?? ""
 
+        // Try `shard-*.ndjson`, and then `shard-*` for files with different extensions.
         for ending in [fileExtension, ""] {
             let matches = pathsWithStem.filter { $0.hasSuffix(ending) }
             if Set(matches) == Set(all) { return "\(Self.quoted(stem))*\(Self.quoted(ending))" }

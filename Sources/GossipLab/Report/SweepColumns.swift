@@ -116,7 +116,8 @@ struct SweepColumns {
 
     // MARK: Cost and latency
 
-    /// The columns of chosen axes *lead*: they stand before the standard ones, y first.
+    /// The columns for the cost and the latency. Those of chosen axes *lead*: they stand before the
+    /// standard ones, y first.
     private var metricColumns: [SweepColumn] {
         let standard = costAndLatencyColumns + protocolFileColumns
         guard let axes = report.chosenAxes else { return standard }

@@ -3,7 +3,8 @@ import Formats
 
 /// The kinds of sweeps, the axes on which each is compared, and the best combinations on them.
 ///
-/// `choosingAxes` replaces the standard axes in three cases:
+/// The *standard axes* are the latency (x) and the messages per operation (y). `choosingAxes`
+/// replaces them in three cases:
 ///
 /// 1. The user names an axis, as in `--y-axis bytes`.
 /// 2. The runs have no clients, and so no operations: `axesWithoutClients`.

@@ -32,7 +32,8 @@ extension GroupReport {
 }
 
 extension RunReport {
-    /// The failure detector (`membership`) also adds `probes`, its traffic when idle.
+    /// Returns the report with the results of the `groups` and of the failure detector
+    /// (`membership`), if there are any. The detector also adds `probes`, its traffic when idle.
     func json(with groups: GroupReport?, _ membership: MembershipReport? = nil) -> JSONValue {
         let withGroups = json.appendingMember("groups", groups?.json)
         guard let membership else { return withGroups }

@@ -12,6 +12,7 @@ import Text
 extension SeriesReport {
     var text: String { text(for: RunRequest(scenario)) }
 
+    /// `membership` has the results of the failure detector, if there is one.
     func text(for request: RunRequest, membership: MembershipSeries? = nil) -> String {
         func seriesCommand(for variant: Scenario) -> String {
             request.command(for: variant, extraOptions: ["--runs", "\(requestedCount)"])

@@ -68,7 +68,8 @@ struct TestLog: ~Copyable {
         return messages
     }
 
-    /// Stops on Ctrl-C. A truncated log is read as far as it goes.
+    /// Passes each notification to `take`, and stops on Ctrl-C. A truncated log is read as far as
+    /// it goes.
     mutating func read(
         showing progress: ProgressLine,
         _ take: (ProcessRun.Notification) -> Void = { _ in }

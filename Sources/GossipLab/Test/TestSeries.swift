@@ -26,8 +26,9 @@ struct TestSeries {
     private(set) var outcomes: [TestPool.Outcome] = []
     private(set) var load = MachineLoad()
 
-    /// The option `--stress` looks for data races in the nodes. Its runs mix both kinds of time,
-    /// which reveal different races:
+    /// Returns the plan of the run at `index`, whose kind of time depends on `--stress`. That
+    /// option looks for data races in the nodes. Its runs mix both kinds of time, which reveal
+    /// different races:
     ///
     /// - In virtual time, the tester traces the nodes as a debugger does, so it can stall their
     ///   threads. But traced threads seldom run in parallel, which hides races that involve no

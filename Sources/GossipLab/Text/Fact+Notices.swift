@@ -76,7 +76,8 @@ extension Fact {
 
     // MARK: Limits of the model
 
-    /// The protocol supplies the words.
+    /// Creates the caution that a protocol's model is unreliable for values as large as those in
+    /// one of `scenarios`. The protocol supplies the words.
     private init?(limitOfModelIn scenarios: [Scenario]) {
         let caveats = scenarios.lazy.compactMap { scenario in
             scenario.broadcastProtocol.traits.wording.valueSizeCaveat?(scenario.workload.valueSize)

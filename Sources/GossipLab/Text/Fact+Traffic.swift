@@ -8,6 +8,7 @@ import Text
 extension Fact {
     // MARK: By kind
 
+    /// Creates the fact for a run; nil if nothing was sent.
     init?(kindsOf traffic: TrafficCounts, in scenario: Scenario) {
         self.init("by kind", kindsOfRuns: [traffic.byKind], in: scenario)
     }
@@ -34,7 +35,8 @@ extension Fact {
 
     static let outcomesName = "by outcome"
 
-    /// Without `messagesPerOperation`, the fact shows numbers of messages.
+    /// Creates the fact for a run; nil if nothing was sent. Without `messagesPerOperation`, it
+    /// shows numbers of messages.
     init?(_ counts: OutcomeCounts, messagesPerOperation: Double?) {
         let traffic = RunTraffic(counts: counts, messagesPerOperation: messagesPerOperation)
         self.init(Self.outcomesName, trafficOfRuns: [traffic])

@@ -1,7 +1,8 @@
 import ArgumentParser
 
 extension UInt64 {
-    /// Returns `count` consecutive seeds, starting with this seed.
+    /// Returns `count` consecutive seeds, starting with this seed: `--seed 7 --runs 3` gives the
+    /// seeds 7, 8 and 9.
     ///
     /// Throws a `ValidationError` if the last seed would overflow.
     func consecutiveSeeds(_ count: Int) throws -> [UInt64] {

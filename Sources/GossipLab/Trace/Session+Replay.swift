@@ -53,7 +53,8 @@ extension Session {
         replayed.hasPermanentFaults = hasPermanentFaults
         replayed.comparisonFacts = comparisonFacts
 
-        // The details take further runs, for which the commands must be a script.
+        // The results per group and those of failure detection take further runs, for which the
+        // commands must be a script.
         var results = RunResults(run.finalReport)
         if let scriptedScenario = try? replayScenario() {
             results.addDetails(

@@ -135,7 +135,7 @@ struct HistoryEntryPairer {
         elapsedNanoseconds = max(0, time - start)
     }
 
-    /// Returns an error message, or nil.
+    /// Begins an operation. Returns an error message, or nil.
     private mutating func addInvocation(
         _ entry: Entry, at moment: HistoryOperation.Moment
     ) -> String? {

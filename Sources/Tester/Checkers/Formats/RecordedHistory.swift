@@ -4,6 +4,7 @@ package import JSON
 package struct RecordedHistory: Sendable {
     /// Null if the file gives the history no name.
     package let id: JSONValue
+    /// The workload that the file names, such as `lin-kv`; nil if it names none.
     package let workload: String?
     /// The completed operations in completion order, then the open operations.
     package let operations: [HistoryOperation]

@@ -78,6 +78,7 @@ extension Adjacency {
         private var nextEdge: [Int32]
         /// The nodes from the start of the search to the current node: the stack of the recursion.
         private var path: [Int32] = []
+        /// The discovered nodes without a component, in the order of discovery.
         private var unassigned: [Int32] = []
 
         init(_ graph: Adjacency, kinds: Kinds) {

@@ -64,9 +64,9 @@ struct DependencyGraph {
         edges.reserveCapacity(transactionCount * 4)
     }
 
-    /// An edge from a transaction to itself never enters `edges`. Without registers, it is ignored.
-    /// With registers, it counts for `hasDataDependencies`, and a `writeRead` is kept in
-    /// `selfLoops`: the transaction has read a value that it wrote only later.
+    /// Adds an edge. An edge from a transaction to itself never enters `edges`. Without registers,
+    /// it is ignored. With registers, it counts for `hasDataDependencies`, and a `writeRead` is
+    /// kept in `selfLoops`: the transaction has read a value that it wrote only later.
     mutating func add(
         _ kind: Kinds, from source: Int32, to target: Int32, version: Int32 = Edge.noVersion
     ) {

@@ -62,6 +62,7 @@ struct KafkaHistory: Sendable {
     struct Message: Sendable {
         let key: KeyID
         let value: JSONValue
+        /// The operation that sent the message; nil if there is none.
         var sendOperation: Int?
         /// The offsets that replies gave to the message. Polls of a known offset are left out.
         var observations: [Observation] = []

@@ -38,6 +38,7 @@ struct ListState {
     }
 
     mutating func recordAppend(of element: Int32) {
+        // An append after a read of null extends the empty list.
         if isAfterNullRead {
             expectedList = []
             isAfterNullRead = false

@@ -81,7 +81,8 @@ struct RegisterAnalysis {
 
     // MARK: Writers
 
-    /// The analysis gives up if two writes that may have committed made the same version.
+    /// Fills `writers` and `areFinal`. The analysis gives up if two writes that may have committed
+    /// made the same version.
     private mutating func findWriters() {
         var latestVersionOfKey = [Int32](repeating: TransactionLog.nilVersion, count: log.keyCount)
         for (number, transaction) in log.transactions.enumerated() {

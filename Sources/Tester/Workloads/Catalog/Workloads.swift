@@ -1,6 +1,6 @@
 /// The workloads that the tester can run and judge.
 package enum Workloads {
-    /// The workloads of the challenges are in the challenges' order.
+    /// All workloads. Those of the challenges are in the challenges' order.
     package static let all: [any MaelstromWorkload] = [
         EchoWorkload(), UniqueIDsWorkload(), BroadcastWorkload(), GSetWorkload(),
         CounterWorkload.growOnly, CounterWorkload.positiveNegative, KafkaWorkload(),

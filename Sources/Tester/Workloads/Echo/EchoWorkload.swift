@@ -10,7 +10,7 @@ package struct EchoWorkload: MaelstromWorkload {
     package let name = "echo"
     package let kind = WorkloadKind.independent
     package let replyFieldsByType: [String: [ReplyField]] = ["echo": [("echo", .anything)]]
-    /// The random argument is the number in the string.
+    /// The only kind of request has a random number for its string.
     package let requestKinds: [RequestKind] = [.call(0...127)]
 
     package init() {}

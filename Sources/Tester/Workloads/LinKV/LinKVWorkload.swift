@@ -74,9 +74,9 @@ package struct LinKVWorkload: MaelstromWorkload {
     }
 }
 
-/// Each *group*, of two clients per node, shares a key, and moves to a fresh key after
-/// `maxProcessesPerKey` processes have used it. A client becomes a new process after each
-/// indeterminate operation.
+/// The clients of `lin-kv`. Each *group*, of two clients per node, shares a key, and moves to a
+/// fresh key after `maxProcessesPerKey` processes have used it. A client becomes a new process
+/// after each indeterminate operation.
 ///
 /// As in a recorded Maelstrom run, only the first client of each node reads; all others write or
 /// cas. So only the first group has readers. With 3 nodes and 12 clients:

@@ -2,7 +2,8 @@ package import Checkers
 import Engine
 package import Maelstrom
 
-/// A service is reached over the network like a node, but partitions never affect it.
+/// A Maelstrom service that nodes may call, such as a key-value store. It is reached over the
+/// network like a node, but partitions never affect it.
 ///
 /// For example, a node sends `{"type": "read", "key": "sum"}` to the address `lin-kv`, and gets
 /// `{"type": "read_ok", "value": 3}`.
@@ -24,6 +25,7 @@ package struct Services: Sendable {
     /// If `isSequential` is true, clients of `seq-kv` never see it go back in time. In Maelstrom
     /// they may if they are 32 or more changes behind.
     package init(seed: UInt64, isSequential: Bool) {
+        // The two random stores get separate streams, told apart by `index`.
         services = [
             KeyValueStore(),
             SequentialStore(

@@ -83,7 +83,8 @@ package struct Judge: Sendable {
         finalReads.append(FinalRead(client: client, operation: operation))
     }
 
-    /// Every operation invoked before the entry `index` must have been added.
+    /// Frees the state that is needed only for concurrent operations. Every operation invoked
+    /// before the entry `index` must have been added.
     package mutating func settle(before index: Int) { checker.settle(before: index) }
 
     /// Adds an operation that has ended, or one that is still open at the end of its history.
