@@ -21,6 +21,7 @@ struct OperationSchedule: Sendable {
     // MARK: The next operation
 
     /// Schedules the next operation of the pacer or of `clients`, if it comes before `limit`.
+    @inline(__always)
     mutating func scheduleNext(
         of clients: inout Clients, before limit: TimeSpan?, in queue: inout EventQueue
     ) {

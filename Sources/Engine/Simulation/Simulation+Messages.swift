@@ -124,15 +124,22 @@ extension Simulation {
     /// Puts a message or a request into the inbox of its receiver, and wakes an idle thread.
     @inline(__always)
     mutating func postToInbox(_ message: QueuedMessage, due: Instant) {
-        let isThreadIdle = threads.post(message, due: due)
-        if isThreadIdle { wakeDeliveryThread(message.destination) }
+        let receiver = message.destination
+        let isThreadIdle = threads.inboxes[receiver.index].insert(message, due: due)
+        if isThreadIdle { wakeDeliveryThread(receiver) }
     }
 
     /// Wakes the idle thread of `node`, so that it takes a message.
     @inline(never)
     mutating func wakeDeliveryThread(_ node: NodeID) {
         guard let deliveryTime = takeNext(for: node, wasIdle: true) else { return }
-        threads.sleep(node, until: deliveryTime, in: &queue)
+        scheduleDelivery(to: node, at: deliveryTime)
+    }
+
+    @inline(__always)
+    private mutating func scheduleDelivery(to node: NodeID, at instant: Instant) {
+        threads.inboxes[node.index].wakeTime = instant
+        queue.insert(.inboxDelivery(node), at: instant)
     }
 
     /// Delivers the message that the thread of `node` has taken, and all others that are due.
@@ -149,7 +156,7 @@ extension Simulation {
             // Sleep until the time of the next message, unless that is now.
             guard let deliveryTime = takeNext(for: node, wasIdle: false) else { return }
             if deliveryTime > now {
-                threads.sleep(node, until: deliveryTime, in: &queue)
+                scheduleDelivery(to: node, at: deliveryTime)
                 return
             }
         }
@@ -162,7 +169,7 @@ extension Simulation {
     /// `wasIdle` is true if the thread had no message, and false if it has just delivered one.
     @inline(__always)
     private mutating func takeNext(for node: NodeID, wasIdle: Bool) -> Instant? {
-        while let entry = threads.take(for: node) {
+        while let entry = threads.inboxes[node.index].take() {
             // A cut blocks links between nodes, but not clients' requests.
             let mayBeCut = network.hasFaults && !entry.message.isRequest
             if mayBeCut, dropIfCut(entry.message) { continue }
