@@ -5,6 +5,9 @@ import Engine
 ///
 /// The initializer places the points (`marks`) and the reference curve by their values, and then
 /// lets `ChartLabeler` find room for the labels.
+///
+/// There are three kinds of chart: a large one in pixels, a large one in cells, and the small one
+/// in the dashboard, which is also in cells.
 struct ChartLayout {
     enum Unit {
         case pixel
@@ -23,7 +26,7 @@ struct ChartLayout {
         var y: Double
     }
 
-    /// A rectangle whose top left corner is at (`x`, `y`).
+    /// A rectangle; (`x`, `y`) is its top left corner.
     struct Box: Equatable {
         var x: Double
         var y: Double
@@ -68,8 +71,9 @@ struct ChartLayout {
     /// The area inside the axes.
     let plot: Box
     let unit: Unit
-    /// True if the label of each point follows its mark directly, as in `a16`, and is not among the
-    /// `labels`.
+    /// True if the label of each point follows its mark directly, and is not among the `labels`. In
+    /// cells, a mark is drawn as the letter, or *sign*, of its series. So `a16` is a point of
+    /// series `a` with the label `16`.
     let appendsLabelsToMarks: Bool
     /// The marks in the order to draw them: those on the Pareto front are last, and so on top.
     private(set) var marks: [Mark] = []
@@ -155,6 +159,8 @@ struct ChartLayout {
             .map { start, end in [start, end] }
     }
 
+    /// Returns the point at both `limits`: the top right corner of the area that passes a
+    /// challenge.
     func corner(of limits: ChallengeLimits) -> Point { place(of: TradeOff(limits)) }
 
     /// Returns the two ends of the confidence interval of `point` in x; empty if it has none.
@@ -168,9 +174,6 @@ struct ChartLayout {
     }
 
     // MARK: Candidate boxes for labels
-
-    // There are three kinds of chart: a large one in pixels, a large one in cells, and the small
-    // one in the dashboard, which is also in cells.
 
     /// The distance from the edge of a cell to its middle, where points and corners lie.
     private static let halfCell = 0.5
@@ -257,6 +260,7 @@ struct ChartLayout {
 
         let nearDistance = 8 * unit.characterSize.width
         return marks.contains { other in
+            // Labels may cover the points of a background series, so those do not count.
             if other.place == mark.place || chart.series[other.series].isBackground { return false }
             guard isInRowOfBox(other.place) else { return false }
             let x = other.place.x

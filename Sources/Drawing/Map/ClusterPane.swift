@@ -19,13 +19,15 @@ package import Engine
 ///    messages, faults and the nodes' colours.
 ///
 /// If the nodes do not fit, the layout is a *territory*, in which each node is a patch of colour.
-/// Unless it is divided into groups, it has no links, and `TerritoryPicture` does steps 2 and 3.
+/// Unless it is divided into the groups of a latency map, it has no links, and `TerritoryPicture`
+/// does steps 2 and 3.
 ///
 /// With one value at a time, the picture is about the value in focus. Under load, it is about the
 /// messages.
 ///
 /// `MapTitle`, `MapLegend` and `ClusterCaption` word the text around the picture. The pane's
-/// extensions draw it, add the protocol's marks and mesh, and offer captions for special cases.
+/// extensions draw it, and offer captions for special cases. They also add what a protocol reports:
+/// a character for each node's state, and the peers that the selected node has chosen.
 package struct ClusterPane {
     @Indirect package var snapshot: ClusterSnapshot
     package var glyphs: GlyphSet
@@ -55,7 +57,7 @@ package struct ClusterPane {
     package var arrivalDisplay = ArrivalDisplay.colors
     /// The arrival with which the value in focus got across a healed cut; nil for none.
     package var arrivalAcrossCut: ValueArrivals.Arrival?
-    /// The redundant copies of the value in focus that get a mark where they have arrived.
+    /// The redundant copies of the value in focus that are shown where they have arrived.
     package var redundantCopies: [RedundantCopy] = []
 
     // MARK: Nodes
@@ -79,7 +81,7 @@ package struct ClusterPane {
     package var hasFastLinks = false
     /// Messages that the network has just lost.
     package var lostMessages: [Message] = []
-    /// Pending commands to drop the next message over a link. Each gets a mark near the receiver.
+    /// Pending commands to drop the next message over a link. Each is shown near the receiver.
     package var pendingDrops: [MessageCommand] = []
 
     // MARK: Layout and text
@@ -115,12 +117,13 @@ package struct ClusterPane {
         focus == nil && membership == nil && snapshot.phase != .finished && snapshot.isUnderLoad
     }
 
-    /// True if messages are drawn as a `MessageMark`, and not only those with several values.
+    /// True if every message is drawn as a `MessageMark`: a dot or a block that shows how many
+    /// values it carries. Otherwise only messages with several values are.
     var marksAllMessages: Bool {
         membership == nil && (snapshot.sendsBatches || snapshot.isUnderLoad)
     }
 
-    /// The style of a mark without the value in focus.
+    /// The style of a `MessageMark` whose message does not carry the value in focus.
     var markStyle: Style { focus == nil ? .message : .faint }
 
     /// The nodes that are drawn filled: those that have the value in focus. If the picture is about

@@ -53,7 +53,6 @@ extension WatchedRun {
     package func expectedArrivals(of value: ValueID, patience: TimeSpan, eventLimit: Int = 100_000)
         -> ValueArrivals?
     {
-        // The conditions for stopping are checked once per slice of this many events.
         let sliceLength = 100
         var future = self
 
@@ -90,6 +89,7 @@ extension WatchedRun {
             spreading.rule.floods, spreading.forwardsAtOnce, !scenario.hasSlowSenders
         else { return nil }
 
+        // A full log discards old messages. All must still be there from the value's start on.
         let log = cluster.watchLog.messages
         let isComplete = log.firstEvent(since: value.acceptedAt) > log.firstFullyKeptEvent
         guard isComplete || !log.isTruncated else { return nil }
@@ -107,7 +107,8 @@ extension WatchedRun {
 
     // MARK: Nodes
 
-    /// Returns the fields and chosen links of a node; nil if it is down or real.
+    /// Returns a node's own account of its state, and of the peers that it has chosen to send to;
+    /// nil if it is down or real.
     package func report(of node: NodeID) -> NodeReport? {
         (cluster as? SimulatedCluster)?.report(of: node)
     }
@@ -120,9 +121,11 @@ extension WatchedRun {
         (cluster as? SimulatedCluster)?.memberView(of: node)
     }
 
-    /// Returns the failure detector's rumour that some node may be dead, preferring a rumour about
-    /// `favorite`. Returns nil if there is none, or if all nodes have agreed on it for the time
-    /// `memory`.
+    /// Returns a suspicion that some node is dead, as it spreads among the failure detectors; nil
+    /// if there is none.
+    ///
+    /// A suspicion of `favorite` is preferred. Once all nodes agree on a suspicion, it is returned
+    /// only for the further time `memory`.
     package func failureRumor(about favorite: NodeID?, memory: TimeSpan) -> FailureRumor? {
         (cluster as? SimulatedCluster)?.failureRumor(about: favorite, memory: memory)
     }

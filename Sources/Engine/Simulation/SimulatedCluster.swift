@@ -8,6 +8,9 @@
 /// 1. The simulation's events.
 /// 2. The commands of the scenario's script. A script may also have an end, at which the run stops.
 /// 3. The periodic samples of the protocol's monitor.
+///
+/// `+Watched` adds the short names by which the dashboard reads the simulation: `current` for the
+/// present scenario, `neighbors`, `measurements` and `watchLog`.
 struct SimulatedCluster: Sendable {
     private(set) var simulation: Simulation
     private(set) var nodes: SimulatedNodes

@@ -1,7 +1,7 @@
 /// The discrete-event simulation of everything around the nodes: clock, network, faults and
-/// clients. After `start`, each `step` takes the earliest `PendingEvent` from `queue`, moves `now`
-/// to its time, and handles it. A handler may queue further events, and records what has happened
-/// as `RunEvent`s in `trace`.
+/// clients. After `start`, each `step` takes the earliest `PendingEvent`, moves `now` to its time,
+/// and handles it. A handler may queue further events, and records what has happened as `RunEvent`s
+/// in `trace`. A run goes through three phases: clients operate, nodes recover, and it is finished.
 ///
 /// The simulation is the host of the nodes: it stores their values and links, and performs their
 /// effects immediately. The nodes themselves are a separate value, a `ClusterNodes`, which the
@@ -11,14 +11,14 @@
 /// Two rules make a run repeatable:
 ///
 /// - Events at the same instant are handled in the order in which they were queued.
-/// - The network, the clients and the faults each have their own random stream, so that a draw by
-///   one does not shift the random numbers of the others.
+/// - Each part that needs chance, such as the network or the clients, has its own random stream, so
+///   that a draw by one does not shift the random numbers of the others.
 ///
 /// Removing an event from the queue is costly, so only a command on a single message does it. Any
 /// other outdated event, such as that of a cancelled timer, stays, and its handler ignores it.
 ///
-/// The clock, the phase and the scenario change only in this file. Each other part is a type that
-/// guards its own state, and the handlers in the extensions connect the parts:
+/// The clock, the phase and the scenario change only in this file. The other state is in parts that
+/// guard their own rules, and the handlers in the extensions connect those parts:
 ///
 ///     +Clients            operations, the recovery and the final reads
 ///     +Messages           the path of a message
@@ -33,6 +33,10 @@
 /// with its first input or, in some protocols, after `dormancyDuration`. This imitates the real
 /// node program, which waits because under Maelstrom its peers may not be running yet.
 ///
+/// In a flood, a node forwards a value to all its neighbours at once. Those messages are a *relay*.
+/// On the ideal network, relays that arrive at the same instant share one entry of `queue`, a
+/// `RelayBatch`. That is only faster: the result is the same as with an entry for each message.
+///
 /// A protocol may have a *monitor* (`ProtocolMonitor`), which follows its progress in periodic
 /// *samples*.
 struct Simulation: Sendable {
@@ -46,7 +50,9 @@ struct Simulation: Sendable {
     private(set) var eventCount = 0
     var queue = EventQueue()
     var trace: TraceRecorder
+    /// The tests, after each round of gossip, that end a run once its value has spread.
     var convergence = ConvergenceState()
+    /// The counts of costly events, such as crashes, by which the work of a run is limited.
     var workCounts = WorkCounts()
 
     // MARK: Network
@@ -59,7 +65,6 @@ struct Simulation: Sendable {
     var messageStore = MessageStore()
     /// The number of messages sent so far, which is also the number of the next message.
     private(set) var messageCount = 0
-    /// The messages of floods on the ideal network. For speed, many of them share one event.
     var relayBatches = RelayBatches()
     var pendingMessageCommands = PendingMessageCommands() {
         didSet { network.hasPendingMessageCommands = !pendingMessageCommands.all.isEmpty }
@@ -91,11 +96,18 @@ struct Simulation: Sendable {
 
     var clients: Clients
     var operations: OperationSchedule
+    /// The faults in force. Their combined effect is in `network` and in `outages`.
     var faults: FaultInjector
+    /// The nodes that are stopped or dormant, and the messages that wait for paused nodes.
     var outages: Outages
+    /// The past crashes and cuts, from which a node learns that a connection has closed.
     var connectionHistory = ConnectionHistory()
 
     /// Creates a simulation at time zero. Call `start` next.
+    ///
+    /// If the trace is *measured*, it is reduced to statistics as it happens; otherwise it is
+    /// buffered for the caller. If the run is also *observed*, the dashboard shows it, and details
+    /// such as single messages are kept too.
     ///
     /// Services are reached over the network like nodes, and are numbered after the nodes. Faults
     /// do not affect them.
@@ -139,7 +151,7 @@ struct Simulation: Sendable {
             nodes.start(node, at: now, on: &self)
         }
 
-        // Events at the same instant are handled in the order in which they are queued here.
+        // The order of the following steps decides among events at the same instant.
         scheduleOperation()
         faults.start(initialScenario.nemesis, at: .zero, in: &queue)
 
@@ -232,7 +244,8 @@ struct Simulation: Sendable {
         if outages.hasDormantNodes { startIfDormant(node, of: &nodes) }
     }
 
-    /// Makes `node` the acting node for a call that is no input, and so lets it stay dormant.
+    /// Makes `node` the acting node without starting it, for a call that does not reach it from
+    /// outside, such as the end of its pause.
     mutating func act(as node: NodeID) { actingNode = node }
 
     /// Uses up the numbers of `count` messages, from `messageCount` on.
@@ -248,7 +261,7 @@ struct Simulation: Sendable {
     }
 
     /// Turns this copy of a simulation into a *dry run*, in which the nodes of a protocol file only
-    /// list their calls in `expectedEvents`.
+    /// list their calls in `expectedEvents`. Python can then compute many calls in one round trip.
     mutating func beginDryRun() {
         trace.beginDryRun()
         expectedEvents = []
@@ -274,8 +287,8 @@ struct Simulation: Sendable {
         protocolFailure = failure
     }
 
-    /// Finishes the replay of a session where it was stored. One more event in the trace would make
-    /// the digest differ from the stored one.
+    /// Finishes the run at the end of its script. A session is replayed as a script, and one more
+    /// event in the trace would make the digest differ from the stored one.
     mutating func finishWithoutEvent() { phase = .finished }
 
     // MARK: Settings

@@ -10,7 +10,8 @@ import Text
 ///     factor    -factor, operand, or operand ^ factor
 ///     operand   (sum), a value, function(sum), or a quantity
 ///
-/// A *value* is a literal such as `800ms`.
+/// A *value* is a literal such as `800ms`. A *quantity* is a metric, which may name a cluster and a
+/// time: `reached of pull at 1.5`.
 ///
 /// Names may contain the characters of operators. A hyphen before a letter belongs to the name, as
 /// do the slash of `msgs/op` and the whole name of a cluster, such as `push-pull`.
@@ -23,12 +24,11 @@ struct TermParser {
 
     /// The whole text, for error messages.
     private let text: String
-    /// The names of the clusters; see `Quantity+Text`.
+    /// The names of the clusters that a quantity may name, such as `push` and `pull` in a lesson.
     private let scenes: [String]
     private let suggestsNames: Bool
     private var rest: Substring
 
-    /// Returns true if `character` is an operator or a parenthesis.
     static func isOperator(_ character: Character) -> Bool { "+-*/^()×·÷−".contains(character) }
 
     /// Throws a `ValidationError` that says what would be right. With `suggestsNames`, it names
@@ -201,8 +201,8 @@ struct TermParser {
         if word == "mark", rest.first == "." { rest = rest.dropFirst(2) }
 
         if rest.first == "/" {
-            // The slash divides only if a metric precedes it, as in `max/median`, and the whole is
-            // not itself a metric, as `bytes/op` is.
+            // The slash is part of the name if no metric precedes it, as in `msgs/op`, or if the
+            // whole is a metric too, as `bytes/op` is. Otherwise it divides, as in `max/median`.
             let nameWithSlash = "\(word)/\(rest.dropFirst().prefix(while: \.isLetter))"
             let isSlashInName = Metric.find(word) == nil || Metric.find(nameWithSlash) != nil
             if isSlashInName { rest.removeFirst() }

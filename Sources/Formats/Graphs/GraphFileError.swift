@@ -24,8 +24,6 @@ package struct GraphFileError: Error, Equatable, CustomStringConvertible {
 
     // MARK: Warnings
 
-    // The file is read despite these, which several formats share.
-
     /// Returns the warning about nodes that occur in links but not in the list of nodes, such as
     /// `a link names 'c', which is not among the nodes: it is added`. `names` must not be empty.
     static func unlistedNodes(_ names: [String], line: Int) -> GraphFileError {

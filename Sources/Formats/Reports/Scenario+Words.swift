@@ -6,13 +6,18 @@ import Text
 ///
 ///     header    grid, flood, no anti-entropy, links 100 ms, 100 requests/s, seed 42
 ///     summary   grid of 25, flood, no anti-entropy, 100 ms, 100 op/s for 20 s, seed 42
+///
+/// A protocol's *routing* says which links its values take. That of its `traits` is the rule's own
+/// choice. `BroadcastProtocol.routing` is the one in effect, which differs only under
+/// `--gossip-peers neighbors`.
 extension Scenario {
     // MARK: Header
 
     /// Returns the phrases for a running cluster, without its size: `grid`, `flood`, `links 100 ms`
     /// …. If `isBrief`, the faults are only counted, and not described.
     package func phrases(isBrief: Bool) -> [ScenarioPhrase] {
-        // For a protocol that knows all nodes, the first phrase is its name, and not a topology.
+        // A protocol that picks its peers from all nodes, such as memberlist, has no use for the
+        // topology. Its own name then takes the topology's place.
         let protocolPhrases = [
             ScenarioPhrase(picksPeersFromAllNodes ? .other : .topology, topologyPhrase),
             ScenarioPhrase(.dissemination, disseminationPhrase),
@@ -41,7 +46,6 @@ extension Scenario {
 
     // MARK: Summary
 
-    /// The whole scenario in one line.
     package var summary: String { "\(summaryWithoutSeed), seed \(seed)" }
 
     /// The same line without the seed, for scenarios that differ only in their seeds.
@@ -106,6 +110,7 @@ extension Scenario {
     ///     grid of 25                 a built-in topology with a one-word name
     ///     25 nodes, grid + 2 links   anything else
     private var clusterPhrase: String {
+        // There is a remark only if the protocol's own topology differs from the scenario's.
         if case .fixedTopology = broadcastProtocol.routing, unusedTopologyRemark != nil {
             return nodeCount.withNoun("node")
         }
@@ -216,7 +221,6 @@ extension Scenario {
         var rulePhrase = rule.fanout.map { "fan-out \($0)" } ?? rule.name
         rulePhrase += rule.traits.wording.settingsPhrase(rule)
 
-        // Only `--gossip-peers neighbors` overrides the routing that the rule itself has.
         let drawsPeersFromNeighbors = broadcastProtocol.routing != rule.traits.routing
         if drawsPeersFromNeighbors { rulePhrase += " among neighbours" }
 

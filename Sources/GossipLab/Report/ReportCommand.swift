@@ -12,11 +12,13 @@ import Text
 /// and the best combination. Given the folder of a `gossip-lab test`, it prints the results of that
 /// test instead.
 ///
-/// Each line of a sweep stores its `SweepCriteria`, and the user's options replace them.
+/// Each line of a file is one run. It also stores the *outline* of its sweep: the options, and the
+/// *criteria*, which are the goals and the chart's axes. The user's options replace the criteria.
 ///
 /// The report never plans a sweep again from the stored options, because that would read the files
-/// that they name, and run their code. So a quantity that lines do not usually have or imply, such
-/// as `detect`, is known only if the sweep had it as a goal or an axis when it made the run.
+/// that they name, and run their code. So it can use only the quantities that are stored. A line
+/// always has the common ones, but a rare one, such as `detect` (the time to detect a crash), only
+/// if the sweep had it as a goal or an axis.
 struct ReportCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "report",
@@ -124,6 +126,8 @@ struct ReportCommand: ParsableCommand {
         let openingLines = missing.lines(columns: SweepReport.outputColumnCount) + cautions
 
         var report = collection.report.choosingAxes(x: criteria.xAxis, y: criteria.yAxis)
+        // `partialFact` is the line that says how many runs are missing; nil if none is known to
+        // be.
         report.isPartial = missing.partialFact != nil
 
         let notices = [missing.skippedLinesNotice, collection.mixedReleasesNotice]
@@ -205,6 +209,7 @@ struct ReportCommand: ParsableCommand {
         var lines: [String] = []
         var seenKeys: Set<String> = []
         for quantity in quantities {
+            // A goal and an axis may name the same quantity, which gets only one caution.
             guard seenKeys.insert(quantity.readingKey).inserted else { continue }
             guard collection.outcomes.contains(where: { $0.hasMeasured(quantity) }) else {
                 throw InputFailure("no stored run has '\(quantity.text)': \(advice).")

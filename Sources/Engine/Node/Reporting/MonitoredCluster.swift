@@ -5,6 +5,7 @@
 struct MonitoredCluster {
     /// The times from a node's crash or pause until other nodes noticed it.
     struct Detection {
+        /// The name of the node that has crashed or paused.
         let name: String
         let timeToFirstSuspicion: TimeSpan
         let timeUntilAllDeclaredDead: TimeSpan
@@ -18,7 +19,8 @@ struct MonitoredCluster {
     /// former protocol.
     let nodes: [HostedNode]
     let nodeStates: [NodeState]
-    /// The time between two tests for convergence.
+    /// The length of the protocol's round, or 100 ms if it has none. The simulation tests for
+    /// convergence at the end of each.
     let roundLength: TimeSpan
     /// True if the dashboard shows the run, so that a monitor should keep samples for its charts.
     let isObserved: Bool
@@ -32,16 +34,16 @@ struct MonitoredCluster {
     /// Returns the groups of live nodes that can still exchange messages under permanent faults,
     /// such as the two sides of a lasting partition. O(links).
     ///
-    /// Returns nil unless the run waits for its live nodes to converge, it has had a fault, and no
-    /// fault is due to end.
+    /// Returns nil while a fault may still end, and before the first fault. Only a run with
+    /// `--until-converged` has permanent faults; any other run always gets nil.
     let permanentComponents: () -> [[NodeID]]?
     /// False if no value has been broadcast, and clients will broadcast none.
     let hasValues: Bool
     /// The number of messages in flight, from the run's measurements; 0 if it takes none.
     let inFlightCount: Int
     let hasTimeLimit: Bool
-    /// The nodes that were still down when a run without a recovery period came to its final reads.
-    /// They may have restarted since, but only so that clients can read their values.
+    /// The nodes that had no time to catch up: the run has no recovery period, and restarted them
+    /// only for its final reads.
     let nodesDownUntilFinalReads: NodeSet
 
     // MARK: For a report

@@ -1,3 +1,7 @@
+/// The facts about a protocol file that the dashboard and reports need.
+///
+/// The nodes of a file may tell which peers they send to: their *chosen* links. The *used* links
+/// are those that their messages have actually taken.
 extension SimulatedCluster {
     /// The largest cluster in which chosen links are compared with the built-in topologies.
     private static let maxRecognizedNodes = 1_000
@@ -7,6 +11,8 @@ extension SimulatedCluster {
     ///
     /// If the nodes have chosen no links, the links that their messages have used count instead.
     func overlayOfChosenOrUsedLinks(chosen: [[NodeID]]?) -> Overlay? {
+        // `sparseOverlay` is nil if the used links form the complete graph, as those of random
+        // gossip do.
         guard let chosen else { return watchLog.usedLinks?.sparseOverlay(at: now) }
         guard chosen.count <= Self.maxRecognizedNodes else { return nil }
 
@@ -23,7 +29,8 @@ extension SimulatedCluster {
         return Overlay.builtInTopology(by: linked) ?? Overlay.spanningTree(linked)
     }
 
-    /// The `LateTimer` that is due first; nil if there is none, or if the run has not finished.
+    /// The first timer that was still waiting when the run finished, and whose delay exceeds the
+    /// recovery period, so that the run may have been too short for it; nil if there is none.
     var timerDueAfterEnd: LateTimer? {
         let runsFile = simulation.currentScenario.broadcastProtocol.traits.file != nil
         guard phase == .finished, runsFile else { return nil }

@@ -1,12 +1,15 @@
 /// The gossip settings of a `MemberlistNode` or a `SWIMNode`.
 struct GossipSettings: Hashable, Sendable {
+    /// The time between two rounds of gossip.
     let interval: TimeSpan
     /// The number of peers that get a packet in each round.
     let fanout: Int
+    /// The library's `RetransmitMult`: the packets per value, for each digit of the cluster's size.
     private let multiplier: Int
     /// The time between two push/pulls in a small cluster.
     let exchangeInterval: TimeSpan
-    /// See `DisseminationRule.usesLegacyMemberlist`.
+    /// True to replay a run of an earlier release, whose model was less like the library; see
+    /// `DisseminationRule.usesLegacyMemberlist`.
     let isLegacy: Bool
     /// True if values travel in memberlist's own push/pull, together with the list of members.
     ///

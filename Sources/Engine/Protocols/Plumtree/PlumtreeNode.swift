@@ -82,8 +82,9 @@ struct PlumtreeNode: DisseminationStrategy {
         graftTimeout = broadcastProtocol.rule.graftTimeout ?? .zero
     }
 
-    /// Returns the values that the node will forward at `event`, such as its next batch, and the
-    /// announced values, which a graft will bring to the node itself.
+    /// Returns the sends that wait for a timer, so that the dashboard can say why a value is still
+    /// missing. Queued values wait for `event`, such as the next batch. Values that were only
+    /// announced to this node wait for its graft.
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
         let graft = AwaitedEvent(noun: "a graft", isRepair: true)
         return [
@@ -204,15 +205,17 @@ struct PlumtreeNode: DisseminationStrategy {
 
     /// Returns the neighbour that should stop pushing to this node; nil if there is none.
     ///
-    /// That is usually the `sender` of the duplicate, but never the parent. If neighbour Q delivers
-    /// a value first and the parent's copy is the duplicate, Q is pruned although it was faster.
-    /// Otherwise one value could prune the parent and the next Q, and neither would push any more.
+    /// That is usually the `sender` of the duplicate, but never the parent. Suppose that the parent
+    /// and another neighbour take turns in being faster. Pruning each when it is slower would prune
+    /// both, and neither would push any more. So if the parent's copy is the duplicate, the other
+    /// neighbour is pruned although it was faster.
     private func neighborToPrune(inTreeOf root: NodeID, afterDuplicateFrom sender: NodeID)
         -> NodeID?
     {
         guard sender == parents[root] else { return sender }
 
-        // The node does not record who delivered each value, so it takes the latest sender for Q.
+        // The node does not record who delivered each value, so it assumes that the faster
+        // neighbour was the latest sender.
         let latestSender = latestSenders[root]
         return latestSender == sender ? nil : latestSender
     }

@@ -18,6 +18,13 @@
 /// already passed. The experiment then resumes a saved copy whose `horizon` is before that time,
 /// or starts again if it has none.
 ///
+/// Messages are compared over the first groups only, the *forecast* (`CostForecast`), which grows
+/// until it has enough values or has taken too much work.
+///
+/// If the clients send a *stream* of values, at a short fixed interval, the traffic takes a while
+/// to build up. The groups that begin before the first has finished are this *warm-up*, and their
+/// costs are left out.
+///
 /// Some members that only read are `mutating`, or an unoptimized build would copy the clusters.
 struct PairedRun: Sendable {
     /// Values that were requested in quick succession, with their final records on both sides. If
@@ -26,8 +33,8 @@ struct PairedRun: Sendable {
     struct ValueGroup: Sendable {
         /// The records on each side; never empty, and oldest first.
         let records: Pair<[ValueRecord]>
-        /// The cost of these and all earlier values, except those of the warm-up. The last
-        /// group of a run includes them, because it pays for the traffic as it ebbs.
+        /// The cost of these and all earlier values, without the warm-up. In the last group of a
+        /// run, it does include the warm-up, which makes up for the traffic as it ebbs.
         let cumulativeCosts: Pair<SpreadingCost>
 
         var start: Instant { records.changed[0].requestedAt }
@@ -209,7 +216,6 @@ struct PairedRun: Sendable {
     /// Returns the command that the baseline gets in place of `command`; nil if it gets none.
     private mutating func counterpart(of command: LiveCommand) -> LiveCommand? {
         switch command {
-        // The baseline has no clients of its own. It repeats the requests of the changed side.
         case .broadcast, .change(.rate), .change(.pace): return nil
         // Such a command, like "drop", is meant for a message of the changed side.
         case .message: return nil
@@ -328,8 +334,8 @@ struct PairedRun: Sendable {
         isHalted = valueCount >= Self.limit.valueCount
     }
 
-    /// Returns true if a group that begins at `start` belongs to the warm-up. Only a stream has
-    /// one. It lasts until the first group has made its last delivery on both sides.
+    /// Returns true if a group that begins at `start` belongs to the warm-up, which lasts until the
+    /// first group has made its last delivery on both sides.
     private mutating func isInWarmUp(_ start: Instant) -> Bool {
         guard changed.recorder.conditions.isStream else { return false }
         guard let first = valueGroups.first else { return true }

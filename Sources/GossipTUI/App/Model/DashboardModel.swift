@@ -6,10 +6,11 @@ import Lessons
 /// The dashboard without its terminal: it takes keys and the passing of time, and produces the
 /// state that the screen shows.
 ///
-/// The model keeps two things in step. `clusters` has the runs themselves, and `state` has what the
-/// screen shows of them. The state decides what a key means, but cannot reach a cluster or a file,
-/// so it returns that work as an `Effect` for the model. In the other direction, `updateState`
-/// copies a *snapshot* of the clusters' moment shown into the state:
+/// The model keeps two things in step. `clusters` has the runs themselves: the user's own, which is
+/// the `first`, and any rivals in a race or a lesson. `state` has what the screen shows of them.
+/// The state decides what a key means, but cannot reach a cluster or a file, so it returns that
+/// work as an `Effect` for the model. In the other direction, `updateState` copies a snapshot of
+/// the clusters into the state. It shows their latest moment, unless the user has rewound:
 ///
 ///     Key -> Action -> state.perform -> Effect -> clusters, files
 ///                      state <---- updateState ---- clusters
@@ -21,9 +22,10 @@ import Lessons
 /// The rules:
 ///
 /// - After a change to `clusters`, `state` is outdated until `updateState`. That follows each
-///   effect, so the next key sees the change, and it precedes each report.
-/// - Playback, steps and hidden runs get a budget of wall time, and continue in the next turn. The
-///   runs of a lesson and a replay cannot be divided, so `slowWork` lets the user leave meanwhile.
+///   effect, so the next key sees the change, and it precedes each frame.
+/// - Playback, steps and the control run of a comparison get a budget of wall time, and continue in
+///   the next turn. The runs of a lesson and a replay cannot be divided, so `slowWork` lets the
+///   user leave meanwhile.
 /// - Wall time comes from `wallClock` and from the turn's input. The model does nothing between
 ///   turns, so whatever moves or polls must ask for its next turn in `nextTurnTime`.
 /// - A run that the user may want back is pushed on `runStack` before it is replaced.
@@ -71,6 +73,7 @@ struct DashboardModel: Sendable {
 
     var clusters: Clusters
     var state: DashboardState
+    /// The scenario that the program began with, to tell whether the user has changed anything.
     @Indirect private(set) var firstScenario: Scenario
     /// True once a key has asked the program to end. Later keys are ignored.
     var hasQuit = false
@@ -175,7 +178,7 @@ struct DashboardModel: Sendable {
         let layout: LayoutAnimation.Layout
     }
 
-    /// True while simulations run that are not on the map.
+    /// True during a search, or while a race tests its clusters under load.
     private var hasBackgroundRuns: Bool { searches.isRunning || raceUnderLoadTest != nil }
 
     private mutating func applyInput(_ input: DashboardInput) {
@@ -185,6 +188,7 @@ struct DashboardModel: Sendable {
         }
         if let text = input.noticeText { announce(Notice(text)) }
 
+        // A key may export the recent screens as a recording, so the exporter gets them meanwhile.
         exporter.beginKeys(borrowing: input.recentScreens)
         pressKeys(input.keys)
         exporter.endKeys()
@@ -198,15 +202,15 @@ struct DashboardModel: Sendable {
         let wasInterruptedBeforeKeys = showsInterruptedChapter
         for key in keys where !hasQuit { press(key) }
 
-        // If the keys have not left the chapter after all, it still needs its results. Deferring it
-        // makes `openDeferredChapter` simulate it again, later in this turn.
+        // The keys were expected to leave the chapter, but have not. It still needs its results, so
+        // have `openDeferredChapter` simulate it again, later in this turn.
         let hasStayedInChapter = wasInterruptedBeforeKeys && showsInterruptedChapter
         if hasStayedInChapter { lessonLoader.deferInterruptedChapter() }
     }
 
-    /// True if the screen shows a lesson's chapter whose simulations were interrupted, and so gave
-    /// no results. The main loop interrupts them as soon as it sees a key that it expects to leave
-    /// the chapter. That key is then handled in the next turn.
+    /// True if the screen shows a lesson's chapter without results. That happens if the user
+    /// presses a key to leave the chapter while it is simulated: the main loop interrupts the
+    /// simulation at once, and the model gets the key in the next turn.
     private var showsInterruptedChapter: Bool { state.run.mode.chapter?.isInterrupted ?? false }
 
     /// Takes a snapshot, and adds what the screen shows beside it.
@@ -257,7 +261,8 @@ struct DashboardModel: Sendable {
 
     // MARK: Updating the state
 
-    /// Updates the state from the clusters and the background searches.
+    /// Updates the state from the clusters and the background searches. If the search for a minimal
+    /// run has finished, it also switches to that run.
     ///
     /// `limit` is the wall time for which the control run may continue. The default is zero, so
     /// that a key never waits for the control run. Nil means no limit.

@@ -5,8 +5,8 @@ import Text
 /// The tree along which the shown value has spread in one cluster, with each node below the node
 /// that told it. The pane replaces the cluster's map, and keeps the map's caption.
 ///
-/// If the screen shows several clusters, each has a pane. The panes compute their `HopScale` from
-/// the same trees, so that their hops line up.
+/// If the screen shows several clusters, each has a pane. All panes use the same `HopScale`, which
+/// assigns the hops to the rows of the screen, so that their hops line up.
 struct SpreadPane: Pane {
     /// The picture; nil if there is no tree to show.
     private let picture: SpreadPicture?
@@ -107,7 +107,8 @@ extension SpreadPane {
             return makePicture(of: shown, arrivals: arrivals, forecast: forecast, on: map(side))
         }
 
-        // Clusters of equal size should be drawn in one form, so each picture gets all final trees.
+        // A picture lays its tree out according to its size. Each gets all final trees, so that
+        // clusters of equal size choose the same layout.
         let finalTrees = pictures.compactMap { $0?.finalTree }
         if finalTrees.count > 1 {
             for side in pictures.indices { pictures[side]?.comparedFinalTrees = finalTrees }
@@ -135,6 +136,7 @@ extension SpreadPane {
 
         var picture = SpreadPicture(arrivals, expected: expected, on: markedMap)
         picture.comparedTopology = previousTopology(floodedFrom: arrivals.origin, in: shown.cluster)
+        // If another pane explains the path of this value to a node, highlight that node.
         if let path = shown.cluster.details.path, path.value == arrivals.value {
             picture.highlightedNode = path.destination
         }
@@ -185,6 +187,7 @@ extension SpreadPane {
             + hint(.cluster(.broadcast(at: nil)), "broadcasts a value")
     }
 
+    /// Returns the pane as it is drawn in place of `map`, with the caption of `map`.
     func replacing(_ map: ClusterPane) -> SpreadPane {
         var pane = self
         pane.caption = map.caption ?? .empty

@@ -11,6 +11,10 @@ import Text
 ///
 /// By default, the verdict is Maelstrom's. A mistake that Maelstrom overlooks becomes a *note*, and
 /// also the findings' *defect* if the history proves it.
+///
+/// A model may also require an *ordering*: that each client's transactions take effect in its own
+/// order or, stronger, that all do so in the order of real time. *Time edges* add those
+/// requirements to the graph of dependencies.
 package struct TransactionChecker: HistoryChecker {
     /// The type of the keys' values.
     package enum Values: Sendable {
@@ -28,7 +32,8 @@ package struct TransactionChecker: HistoryChecker {
     /// Creates the checker of a run, which must satisfy all of `models`.
     ///
     /// The last two parameters apply only to registers. They start with `initialValue`, and `order`
-    /// is the assumption from which the order of a register's values is inferred.
+    /// is the assumption from which the order of a register's values is inferred. The default
+    /// assumes only that a transaction which reads 1 and then writes 2 puts 1 before 2.
     package init(
         _ values: Values, models: [ConsistencyModel], initialValue: JSONValue = .null,
         order: KeyOrder = .ofTransactions
@@ -67,7 +72,8 @@ package struct TransactionChecker: HistoryChecker {
             return groups.map { _ in .unknown(because: obstacle) }
         }
 
-        // One graph serves all models, so it gets the time edges for all their orderings.
+        // One graph serves all models, so it gets the time edges for all their orderings. The
+        // search goes up to the strongest, which includes the weaker ones.
         let orderings = Set(groups.joined().map(\.ordering))
         var graph = analysis.graph
         log.addTimeEdges(to: &graph, orderings)

@@ -7,6 +7,8 @@ import Workloads
 ///
 /// A *change* is a `write`, a `cas` (compare-and-set) or an append. Each step of a transaction
 /// counts on its own, so `[["r", 7, 3], ["w", 8, 4]]` is a read of key 7 and a change of key 8.
+///
+/// Times are *positions* in the `TrafficLog`, which numbers all sends and arrivals in order.
 struct KeyOperations {
     /// A `write` or `cas` that may or may not have taken effect.
     struct IndeterminateChange {
@@ -139,8 +141,8 @@ extension CompletedCall {
 }
 
 extension Diagnosis {
-    /// Computes the reads and changes of keys; none unless the workload has registers or
-    /// transactions.
+    /// Computes the reads and changes of keys; none unless the workload is of the kind `register`,
+    /// which covers `lin-kv` and the transactions.
     func allKeyOperations() -> KeyOperations {
         var operations = KeyOperations()
         guard workload.kind == .register else { return operations }

@@ -21,11 +21,12 @@ package struct TestShrinker: Sendable {
         let outcome: TestPool.Outcome
     }
 
-    /// Each round of the search uses different seeds.
+    /// The most passes of the search over its candidates. Each of these *rounds* uses different
+    /// seeds.
     private static let maxRounds: UInt64 = 4
     /// The distance between the first seeds of two rounds.
     private static let seedsPerRound: UInt64 = 100
-    /// The number of runs that confirm a single failure, since real programs are not deterministic.
+    /// The number of runs that confirm a single failure.
     private static let confirmationRunCount = 3
     /// The maximum number of candidates in one list that get such confirming runs.
     private static let maxConfirmations = 2
@@ -50,8 +51,10 @@ package struct TestShrinker: Sendable {
 
     package var runCount: Int { pool.counts.finished }
 
+    /// The reason why the program cannot be run at all; nil if it can.
     package var reasonForNoRuns: String? { pool.obstacle }
 
+    /// The reason why the runs have fallen back from virtual to real time; nil if they have not.
     package var reasonForRealTime: String? { pool.reasonForRealTime }
 
     /// The reason why a search that was not stopped has found no minimal run, as a clause.
@@ -75,8 +78,11 @@ package struct TestShrinker: Sendable {
         guard let failureKind, !record.plan.command.isEmpty else { return nil }
 
         var plan = record.plan
+        // Some kinds of mistake are only *hypotheses*, which a smaller run lacks the evidence to
+        // rule out. So new runs may report only those that the recorded run had.
         plan.allowedHypotheses = Set(record.mistakes.map(\.kind))
 
+        // Virtual time may hide a race condition that the recorded run met in real time.
         plan.usesVirtualTime = !record.isStressedInRealTime
         plan.isLowPriority = isLowPriority
 
@@ -92,7 +98,8 @@ package struct TestShrinker: Sendable {
         pool = TestPool(storingIn: store, mustPass: isValidWithDefect)
     }
 
-    /// Disturbs the schedule of all new runs to provoke races, even if the recorded run was calm.
+    /// Disturbs the schedule of all new runs to provoke race conditions, even if the recorded run
+    /// was calm.
     package mutating func addStress() { plan.isStressed = true }
 
     /// Returns the minimal run; nil if no new run failed. If the search is stopped, returns the
