@@ -45,6 +45,8 @@ package struct ClusterPane {
 
     // MARK: The value in focus
 
+    // `focus` fills the nodes that have the value. The other fields each add a layer to that.
+
     /// The value whose holders and messages are in colour; nil if the picture is about all values.
     package var focus: ValueSpread?
     /// The tree of links over which a value has spread, usually the value in focus; nil to draw
@@ -126,8 +128,9 @@ package struct ClusterPane {
     /// The style of a `MessageMark` whose message does not carry the value in focus.
     var markStyle: Style { focus == nil ? .message : .faint }
 
-    /// The nodes that are drawn filled: those that have the value in focus. If the picture is about
-    /// all values, they are the live nodes that lack no value except those still spreading.
+    /// The nodes that are drawn filled, unless the picture `isAboutMessages`: those that have the
+    /// value in focus. If the picture is about all values, they are the live nodes that lack no
+    /// value except those still spreading.
     var holderNodes: NodeSet {
         guard isAboutAllValues else { return focus?.holders ?? NodeSet() }
 
@@ -176,8 +179,8 @@ package struct ClusterPane {
             + recent.compactMap { arrival in arrival.source.map { ($0, arrival.node) } }
     }
 
-    /// True if the protocol has only a partial repair, such as retries. Its messages usually follow
-    /// the links, and so get no paths of their own.
+    /// True if the protocol repairs only some losses, for example by retries. Such messages usually
+    /// follow the links, and so get no paths of their own.
     private var hasOnlyPartialRepair: Bool {
         guard let repair = snapshot.scenario.broadcastProtocol.repair else { return false }
         return repair.scope != .allValues

@@ -254,9 +254,8 @@ public struct Measurements: Sendable {
 
     // MARK: Floods
 
-    // The fast path records many messages at once. A *relay* is a message in which a node forwards
-    // a single value. The simulation calls `recordRelayLearning` for each useful relay, and then
-    // `record` once for the whole group of relays.
+    // The fast path records many messages at once. The simulation calls `recordRelayLearning`
+    // for each useful message of a relay, and then `record` once for a whole group of relays.
     //
     // Until the first crash, each useful relay is a delivery, so `record` adds all deliveries at
     // once. After a crash, a node may learn a lost value again, so `recordRelayLearning` checks and

@@ -2,7 +2,8 @@
 extension WatchedRun {
     // MARK: Values
 
-    /// The number of times that a node has learned a value, from a client or another node.
+    /// A count of the values that nodes have learned: one for each broadcast, and one for each
+    /// useful copy.
     package var learnedCount: Int {
         cluster.measurements.traffic.usefulCopies + cluster.measurements.ledger.valueCount
     }
@@ -81,7 +82,8 @@ extension WatchedRun {
     /// Returns the redundant copies of a value that have arrived so far, oldest first. Anti-entropy
     /// repeats every value for as long as the run lasts, so its copies are left out.
     ///
-    /// Nil unless nodes flood the value without batches, and the log still has all its messages.
+    /// Nil unless simulated nodes of a small cluster flood the value without any delay, and the log
+    /// still has all its messages.
     package func redundantCopies(of value: ValueArrivals) -> [RedundantCopy]? {
         let scenario = currentScenario
         let spreading = scenario.broadcastProtocol
@@ -89,7 +91,8 @@ extension WatchedRun {
             spreading.rule.floods, spreading.forwardsAtOnce, !scenario.hasSlowSenders
         else { return nil }
 
-        // A full log discards old messages. All must still be there from the value's start on.
+        // A full log discards its oldest messages, and is then *truncated*. It is still complete
+        // for this value if the first message since the value's start is among those that it keeps.
         let log = cluster.watchLog.messages
         let isComplete = log.firstEvent(since: value.acceptedAt) > log.firstFullyKeptEvent
         guard isComplete || !log.isTruncated else { return nil }

@@ -1,4 +1,5 @@
-/// The calls to the protocol's monitor, and the routes that the dashboard derives with its help.
+/// The calls to the protocol's monitor. Some protocols have a *goal* of their own, such as
+/// computing an average, and the monitor then decides when it is reached.
 extension Simulation {
     mutating func installMonitor() {
         let monitor =
@@ -10,8 +11,8 @@ extension Simulation {
     private var needsMonitorSamples: Bool {
         if trace.isObserved { return true }
 
-        // A caller that takes the trace may also want the quantities that the protocol records in
-        // samples.
+        // A caller that takes the trace may also want the numbers that a protocol file records for
+        // its charts, which are read in samples.
         return !trace.isMeasured && currentScenario.broadcastProtocol.declaresRecordedQuantities
     }
 
@@ -46,6 +47,7 @@ extension Simulation {
             // With `--legacy-convergence`, the results include the nodes that are down.
             countsDownNodes: initialScenario.workload.hasLegacyConvergence,
             dormantNodes: reportedDormantNodes,
+            // The groups of live nodes that can reach each other, once no fault is due to end.
             permanentComponents: { areFaultsPermanent ? liveComponents() : nil },
             hasValues: hasValues,
             inFlightCount: max(0, trace.measurements.traffic.inFlightCount),
@@ -56,7 +58,9 @@ extension Simulation {
 
     // MARK: Routes
 
-    /// Gives the `LateDeliveryLog`, if the run has one, the present `Routes`.
+    /// Notes the present *routes*: the links that values take while nothing goes wrong. The
+    /// dashboard's `LateDeliveryLog` compares them with the faults, to tell which nodes get a value
+    /// late. Does nothing in a run without that log.
     mutating func updateRoutes(of nodes: some ClusterNodes) {
         guard trace.measurements.lateDeliveryLog != nil else { return }
 
@@ -88,7 +92,7 @@ extension Simulation {
 }
 
 extension BroadcastProtocol {
-    /// True if the protocol is a protocol file that declares quantities for samples to record.
+    /// True if the protocol is a protocol file that declares numbers for samples to record.
     fileprivate var declaresRecordedQuantities: Bool {
         let names = traits.file?.declarations?.recordNames ?? []
         return !names.isEmpty

@@ -17,8 +17,8 @@
 /// Removing an event from the queue is costly, so only a command on a single message does it. Any
 /// other outdated event, such as that of a cancelled timer, stays, and its handler ignores it.
 ///
-/// The clock, the phase and the scenario change only in this file. The other state is in parts that
-/// guard their own rules, and the handlers in the extensions connect those parts:
+/// The clock, the phase, the scenario and the links change only in this file. The other state is in
+/// parts that guard their own rules, and the handlers in the extensions connect those parts:
 ///
 ///     +Clients            operations, the recovery and the final reads
 ///     +Messages           the path of a message
@@ -35,7 +35,9 @@
 ///
 /// In a flood, a node forwards a value to all its neighbours at once. Those messages are a *relay*.
 /// On the ideal network, relays that arrive at the same instant share one entry of `queue`, a
-/// `RelayBatch`. That is only faster: the result is the same as with an entry for each message.
+/// `RelayBatch`. That is only faster: the result is the same as with an entry for each message. If
+/// nobody needs to see single messages, the simulation may even do the nodes' part of a plain flood
+/// itself, for a whole batch at once.
 ///
 /// A protocol may have a *monitor* (`ProtocolMonitor`), which follows its progress in periodic
 /// *samples*.
@@ -50,7 +52,8 @@ struct Simulation: Sendable {
     private(set) var eventCount = 0
     var queue = EventQueue()
     var trace: TraceRecorder
-    /// The tests, after each round of gossip, that end a run once its value has spread.
+    /// The monitor, and the tests that end a run once its value has spread. They come after each
+    /// round of gossip or, in a protocol without rounds, every 100 ms.
     var convergence = ConvergenceState()
     /// The counts of costly events, such as crashes, by which the work of a run is limited.
     var workCounts = WorkCounts()
@@ -59,7 +62,8 @@ struct Simulation: Sendable {
 
     var network: Network
     /// True on the *ideal* network, where each message arrives as soon as it is due. On
-    /// *Maelstrom's* network, the messages and requests to a node wait for its one delivery thread.
+    /// *Maelstrom's* network, each node's input waits in an inbox, whose thread delivers it one by
+    /// one, so that a slow message holds up later ones.
     let isNetworkIdeal: Bool
     var threads: DeliveryThreads
     var messageStore = MessageStore()
@@ -105,12 +109,12 @@ struct Simulation: Sendable {
 
     /// Creates a simulation at time zero. Call `start` next.
     ///
-    /// If the trace is *measured*, it is reduced to statistics as it happens; otherwise it is
-    /// buffered for the caller. If the run is also *observed*, the dashboard shows it, and details
-    /// such as single messages are kept too.
+    /// If the trace is measured, it is reduced to statistics as it happens; otherwise it is
+    /// buffered for the caller. If the run is also observed, details such as single messages are
+    /// kept too.
     ///
-    /// Services are reached over the network like nodes, and are numbered after the nodes. Faults
-    /// do not affect them.
+    /// The `serviceCount` services of a test are reached over the network like nodes, and are
+    /// numbered after the nodes. Faults do not affect them.
     init(
         _ scenario: Scenario, isTraceMeasured: Bool, isObserved: Bool = false,
         serviceCount: Int = 0, hasRealNodes: Bool = false
@@ -211,7 +215,6 @@ struct Simulation: Sendable {
         arrive(message, at: &nodes)
     }
 
-    /// Passes `event` to its handler. A relay batch never gets here, because `step` unpacks it.
     @inline(__always)
     private mutating func handle(_ event: PendingEvent, _ nodes: inout some ClusterNodes) {
         switch event {
@@ -260,8 +263,9 @@ struct Simulation: Sendable {
         convergence.stopSampling()
     }
 
-    /// Turns this copy of a simulation into a *dry run*, in which the nodes of a protocol file only
-    /// list their calls in `expectedEvents`. Python can then compute many calls in one round trip.
+    /// Turns this copy of a simulation into a *dry run*, which looks ahead. The nodes of a protocol
+    /// file then run no handlers, but pass their events to `expect`, so that Python can compute
+    /// many of them in one round trip.
     mutating func beginDryRun() {
         trace.beginDryRun()
         expectedEvents = []

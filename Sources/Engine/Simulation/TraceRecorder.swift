@@ -10,7 +10,7 @@
 /// Making the simulation generic over its consumer instead would double the engine's build time.
 struct TraceRecorder: Sendable {
     private(set) var isMeasured: Bool
-    /// True if the dashboard shows the run.
+    /// True if details such as single messages are kept, as the dashboard needs them.
     private(set) var isObserved: Bool
 
     private(set) var digest = TraceDigest()

@@ -8,7 +8,7 @@ import Text
 ///     sum       products, joined by + or -
 ///     product   factors, joined by * or /
 ///     factor    -factor, operand, or operand ^ factor
-///     operand   (sum), a value, function(sum), or a quantity
+///     operand   (sum), a value, function(sum), a quantity, or a setting such as --latency
 ///
 /// A *value* is a literal such as `800ms`. A *quantity* is a metric, which may name a cluster and a
 /// time: `reached of pull at 1.5`.
@@ -24,7 +24,7 @@ struct TermParser {
 
     /// The whole text, for error messages.
     private let text: String
-    /// The names of the clusters that a quantity may name, such as `push` and `pull` in a lesson.
+    /// The names of the clusters, or scenes, that a quantity may name, such as `push` and `pull`.
     private let scenes: [String]
     private let suggestsNames: Bool
     private var rest: Substring
@@ -191,13 +191,12 @@ struct TermParser {
     }
 
     /// Skips the start of a name, up to and including any operators that belong to it: the `--` of
-    /// `--latency`, all of `mark.*`, or the `msgs/` of `msgs/op`. `word` is the name's leading
-    /// letters and digits.
+    /// `--latency`, or the `msgs/` of `msgs/op`. `word` is the name's leading letters and digits.
     private mutating func skipStartOfName(_ word: Substring) {
         rest = isAtSetting ? rest.dropFirst("--".count) : rest[word.endIndex...]
 
-        // `mark.L` counts the nodes with the mark `L`. Skip the dot and that one character, which
-        // may look like an operator.
+        // `mark.L` counts the nodes that the map marks with `L`. Skip the dot and that one
+        // character, which may look like an operator, as in `mark.*`.
         if word == "mark", rest.first == "." { rest = rest.dropFirst(2) }
 
         if rest.first == "/" {

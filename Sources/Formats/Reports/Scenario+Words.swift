@@ -110,7 +110,8 @@ extension Scenario {
     ///     grid of 25                 a built-in topology with a one-word name
     ///     25 nodes, grid + 2 links   anything else
     private var clusterPhrase: String {
-        // There is a remark only if the protocol's own topology differs from the scenario's.
+        // A protocol that has a topology of its own replaces the scenario's. If the two are the
+        // same, there is no remark, and the topology is named as usual.
         if case .fixedTopology = broadcastProtocol.routing, unusedTopologyRemark != nil {
             return nodeCount.withNoun("node")
         }

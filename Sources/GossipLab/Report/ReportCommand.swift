@@ -166,12 +166,13 @@ struct ReportCommand: ParsableCommand {
         throw InputFailure("\(names) \(complaint).")
     }
 
-    /// Returns the goals and axes that the user has given, or else those on which `sweeps` agree.
-    /// Prints a notice if the user has given none, and the stored lines disagree.
+    /// Returns the goals and axes that the user has given, completed by those on which `sweeps`
+    /// agree. Prints a notice if the user has given none, and the stored lines disagree.
     private func criteria(for sweeps: [StoredSweep]) throws -> SweepCriteria {
         let given = axes.criteriaText
 
-        // The lines of one sweep differ in their criteria if it was resumed with another goal.
+        // A sweep may have been resumed with another goal, so that its lines differ. Its `outline`
+        // then has the criteria of the line that was written last.
         let latestCriteria = Set(sweeps.map(\.outline.criteria))
         let agreed = latestCriteria.count == 1 ? latestCriteria.first : nil
 

@@ -132,6 +132,8 @@ package struct Handout {
         }
     }
 
+    /// Rewrites one chapter: its text, and the code block that describes its run. `readings` are
+    /// the numbers measured in that run, which replace placeholders such as `{max}`.
     private mutating func hideAnswers(
         of chapter: Chapter, in blocks: [MarkdownBlock], endLine: Int, readings: Readings
     ) throws(LessonError) {
@@ -247,7 +249,7 @@ package struct Handout {
     private mutating func blankFoldMarkup(in numbers: Range<Int>) {
         // `<details><summary>Why</summary>`, or `</details>`
         let foldMarkup = #/\s*(<details[^>]*>)?\s*(<summary>.*</summary>)?\s*(</details>)?\s*/#
-        // Longer lines stay as they are, and are never matched against the expression.
+        // The expression may be slow on a long line, and such markup is short.
         let byteCountLimit = 200
         for number in numbers {
             guard let line = lines[number] else { continue }

@@ -75,12 +75,9 @@ package struct Grade: Hashable, Sendable {
 
 // MARK: - Grading
 
-/// Grading has three steps:
-///
-/// 1. One of the first two initializers gets the attempt, as a value or as the text of its moves.
-/// 2. `init(screening:…)` tries it with one seed, to decide whether to try all of them.
-/// 3. `init(inAllRuns:…)` grades it with a given number of seeds, for step 2: it simulates the
-///    runs, and finds the worst.
+/// The first two initializers get an attempt, as a value or as the text of its moves. They *screen*
+/// it with one seed, to decide whether to try all seeds. `init(inAllRuns:…)` simulates the runs for
+/// either, and finds the worst.
 ///
 /// They measure the quantities that the puzzle needs, and any `extraQuantities` of the caller.
 extension Grade {

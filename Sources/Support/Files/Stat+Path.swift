@@ -2,7 +2,8 @@ import Platform
 import SystemPackage
 
 extension Stat {
-    /// Creates the status of the file at `path`, following symbolic links; nil if there is none.
+    /// Creates the status of the file at `path`, following symbolic links; nil if there is no such
+    /// file, or if it cannot be examined.
     init?(path: String) {
         guard let status = try? Stat(FilePath(path)) else { return nil }
         self = status

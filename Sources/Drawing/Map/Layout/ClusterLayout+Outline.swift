@@ -26,6 +26,8 @@ extension ClusterLayout {
         else { return nil }
 
         region.prefersMargins = !size.hasValueSet || area.rows >= minRowsForMargins
+        // A link that is not part of the tree, such as a heap's link back to the top, gets no line.
+        // It is written as a `LinkLabel` below its leaf, which needs room.
         region.hasLabels = size != .dot && overlay.hasLinksOutsideTree
         let isRound = outline == .circle || outline == .star
         let layout = ClusterLayout(
@@ -143,7 +145,7 @@ extension ClusterLayout {
         let shortNameColumns = 3
         guard nodeSize.rows == 1, nodeSize.columns > shortNameColumns else { return true }
 
-        // The nodes of a run are evenly spaced, so the first link stands for all horizontal links.
+        // The nodes of a row are evenly spaced, so the first link stands for all horizontal links.
         guard positions.count > 1, positions[0].row == positions[1].row else { return true }
         let linkLength = positions[1].column - positions[0].column - nodeSize.columns
         return linkLength >= Region.shortestLineLink
@@ -183,6 +185,7 @@ extension ClusterLayout {
 
         /// Returns the length of the shortest link in columns; a cell is twice as high as wide.
         func shortestLink(_ sideCount: Int) -> Int {
+            // The "start" counts are the columns and rows in which a node's top left cell may lie.
             let across = (region.startColumnCount - 1) / (topCount(sideCount) - 1) - size.columns
             let down = (region.startRowCount - 1) / (sideCount + 1) - size.rows
             return min(across, 2 * down)

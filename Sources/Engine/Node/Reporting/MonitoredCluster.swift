@@ -28,8 +28,8 @@ struct MonitoredCluster {
     let messagesInFlight: () -> [Message]
     /// True if results count the nodes that are down like live nodes (`--legacy-convergence`).
     let countsDownNodes: Bool
-    /// The nodes that have restarted, but whose code has not started yet. Empty if nodes keep their
-    /// clients' values on disk, because such nodes soon start by themselves.
+    /// The dormant nodes. Durable nodes are not listed, because they start by themselves within
+    /// seconds.
     let dormantNodes: NodeSet
     /// Returns the groups of live nodes that can still exchange messages under permanent faults,
     /// such as the two sides of a lasting partition. O(links).
@@ -54,7 +54,8 @@ struct MonitoredCluster {
 
     // MARK: For a snapshot (otherwise empty, false or nil)
 
-    /// The newest values, which the snapshot itself lists, oldest first.
+    /// The newest values, which the snapshot itself lists, with their origins and holders; oldest
+    /// first.
     var recentValues: [ValueSpread] = []
     /// Returns true if a message is bringing one of the `recentValues` to a node that lacks it, or
     /// is offering or requesting that value. O(messages).
@@ -84,7 +85,7 @@ struct MonitoredCluster {
     func latestValueOrSampleUnderLoad(where isFinished: @escaping (ValueSpread) -> Bool)
         -> [ValueSpread]
     {
-        // A higher count makes the mean steadier, but slower to follow a change.
+        // A higher count would be slower to follow a change.
         let countUnderLoad = 50
         let count = isUnderLoad ? countUnderLoad : 1
         return Array(spreadsSinceSettingsChange.lazy.filter(isFinished).prefix(count))

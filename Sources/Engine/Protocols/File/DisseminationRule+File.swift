@@ -7,6 +7,8 @@ extension DisseminationRule {
         let validationSeconds = min(max(0, file.numericSetting("validation") ?? 0), maxSeconds)
         let validationTime = TimeSpan.microseconds(Int64((validationSeconds * 1e6).rounded()))
 
+        // A file may declare verbs whose messages bring values that were missed. Reports call that
+        // repair "requests", and expect it to recover only recent values.
         let repairVerbs = file.declarations?.repairVerbs ?? []
         let repair = repairVerbs.isEmpty ? nil : Repair(name: "requests", scope: .recentValues)
 
@@ -20,6 +22,7 @@ extension DisseminationRule {
                 }
                 return phrase
             })
+        // The file's own code decides when to send, so batching has no effect on it.
         let traits = ProtocolTraits(
             name: file.name, routing: .scenarioTopology, strategyType: { _ in FileNode.self },
             file: file,

@@ -1,9 +1,12 @@
 /// Chooses what a node pushes to one silent peer, and keeps those pushes small.
 ///
-/// A peer that has missed a comparison of the `VectorExchange` gets a push. The node has to guess
-/// which entries the peer lacks, and favours those that it has not yet *offered*, in a push or by
-/// comparing. A wrong guess only changes how soon an entry is pushed. `arrivals` are all of its
-/// entries, in the order in which it learned them:
+/// In a `VectorExchange`, a node starts a *comparison* by sending a peer its version vector. A peer
+/// that *misses* it, by not answering, gets a push of *entries* instead: values with their origin
+/// and sequence number.
+///
+/// The node has to guess which entries the peer lacks, and favours those that it has not yet
+/// *offered*, in a push or a comparison. A wrong guess only changes how soon an entry is pushed.
+/// `arrivals` are all entries of the node, in the order in which it learned them:
 ///
 ///     arrivals:  [ offered                        | not offered              ]
 ///                  a push repeats about 1 kB      ▲ a push takes about 16 kB

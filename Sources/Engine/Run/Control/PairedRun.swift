@@ -1,9 +1,11 @@
-/// The two sides of a `ControlledExperiment`. They are simulated side by side in small steps, and
-/// after each *slice* of simulated time, the values that have finished on both sides become
-/// `valueGroups`.
+/// The two sides of a `ControlledExperiment`, which measures the effect of a change of settings.
+/// The *changed* side has the new setting, and the baseline, or control run, keeps the old one.
 ///
-/// Both get the same commands, except for the change. From the change on, the baseline has no
-/// clients of its own: it gets each request of the changed side, at the same time and the same
+/// They are simulated side by side in small steps. After each *slice* of simulated time, the values
+/// that have finished on both sides become `valueGroups`.
+///
+/// Both get the same faults, but from the change on, the baseline keeps its settings. It also has
+/// no clients of its own: it gets each request of the changed side, at the same time and the same
 /// node. The result does not depend on how the steps are spread over frames.
 ///
 ///     ────────┬──────────────┬──────────────┬───────────┬────▶ simulated time
@@ -18,8 +20,9 @@
 /// already passed. The experiment then resumes a saved copy whose `horizon` is before that time,
 /// or starts again if it has none.
 ///
-/// Messages are compared over the first groups only, the *forecast* (`CostForecast`), which grows
-/// until it has enough values or has taken too much work.
+/// The screen shows the messages per value of both sides before the live run has got that far. That
+/// *forecast* (`CostForecast`) covers the first groups only: it grows until it has enough values,
+/// or has taken too much work.
 ///
 /// If the clients send a *stream* of values, at a short fixed interval, the traffic takes a while
 /// to build up. The groups that begin before the first has finished are this *warm-up*, and their
@@ -33,8 +36,9 @@ struct PairedRun: Sendable {
     struct ValueGroup: Sendable {
         /// The records on each side; never empty, and oldest first.
         let records: Pair<[ValueRecord]>
-        /// The cost of these and all earlier values, without the warm-up. In the last group of a
-        /// run, it does include the warm-up, which makes up for the traffic as it ebbs.
+        /// The cost of these and all earlier values, without the warm-up, whose values are charged
+        /// too few messages. The last group of a run is charged too many, as the traffic ebbs, so
+        /// its sum includes the warm-up again.
         let cumulativeCosts: Pair<SpreadingCost>
 
         var start: Instant { records.changed[0].requestedAt }
@@ -272,6 +276,7 @@ struct PairedRun: Sendable {
 
     /// Takes all groups that have finished by `now`, the end of a slice of simulated time.
     private mutating func collectFinishedGroups(at now: Instant) {
+        // A value that makes no more progress counts as finished too.
         changed.giveUpIdleValues(at: now)
         baseline.giveUpIdleValues(at: now)
         while !isHalted, takeOldestGroup(at: now) {}
@@ -296,6 +301,8 @@ struct PairedRun: Sendable {
         let hasLaterValue = count < changed.recorder.records.count
         let hasWholeCost = hasLaterValue || !expectsRequests || now > start + Self.longestGap
 
+        // Values have *settled* once they have their outcomes, and their last nodes have had the
+        // time to send their own batches.
         guard hasWholeCost, changed.haveOldestValuesSettled(count, at: now),
             baseline.haveOldestValuesSettled(count, at: now)
         else { return false }

@@ -10,7 +10,7 @@ struct ActiveFault: Sendable {
         case command
     }
 
-    /// The origin of the fault, by which the simulation finds it again to end it.
+    /// The cause, by which the simulation finds it again to end it.
     let cause: Cause
     private(set) var fault: Fault
     /// The links that the fault blocks; nil unless it is a cut or a partition.

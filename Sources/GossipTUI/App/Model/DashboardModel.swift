@@ -213,7 +213,7 @@ struct DashboardModel: Sendable {
     /// simulation at once, and the model gets the key in the next turn.
     private var showsInterruptedChapter: Bool { state.run.mode.chapter?.isInterrupted ?? false }
 
-    /// Takes a snapshot, and adds what the screen shows beside it.
+    /// Takes a snapshot, advances what moves by itself, and adds what the screen shows beside it.
     private mutating func prepareFrame(after previous: PreviousFrame, elapsed: Duration) {
         updateState(runningControlFor: Self.controlBudget)
         showNextWarning()

@@ -14,13 +14,15 @@ extension ClusterCommands {
 
     /// Switches to the next (`offset` 1) or the previous (-1) topology that allows this many nodes.
     func switchTopology(by offset: Int, in exploration: Exploration) -> ActionResult {
-        // The model may restart a run that gets a verdict or is over. That is pointless for a
-        // topology that the nodes ignore.
+        // The model may start a new run for the topology if this run is over, or is to be judged
+        // against a challenge. That is pointless for a topology that the nodes ignore.
         let modelMayRestart = getsVerdict || cluster.isOver
         if snapshot.isTopologyUnused, modelMayRestart {
             return .notice("the topology has no effect: the nodes do not use its links")
         }
 
+        // The key steps through the built-in topologies, and one that the user has loaded or
+        // edited.
         let userTopology = exploration.topologies.extraTopologyInCycle
         let next = snapshot.scenario.topology(offset: offset, own: userTopology)
         let commands: [LiveCommand] = [.change(.overlay(next))]
@@ -89,7 +91,6 @@ extension ClusterCommands {
         .perform(.commands(commands), notice: notice)
     }
 
-    /// True if the run is over, for whatever reason, and a new run can follow it.
     private var acceptsTopologyAfterEnd: Bool { canRestart && cluster.isOver }
 
     /// True if the run has finished with a verdict, and a new run can follow it. No fault may be

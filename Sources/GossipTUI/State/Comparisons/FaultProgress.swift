@@ -1,6 +1,9 @@
 import Engine
 
 /// The latest faults, whoever began them, and how far their repair has got.
+///
+/// Values are usually missing because of these faults, but a protocol such as `rumor` also leaves
+/// out nodes by itself.
 struct FaultProgress: Hashable {
     /// The progress of the repair since a fault has ended. The *old* values are those from before
     /// that end.
@@ -17,8 +20,9 @@ struct FaultProgress: Hashable {
     }
 
     @Indirect private(set) var episode: FaultEpisode
+    /// The number of values that faults have kept from nodes, over time.
     let curve: MissingCurve
-    /// Nil if the latest event was the beginning of a fault.
+    /// Nil if the latest change to the faults was the beginning of one.
     let healing: Healing?
     /// The start of the oldest missing value; nil if none is missing.
     let waitingSince: Instant?
@@ -26,8 +30,8 @@ struct FaultProgress: Hashable {
     let missingCount: Int
     /// Those of them that have met no fault, and that the protocol itself has left out.
     let missingCountWithoutFault: Int
-    /// True if the latest event is a command that has cut or healed links. Only then does playback
-    /// pause to show its effect.
+    /// True if the latest change to the faults is a command that has cut or healed links. Only then
+    /// does playback pause to show its effect.
     let isByLinkCommand: Bool
 
     var spans: [FaultSpan] { episode.spans.all }
@@ -43,7 +47,8 @@ struct FaultProgress: Hashable {
     /// True if most of the missing values have met no fault.
     var isProtocolToBlame: Bool { 2 * missingCountWithoutFault > missingCount }
 
-    /// The present height of the `curve`, which has only the values that faults keep from nodes.
+    /// The number of values that faults keep from nodes now. If the protocol has left out values
+    /// too, it is capped at the present height of the `curve`, which counts only those of faults.
     var missingCountByFaults: Int {
         guard missingCountWithoutFault > 0 else { return missingCount }
         return min(missingCount - missingCountWithoutFault, curve.samples.last?.count ?? 0)

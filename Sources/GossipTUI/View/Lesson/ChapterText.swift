@@ -9,7 +9,7 @@ import Text
 /// ```
 /// watching, reading   the introduction
 /// asking              the question and its numbered choices
-/// answering           the question and the user's choice, while the run reveals the answer
+/// playingToAnswer     the question and the user's choice, while the run reveals the answer
 /// answered            the user's choice if it was wrong, the right choice, and the explanation
 /// ```
 struct ChapterText {

@@ -10,12 +10,12 @@ import Text
 struct SpreadPane: Pane {
     /// The picture; nil if there is no tree to show.
     private let picture: SpreadPicture?
-    /// For each picture on the screen, the tree that is forecast, or else the tree so far.
+    /// For each picture on the screen, the tree as it will be once the value has spread, if a copy
+    /// of the run can forecast that; otherwise the tree so far.
     private let finalTrees: [SpreadTree]
     private let value: ValueID?
     /// The reason why there is no picture; empty if there is a picture.
     private let placeholder: String
-    /// The sentence below the picture.
     var caption = StyledText.empty
     /// The most rows for the hops; unlimited by default. In a race, `MapView` sets it to the height
     /// of the shortest picture, so that all pictures get the same scale.

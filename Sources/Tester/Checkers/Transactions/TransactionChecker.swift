@@ -9,8 +9,9 @@ import Text
 /// transaction's write. A history is invalid if one of the consistency models, such as
 /// `serializable`, forbids one of its anomalies.
 ///
-/// By default, the verdict is Maelstrom's. A mistake that Maelstrom overlooks becomes a *note*, and
-/// also the findings' *defect* if the history proves it.
+/// With the default `KeyOrder`, the verdict is Maelstrom's. A mistake that Maelstrom overlooks does
+/// not change it, but is printed as a *note*. If the history proves that mistake, it is also the
+/// findings' *defect*, with which a run passes no challenge.
 ///
 /// A model may also require an *ordering*: that each client's transactions take effect in its own
 /// order or, stronger, that all do so in the order of real time. *Time edges* add those
@@ -68,6 +69,7 @@ package struct TransactionChecker: HistoryChecker {
     /// Returns the findings for each group of models. The history is analysed only once.
     private func findings(forModelGroups groups: [[ConsistencyModel]]) -> [Findings] {
         let analysis = analyzeLog()
+        // An obstacle is a reason why the history cannot be judged.
         if let obstacle = analysis.obstacle ?? keyTypeObstacle {
             return groups.map { _ in .unknown(because: obstacle) }
         }

@@ -16,8 +16,8 @@ struct MessageBodies {
         var size: Int { bytes.count + MessageBodies.overheadPerMessage }
     }
 
-    /// The maximum total size of messages in flight, in bytes. Beyond it, output from the largest
-    /// senders is not read until some messages arrive (backpressure).
+    /// The maximum total size of messages in flight, in bytes. Beyond it, the output of a node that
+    /// exceeds its own share is not read until some messages arrive (backpressure).
     private static let maxTotalSize = 512 << 20
     /// The number of bytes that each node may always have in flight.
     private static let guaranteedSizePerNode = 8 << 20

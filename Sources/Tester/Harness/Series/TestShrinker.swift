@@ -13,6 +13,9 @@ import Workloads
 /// run's kind of failure, such as `a wrong sum`. Real programs are not deterministic, so each
 /// candidate is run with several seeds.
 ///
+/// The search makes up to four rounds. In each, a candidate is accepted if it fails with most of
+/// its seeds, or reliably with one. *Final runs* then measure how often the smallest one fails.
+///
 /// Only runs that a correct node passes are tried, so that a minimal run can confirm a fix.
 package struct TestShrinker: Sendable {
     /// A scenario with its seed, and a run of it that failed in the same way.
@@ -30,14 +33,13 @@ package struct TestShrinker: Sendable {
     private static let confirmationRunCount = 3
     /// The maximum number of candidates in one list that get such confirming runs.
     private static let maxConfirmations = 2
-    /// The maximum number of seeds for the *final runs*, which measure how often the smallest
-    /// scenario fails.
+    /// The maximum number of seeds for the final runs.
     private static let finalSeedCount = 3
     /// The number of final runs for each of these seeds.
     private static let finalRunCount = 10
     /// The maximum number of concurrent programs. More would overload most machines.
     private static let maxPrograms = 40
-    /// The shortened recovery period that is used while shrinking.
+    /// The recovery period during the search, which is short to save time.
     private static let quickRecovery = TimeSpan.seconds(4)
     /// The real time after which the search begins no new attempt.
     private static let timeout = Duration.seconds(80)
@@ -186,6 +188,7 @@ package struct TestShrinker: Sendable {
         return (smallest, latestFailure)
     }
 
+    /// Returns true if the run has more requests than a reader can easily follow.
     private func isLong(_ scenario: Scenario) -> Bool { scenario.requestCount > 6 }
 
     /// Returns the first of `candidates` that fails in the same way with most seeds, or repeatedly
