@@ -124,22 +124,15 @@ extension Simulation {
     /// Puts a message or a request into the inbox of its receiver, and wakes an idle thread.
     @inline(__always)
     mutating func postToInbox(_ message: QueuedMessage, due: Instant) {
-        let receiver = message.destination
-        let isThreadIdle = threads.inboxes[receiver.index].insert(message, due: due)
-        if isThreadIdle { wakeDeliveryThread(receiver) }
+        let isThreadIdle = threads.post(message, due: due)
+        if isThreadIdle { wakeDeliveryThread(message.destination) }
     }
 
     /// Wakes the idle thread of `node`, so that it takes a message.
     @inline(never)
     mutating func wakeDeliveryThread(_ node: NodeID) {
         guard let deliveryTime = takeNext(for: node, wasIdle: true) else { return }
-        scheduleDelivery(to: node, at: deliveryTime)
-    }
-
-    @inline(__always)
-    private mutating func scheduleDelivery(to node: NodeID, at instant: Instant) {
-        threads.inboxes[node.index].wakeTime = instant
-        queue.insert(.inboxDelivery(node), at: instant)
+        threads.sleep(node, until: deliveryTime, in: &queue)
     }
 
     /// Delivers the message that the thread of `node` has taken, and all others that are due.
@@ -156,7 +149,7 @@ extension Simulation {
             // Sleep until the time of the next message, unless that is now.
             guard let deliveryTime = takeNext(for: node, wasIdle: false) else { return }
             if deliveryTime > now {
-                scheduleDelivery(to: node, at: deliveryTime)
+                threads.sleep(node, until: deliveryTime, in: &queue)
                 return
             }
         }
@@ -169,13 +162,28 @@ extension Simulation {
     /// `wasIdle` is true if the thread had no message, and false if it has just delivered one.
     @inline(__always)
     private mutating func takeNext(for node: NodeID, wasIdle: Bool) -> Instant? {
-        while let entry = threads.inboxes[node.index].take() {
-            // A cut blocks links between nodes, but not clients' requests.
-            let mayBeCut = network.hasFaults && !entry.message.isRequest
-            if mayBeCut, dropIfCut(entry.message) { continue }
+        guard let entry = threads.take(for: node) else { return nil }
+        if dropIfCut(entry) { return takeNextAfterDrop(for: node, wasIdle: wasIdle) }
+        return threads.drawDeliveryTime(of: entry, wasIdle: wasIdle, at: now)
+    }
+
+    /// Continues `takeNext`. With this loop inlined, each delivery would check the inboxes for
+    /// uniqueness twice, which costs over 1 % of a run.
+    @inline(never)
+    private mutating func takeNextAfterDrop(for node: NodeID, wasIdle: Bool) -> Instant? {
+        while let entry = threads.take(for: node) {
+            if dropIfCut(entry) { continue }
             return threads.drawDeliveryTime(of: entry, wasIdle: wasIdle, at: now)
         }
         return nil
+    }
+
+    @inline(__always)
+    private mutating func dropIfCut(_ entry: Inbox.Entry) -> Bool {
+        // A cut blocks links between nodes, but not clients' requests.
+        let mayBeCut = network.hasFaults && !entry.message.isRequest
+        if !mayBeCut { return false }
+        return dropIfCut(entry.message)
     }
 
     // MARK: Arrival

@@ -174,7 +174,7 @@ extension Simulation {
                 wakeDeliveryThread(receiver)
                 return
             }
-            if threads.inboxes[receiver.index].withdraw(message) { return }
+            if threads.withdraw(message) { return }
         }
 
         // 3. Otherwise, it is in the event queue, or in the relay batch that is arriving.

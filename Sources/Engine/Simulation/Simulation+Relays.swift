@@ -71,7 +71,7 @@ extension Simulation {
 
     @inline(__always)
     private mutating func addToInboxes(_ relay: Relay, _ count: Int, due: Instant) {
-        let hasIdleReceiver = threads.inboxes.insert(
+        let hasIdleReceiver = threads.post(
             relay, firstNumber: messageCount, over: links, sentAt: now, due: due)
         if hasIdleReceiver { wakeReceivers(of: relay) }
         countMessages(count)

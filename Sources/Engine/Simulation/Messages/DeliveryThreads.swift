@@ -8,10 +8,7 @@
 ///       └── the inbox is empty ┘               └──────────────────────────────────┘
 struct DeliveryThreads: Sendable {
     /// One inbox for each node and service; empty on the ideal network.
-    ///
-    /// The simulation calls them directly. Forwarding methods, even inlined ones, make a run on
-    /// this network take 2 % more instructions.
-    var inboxes: [Inbox]
+    private(set) var inboxes: [Inbox]
     /// The requests in the inboxes, whose entries have room only for the number of a slot.
     private var requests = Slots<ClientOperation>()
     /// The random numbers for the small delays: threads wake up late, and nodes take time to
@@ -25,6 +22,21 @@ struct DeliveryThreads: Sendable {
         self.hasRealNodes = hasRealNodes
     }
 
+    /// Puts `message` into its receiver's inbox. Returns true if the caller must wake the thread.
+    @inline(__always)
+    mutating func post(_ message: QueuedMessage, due: Instant) -> Bool {
+        inboxes[message.destination.index].insert(message, due: due)
+    }
+
+    /// Puts the messages of `relay`, numbered from `firstNumber`, into their receivers' inboxes.
+    /// Returns true if the caller must wake any thread.
+    @inline(__always)
+    mutating func post(
+        _ relay: Relay, firstNumber: Int, over links: AdjacencyList, sentAt: Instant, due: Instant
+    ) -> Bool {
+        inboxes.insert(relay, firstNumber: firstNumber, over: links, sentAt: sentAt, due: due)
+    }
+
     /// Keeps the request of a client, and returns the placeholder to post for it.
     mutating func keepRequest(_ operation: ClientOperation, at now: Instant) -> QueuedMessage {
         .request(slot: requests.insert(operation), to: operation.node, at: now)
@@ -32,6 +44,22 @@ struct DeliveryThreads: Sendable {
 
     mutating func removeRequest(_ placeholder: QueuedMessage) -> ClientOperation {
         requests.remove(placeholder.content.slot)
+    }
+
+    /// Removes a message that its thread has not taken. Returns false if there is none.
+    mutating func withdraw(_ message: QueuedMessage) -> Bool {
+        inboxes[message.destination.index].withdraw(message)
+    }
+
+    /// Makes the thread of `node` take the entry that is due first; nil if it becomes idle.
+    @inline(__always)
+    mutating func take(for node: NodeID) -> Inbox.Entry? { inboxes[node.index].take() }
+
+    /// Lets the thread of `node` sleep, and queues the event that wakes it.
+    @inline(__always)
+    mutating func sleep(_ node: NodeID, until instant: Instant, in queue: inout EventQueue) {
+        inboxes[node.index].wakeTime = instant
+        queue.insert(.inboxDelivery(node), at: instant)
     }
 
     /// Returns the time at which a node gets the message that its thread takes now.
