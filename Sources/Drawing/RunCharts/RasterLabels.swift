@@ -3,12 +3,17 @@ import Text
 
 /// The text around the dots of a `ValueRaster`: the names of the nodes, the numbers of the values,
 /// and a legend that also names the node which is furthest behind.
+///
+/// The `grid` gives each node, or a few nodes together, a *line* of cells. That is a row of the
+/// screen or, if the grid `hasColumns`, a column. The labels lie before a line's first cell, and so
+/// have negative indices.
 struct RasterLabels {
     /// The node that lacks the most values.
     struct Laggard {
         let node: NodeID
         let count: Int
-        /// True if `count` has the values that are missing, and not those that are under way.
+        /// True if `count` is the number of values that a fault keeps from the node; false if they
+        /// are merely still on their way.
         let isMissing: Bool
     }
 
@@ -19,7 +24,8 @@ struct RasterLabels {
     let selectedNode: NodeID?
     /// Nil if no node lacks a value.
     let slowest: Laggard?
-    /// The nodes that get the `olderSign`.
+    /// The nodes that lack a value which is older than all that are shown. They get the
+    /// `olderSign`.
     let nodesLackingOlderValues: NodeSet
 
     static func olderSign(in glyphs: ClusterGlyphs) -> Unicode.Scalar {
@@ -129,7 +135,8 @@ struct RasterLabels {
         let dots = StyledText.joining([has, lacks ?? .empty], by: " ")
         guard let slowest else { return dots }
 
-        // The choice allows for a long name and number, so that the wording stays.
+        // Measure a fixed example, so that the wording does not flicker as the name and the number
+        // change.
         let hasRoom = grid.area.columns - dots.columns >= "  n24 is missing 99 values".count
         let values = slowest.count.groupedWithNoun("value")
         let words =

@@ -136,7 +136,7 @@ package struct HostedNode: Sendable {
     }
 
     /// Passes on a value that the node has just learned from another node or, if `source` is nil,
-    /// from a client.
+    /// from a client or from its own earlier state.
     mutating func forward(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         if strategy != nil { return passToStrategy(value, from: source, on: &host) }
 
@@ -146,7 +146,7 @@ package struct HostedNode: Sendable {
         if case .every = protocolInUse.batching {
             batcher.add(value, from: source)
         } else if protocolInUse.rule.floods {
-            // This is `Flood.forward`.
+            // `relay` does what `Flood.forward` does, but a host may have a faster way.
             host.relay(value, excluding: source)
         } else {
             // The variants of the flood send to random nodes or to all.

@@ -1,5 +1,8 @@
-/// The state of a simulation's tests for convergence, and the facts about its end that the report
-/// needs.
+/// The state by which a `Simulation` decides that its gossip is over, and its report says how.
+///
+/// After each round, the simulation *tests* whether its only value has reached all nodes or can get
+/// no further. A protocol with an aim of its own, such as computing an average, leaves that test to
+/// its *monitor* (`ProtocolMonitor`), which also looks at the cluster in periodic *samples*.
 struct ConvergenceState: Sendable {
     /// The protocol's monitor; nil if it has none, and for real nodes.
     private(set) var monitor: (any ProtocolMonitor)?
@@ -9,12 +12,14 @@ struct ConvergenceState: Sendable {
     /// True if the end of a round is in the event queue, which never holds two.
     private var isEndOfRoundQueued = false
 
+    // The facts about the end of the run, for its report.
+
     /// The verdict of the test that ended the run; nil if no test has ended it.
     var ending: RunEnding?
     /// The nodes that were down until the final reads, because there is no recovery period.
     var nodesDownUntilFinalReads = NodeSet()
-    /// The time at which the clients stopped and the run cut short a fault of the schedule or of a
-    /// command; nil if it did not.
+    /// The time at which the run ended a scheduled or commanded fault early, because the clients
+    /// had stopped; nil if it did not.
     var forcedHealingTime: Instant?
 
     // MARK: Rounds

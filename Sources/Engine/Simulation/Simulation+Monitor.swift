@@ -25,7 +25,7 @@ extension Simulation {
     /// For example, in a protocol that averages the nodes' inputs, it raises the input of `node`.
     /// The monitor therefore starts again to count the rounds until convergence.
     ///
-    /// A broadcast at time zero is the one that opens the run, and is not reported.
+    /// A broadcast at time zero opens the run, and is not reported; nor is one at a stopped node.
     mutating func reportManualBroadcast(at node: NodeID, _ nodes: inout some ClusterNodes) {
         let isAfterStart = now > .zero
         guard isAfterStart, !outages.isPausedOrDown(node) else { return }

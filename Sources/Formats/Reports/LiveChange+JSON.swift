@@ -4,8 +4,9 @@ package import JSON
 /// A change to a running cluster as JSON, for a trace. The JSON has the settings of the part of the
 /// scenario that the change replaces: `{"rate":50}`, `{"topology":"ring"}`.
 extension LiveChange {
-    /// The settings as a trace lists them. Settings newer than version 0.4.0 are omitted if they
-    /// are inactive.
+    /// The settings as a trace lists them. Those of version 0.4.0 (`firstOptions`) are always
+    /// there, so that old traces stay the same. Newer ones are omitted if they are inactive or
+    /// unset.
     package var json: JSONValue {
         // The `text` of a topology has the graph itself, where the setting would name a file.
         if let overlay {
@@ -46,8 +47,8 @@ extension LiveChange {
             if let given = try? setting.read(json: member.value) { given.apply(&changed) }
         }
 
-        // The first setting decides which part of `changed` becomes the change. For example,
-        // `latency` selects the whole network.
+        // All settings of a change belong to one part of the scenario, so the first tells which
+        // part of `changed` becomes the change. For example, `latency` selects the whole network.
         guard let change = firstSetting?.change(to: changed) else { return nil }
         self = change
     }

@@ -87,7 +87,8 @@ extension Scenario {
         var given = try setting.read(json: member.value)
 
         // A setting that has no effect is normally refused. But the failure detector may be off
-        // until a command switches it on, so its settings get the mark that lifts this check.
+        // until a command switches it on, so its settings are marked as stored, which exempts them
+        // from that check.
         let isDetectorSetting = Setting.membership.contains { $0.name == setting.name }
         if isDetectorSetting { given.isFromStoredRun = true }
         return [given]

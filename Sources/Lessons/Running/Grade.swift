@@ -44,7 +44,7 @@ package struct Grade: Hashable, Sendable {
     /// The run to show: the worst for the first missed condition that depends on the run, or else
     /// the slowest.
     @Indirect package private(set) var sceneToShow: Chapter.Scene
-    /// The values and the end of that run.
+    /// The measured quantities and the end of that run.
     package let readings: Readings
     package let end: Instant
     package let runCount: Int
@@ -75,11 +75,9 @@ package struct Grade: Hashable, Sendable {
 
 // MARK: - Grading
 
-/// The first two initializers get an attempt, as a value or as the text of its moves. They *screen*
-/// it with one seed, to decide whether to try all seeds. `init(inAllRuns:…)` simulates the runs for
-/// either, and finds the worst.
-///
-/// They measure the quantities that the puzzle needs, and any `extraQuantities` of the caller.
+/// An attempt is first *screened* with one seed, to decide whether to try all seeds. Each try
+/// simulates the puzzle's runs, and finds the worst. It measures the quantities that the puzzle
+/// needs, and any `extraQuantities` of the caller.
 extension Grade {
     private struct Run {
         let scene: Chapter.Scene

@@ -4,7 +4,8 @@ import Engine
 ///
 /// `Region` spreads the nodes over the picture, whether or not they fit. The code here then judges
 /// whether they leave enough room for their links, and for the messages on those. The rules depend
-/// on the kind of `NodeSize`.
+/// on the `NodeSize`: from the largest, a node with its value set, a tall box, a name, a number or
+/// a dot.
 extension ClusterLayout {
     /// The free cells that a node needs to its left and right, and above and below it.
     typealias NodeGap = (columns: Int, rows: Int)

@@ -1,4 +1,8 @@
-/// The estimates and the mass of a push-sum cluster at one instant, as `PushSumMonitor` sees them.
+/// The state of a push-sum cluster at one instant, as `PushSumMonitor` sees it.
+///
+/// Push-sum computes the mean of the nodes' *inputs*. Each node has a *mass*: a sum, which begins
+/// as its input, and a weight, which begins as 1. In each round, it sends half of both to a peer.
+/// Its *estimate* of the mean is its sum divided by its weight.
 ///
 /// Messages only move mass around, so the sums should add up to the total of the inputs, and the
 /// weights to the number of nodes. The shortfall is `lostMass`.
@@ -95,7 +99,7 @@ struct PushSumSnapshot {
     }
 
     /// Returns true if `part`, a connected group of nodes, counts as settled. Only a *sender*, a
-    /// node whose mass can still be halved, can change the estimates of others. So it is enough
+    /// node with enough weight left to halve, can change the estimates of others. So it is enough
     /// that the senders agree, or that all of them are *dormant*: restarted, and idle until a
     /// message arrives.
     func isSettled(_ part: [NodeID], of cluster: MonitoredCluster) -> Bool {

@@ -4,9 +4,10 @@
 /// They are simulated side by side in small steps. After each *slice* of simulated time, the values
 /// that have finished on both sides become `valueGroups`.
 ///
-/// Both get the same faults, but from the change on, the baseline keeps its settings. It also has
-/// no clients of its own: it gets each request of the changed side, at the same time and the same
-/// node. The result does not depend on how the steps are spread over frames.
+/// From the change on, the baseline gets only the commands that leave its old setting in place,
+/// such as a partition. It also has no clients of its own: it gets each request of the changed
+/// side, at the same time and the same node. The result does not depend on how the steps are spread
+/// over frames.
 ///
 ///     ────────┬──────────────┬──────────────┬───────────┬────▶ simulated time
 ///      collectedUntil  baseline's now  changed's now   horizon

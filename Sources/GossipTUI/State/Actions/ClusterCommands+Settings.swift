@@ -4,8 +4,9 @@ import Formats
 
 /// The commands and notices for the keys that step through topologies and batch intervals.
 ///
-/// These methods just return commands. `DashboardModel.chooseRun` later decides whether they change
-/// the present run or start a new one.
+/// These methods return commands, and may note the user's choice in the `Exploration`, which keeps
+/// track of what the user has tried. `DashboardModel.chooseRun` later decides whether the commands
+/// change the present run or start a new one.
 ///
 /// `request` refuses commands once the run is over. Where a new run can follow, the methods let
 /// their commands through with `requestAfterEnd` instead.

@@ -4,6 +4,9 @@ import Engine
 ///
 /// Values are usually missing because of these faults, but a protocol such as `rumor` also leaves
 /// out nodes by itself.
+///
+/// The `episode` has these faults, each as a *span* of time, and the values before and since the
+/// first of them.
 struct FaultProgress: Hashable {
     /// The progress of the repair since a fault has ended. The *old* values are those from before
     /// that end.
@@ -24,7 +27,7 @@ struct FaultProgress: Hashable {
     let curve: MissingCurve
     /// Nil if the latest change to the faults was the beginning of one.
     let healing: Healing?
-    /// The start of the oldest missing value; nil if none is missing.
+    /// The time at which the oldest missing value was broadcast; nil if none is missing.
     let waitingSince: Instant?
     /// The number of values that are missing now.
     let missingCount: Int

@@ -7,8 +7,9 @@ import Text
 ///     Value 2 is missing at 10 nodes.
 ///     72 values were late at n4, and 17 at each of n0-n3.
 ///
-/// If the nodes differ, the sentence leaves out the number of all values. Readers would take it for
-/// the sum of the others, but one value can be missing at several nodes.
+/// A sentence with a number for each group of nodes, like the second, has no total of the values.
+/// Readers would take it for the sum of those numbers, but one value can be missing at several
+/// nodes.
 struct Shortfall {
     private enum State: String {
         case missing, late
@@ -85,7 +86,11 @@ struct Shortfall {
     /// twice.
     private func count(at node: NodeID) -> Int { min(valueCount, countsByNode[node.index]) }
 
-    /// The wordings that say how the values divide among the nodes.
+    /// The wordings that say how the values divide among the nodes, in one of these forms:
+    ///
+    ///     17 values were late at each of n0-n4.                  all nodes are alike
+    ///     72 values were late at n4, and 17 at each of n0-n3.    there are two groups
+    ///     9 to 17 values were late at each of n0-n4.             otherwise
     private var wordingsByNode: [String] {
         let counts = nodes.map(count)
         let fewest = counts.min() ?? 0
@@ -102,6 +107,7 @@ struct Shortfall {
         let rest = nodes.subtracting(worst)
 
         // Two groups are named: the sides of a partition, or one node that stands out and the rest.
+        // A node stands out with over 1.5 times the values of the next.
         let standsOut = worst.count == 1 && 2 * most > 3 * secondMost
         guard fewest < most, secondMost == fewest || standsOut else {
             return ["\(statement(amount, count: most)) at \(phrase(forEachOf: nodes))."] + brief

@@ -3,6 +3,13 @@ import Engine
 
 /// The view `map`, with which the dashboard opens: the picture of the cluster, with the most
 /// important panes of the other views beside it.
+///
+/// `ShownValue` decides which value the map is about: one that the user *follows*, or else the
+/// dashboard's own choice. That value becomes the pane's `focus`, whose holders are in colour. Just
+/// after the user has asked for a new value, the *awaited* value stands in for it.
+///
+/// `basicMap` makes a pane with that value alone. `mainMap` adds the faults, the selection and the
+/// caption, and `plainMap` leaves out all marks for faults.
 enum MapView: DashboardView {
     static let kind = ViewKind.map
 
@@ -10,6 +17,7 @@ enum MapView: DashboardView {
         PaneFactory(.cluster) { state, layout in
             let map = mainMap(of: state, in: layout)
             guard let spread = spreadPanes(of: state).first else { return map }
+            // The broadcast tree takes the place of the map, and keeps its caption.
             return spread.replacing(map)
         },
         PaneFactory(.statistics) { state, layout in
@@ -242,6 +250,7 @@ enum MapView: DashboardView {
         {
             return own
         }
+        // A lesson's own text speaks until there is a value.
         if traits.isNarrated, pane.snapshot.valueCount == 0 { return .empty }
         if !traits.withholdsAnswer, let repair = pane.repairCaption(within: columns) {
             return repair

@@ -5,11 +5,15 @@ import Text
 
 /// Rules that explain a wrong counter whose nodes send each other their sums or deltas.
 ///
-/// A node's *sum* is the total of its own clients' deltas, which it may send as
-/// `{"type":"sum","sum":7}`. Its *final sum* is its sum after all adds.
+/// A client's add has a *delta*. A node's *sum* is the total of its own clients' deltas, which it
+/// may send as `{"type":"sum","sum":7}`. Its *final sum* is its sum after all adds. Such a message
+/// is an *update*, and each number in it is an *entry*, whose *owner* is the node that it counts.
 ///
 /// The code of a node is unknown, so each rule first needs a `CounterModel` that reproduces every
-/// read of every node with a wrong final read.
+/// read of every node with a wrong final read. The model is `adding` if nodes add up the numbers
+/// that they get, and `replacing` if they keep the latest of each owner.
+///
+/// Each rule's comment ends with an example of its finding.
 extension Diagnosis {
     private struct ReceivedSum {
         let message: Message
