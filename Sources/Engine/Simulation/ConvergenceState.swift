@@ -1,8 +1,9 @@
 /// The state by which a `Simulation` decides that its gossip is over, and its report says how.
 ///
-/// After each round, the simulation *tests* whether its only value has reached all nodes or can get
-/// no further. A protocol with an aim of its own, such as computing an average, leaves that test to
-/// its *monitor* (`ProtocolMonitor`), which also looks at the cluster in periodic *samples*.
+/// In a run that ends at convergence, the simulation *tests* after each round whether its only
+/// value has reached all nodes or can get no further. A protocol with a *goal* of its own, such as
+/// computing an average, leaves that test to its *monitor* (`ProtocolMonitor`), which also looks at
+/// the cluster in periodic *samples*.
 struct ConvergenceState: Sendable {
     /// The protocol's monitor; nil if it has none, and for real nodes.
     private(set) var monitor: (any ProtocolMonitor)?
@@ -16,7 +17,7 @@ struct ConvergenceState: Sendable {
 
     /// The verdict of the test that ended the run; nil if no test has ended it.
     var ending: RunEnding?
-    /// The nodes that were down until the final reads, because there is no recovery period.
+    /// In a run without a recovery period, the nodes that were down until the final reads.
     var nodesDownUntilFinalReads = NodeSet()
     /// The time at which the run ended a scheduled or commanded fault early, because the clients
     /// had stopped; nil if it did not.

@@ -8,8 +8,8 @@ import Engine
 /// dashboard's own choice. That value becomes the pane's `focus`, whose holders are in colour. Just
 /// after the user has asked for a new value, the *awaited* value stands in for it.
 ///
-/// `basicMap` makes a pane with that value alone. `mainMap` adds the faults, the selection and the
-/// caption, and `plainMap` leaves out all marks for faults.
+/// `basicMap` has what every map shares, and `mainMap` adds the faults' effects, the selection and
+/// the caption.
 enum MapView: DashboardView {
     static let kind = ViewKind.map
 
