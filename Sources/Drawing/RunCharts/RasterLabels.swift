@@ -22,7 +22,7 @@ struct RasterLabels {
     @Indirect var snapshot: ClusterSnapshot
     let glyphs: ClusterGlyphs
     let selectedNode: NodeID?
-    /// Nil if no node lacks a value.
+    /// Nil if no node lacks a value, or if the raster has not worked out which is furthest behind.
     let slowest: Laggard?
     /// The nodes that lack a value which is older than all that are shown. They get the
     /// `olderSign`.
