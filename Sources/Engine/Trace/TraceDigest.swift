@@ -186,10 +186,6 @@ struct TraceDigest: Hashable, Sendable {
     ///
     ///     "ab"        00 00 00 00 00 01 61 62
     ///     "abcdefg"   01 61 62 63 64 65 66 67
-    ///
-    /// Inlining lets the compiler pack a constant text, such as the name of a dropped message's
-    /// event, in advance.
-    @inline(__always)
     mutating func fold(_ text: String) {
         let marker: UInt64 = 1
         var word = marker
