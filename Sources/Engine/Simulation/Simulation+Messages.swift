@@ -162,28 +162,21 @@ extension Simulation {
     /// `wasIdle` is true if the thread had no message, and false if it has just delivered one.
     @inline(__always)
     private mutating func takeNext(for node: NodeID, wasIdle: Bool) -> Instant? {
-        guard let entry = threads.take(for: node) else { return nil }
-        if dropIfCut(entry) { return takeNextAfterDrop(for: node, wasIdle: wasIdle) }
+        // Without faults, there is no loop, for which the compiler would check the inboxes for
+        // uniqueness twice. That would cost over 1 % of a run.
+        let entry = network.hasFaults ? takeUncut(for: node) : threads.take(for: node)
+        guard let entry else { return nil }
         return threads.drawDeliveryTime(of: entry, wasIdle: wasIdle, at: now)
     }
 
-    /// Continues `takeNext`. With this loop inlined, each delivery would check the inboxes for
-    /// uniqueness twice, which costs over 1 % of a run.
-    @inline(never)
-    private mutating func takeNextAfterDrop(for node: NodeID, wasIdle: Bool) -> Instant? {
+    /// Takes the first entry that no cut blocks, and drops the messages before it.
+    @inline(__always)
+    private mutating func takeUncut(for node: NodeID) -> Inbox.Entry? {
         while let entry = threads.take(for: node) {
-            if dropIfCut(entry) { continue }
-            return threads.drawDeliveryTime(of: entry, wasIdle: wasIdle, at: now)
+            // A cut blocks links between nodes, but not clients' requests.
+            if entry.message.isRequest || !dropIfCut(entry.message) { return entry }
         }
         return nil
-    }
-
-    @inline(__always)
-    private mutating func dropIfCut(_ entry: Inbox.Entry) -> Bool {
-        // A cut blocks links between nodes, but not clients' requests.
-        let mayBeCut = network.hasFaults && !entry.message.isRequest
-        if !mayBeCut { return false }
-        return dropIfCut(entry.message)
     }
 
     // MARK: Arrival
