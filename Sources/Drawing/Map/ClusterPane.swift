@@ -128,9 +128,9 @@ package struct ClusterPane {
     /// The style of a `MessageMark` whose message does not carry the value in focus.
     var markStyle: Style { focus == nil ? .message : .faint }
 
-    /// The nodes that are drawn filled, unless the picture `isAboutMessages`: those that have the
-    /// value in focus. If the picture is about all values, they are the live nodes that lack no
-    /// value except those still spreading.
+    /// The nodes that are drawn filled, unless the picture `isAboutMessages` and is no territory:
+    /// those that have the value in focus. If the picture is about all values, they are the live
+    /// nodes that lack no value except those still spreading.
     var holderNodes: NodeSet {
         guard isAboutAllValues else { return focus?.holders ?? NodeSet() }
 

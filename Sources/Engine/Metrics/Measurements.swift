@@ -257,7 +257,7 @@ public struct Measurements: Sendable {
     // The fast path records many messages at once. The simulation calls `recordRelayLearning`
     // for each useful message of a relay, and then `record` once for a whole group of relays.
     //
-    // Until the first crash, each useful relay is a delivery, so `record` adds all deliveries at
+    // Until the first crash, each useful message is a delivery, so `record` adds all deliveries at
     // once. After a crash, a node may learn a lost value again, so `recordRelayLearning` checks and
     // adds them one by one.
     //

@@ -82,8 +82,8 @@ extension WatchedRun {
     /// Returns the redundant copies of a value that have arrived so far, oldest first. Anti-entropy
     /// repeats every value for as long as the run lasts, so its copies are left out.
     ///
-    /// Nil unless simulated nodes of a small cluster flood the value without any delay, and the log
-    /// still has all its messages.
+    /// Nil unless simulated nodes of a small cluster flood the value without batches, validation
+    /// time or a bandwidth limit, and the log still has all its messages.
     package func redundantCopies(of value: ValueArrivals) -> [RedundantCopy]? {
         let scenario = currentScenario
         let spreading = scenario.broadcastProtocol
@@ -92,7 +92,7 @@ extension WatchedRun {
         else { return nil }
 
         // A full log discards its oldest messages, and is then *truncated*. It is still complete
-        // for this value if the first message since the value's start is among those that it keeps.
+        // for this value if it has kept all messages from some time before the value's start.
         let log = cluster.watchLog.messages
         let isComplete = log.firstEvent(since: value.acceptedAt) > log.firstFullyKeptEvent
         guard isComplete || !log.isTruncated else { return nil }

@@ -52,8 +52,8 @@ struct Simulation: Sendable {
     private(set) var eventCount = 0
     var queue = EventQueue()
     var trace: TraceRecorder
-    /// The monitor, and the tests that end a run once its value has spread. A test follows each
-    /// round of gossip or, in a protocol without rounds, comes every 100 ms.
+    /// The monitor, and the tests for convergence, if the run needs them. A test follows each round
+    /// if values spread in rounds alone, and otherwise comes every 100 ms.
     var convergence = ConvergenceState()
     /// The counts of costly events, such as crashes, by which the work of a run is limited.
     var workCounts = WorkCounts()

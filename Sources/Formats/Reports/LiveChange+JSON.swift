@@ -5,8 +5,8 @@ package import JSON
 /// scenario that the change replaces: `{"rate":50}`, `{"topology":"ring"}`.
 extension LiveChange {
     /// The settings as a trace lists them. Those of version 0.4.0 (`firstOptions`) are always
-    /// there. Newer ones are omitted if they are inactive or unset, so that older versions can read
-    /// the trace.
+    /// there. Newer ones are omitted if they are inactive or unset, so that a run without them
+    /// keeps the trace that it had before.
     package var json: JSONValue {
         // The `text` of a topology has the graph itself, where the setting would name a file.
         if let overlay {

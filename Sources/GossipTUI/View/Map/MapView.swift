@@ -8,8 +8,8 @@ import Engine
 /// dashboard's own choice. That value becomes the pane's `focus`, whose holders are in colour. Just
 /// after the user has asked for a new value, the *awaited* value stands in for it.
 ///
-/// `basicMap` has what every map shares, and `mainMap` adds the faults' effects, the selection and
-/// the caption.
+/// `basicMap` has what every map shares. `mainMap` adds the value's paths, the marks for lost
+/// messages, pending drops and misbehaving nodes, the selection and the caption.
 enum MapView: DashboardView {
     static let kind = ViewKind.map
 

@@ -13,8 +13,8 @@ import Workloads
 /// run's kind of failure, such as `a wrong sum`. Real programs are not deterministic, so each
 /// candidate is run with several seeds.
 ///
-/// The search makes up to four rounds. In each, a candidate is accepted if it fails with most of
-/// its seeds, or reliably with one. *Final runs* then measure how often the smallest one fails.
+/// The search makes up to four rounds. In each, a candidate is accepted only if it fails with most
+/// of its seeds, or reliably with one. *Final runs* then measure how often the smallest one fails.
 ///
 /// Only runs that a correct node passes are tried, so that a minimal run can confirm a fix.
 package struct TestShrinker: Sendable {
