@@ -20,7 +20,7 @@ import Testing
         // The default protocol, and its label in the menu of settings.
         "Scenario.swift": ["flood"], "Parameter.swift": ["flood"],
         // These choose a protocol for runs of their own.
-        "ExplainCommand.swift": ["antiEntropyOnly"], "ParetoPlan.swift": ["direct"],
+        "ExplainCommand+StoredRun.swift": ["antiEntropyOnly"], "ParetoPlan.swift": ["direct"],
         "TopologyReport.swift": ["flood"], "Disturbances+Reconstruction.swift": ["antiEntropyOnly"],
     ]
 
