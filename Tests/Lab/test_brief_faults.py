@@ -30,12 +30,12 @@ def test_an_answer_does_not_acknowledge_a_later_report(line, seconds):
 
 # The digests are those of version 0.14.0. In these runs, answers cross later reports.
 @pytest.mark.parametrize("line, digest", [
-    ("default-node --latency 550 --node-count 5",
+    ("default-node --no-hand-off --latency 550 --node-count 5",
      "84cdafe43047ebbf"),
-    ("default-node --latency 100 --latency-dist exponential --node-count 9",
+    ("default-node --no-hand-off --latency 100 --latency-dist exponential --node-count 9",
      "15368b28acfb5a2a"),
     # A batch overtakes an answer, which requests an entry of that batch.
-    ("default-node --latency 200 --latency-dist exponential --seed 1",
+    ("default-node --no-hand-off --latency 200 --latency-dist exponential --seed 1",
      "cf0b3ac3b59d41ac"),
     ("hub --latency 300 --node-count 5",
      "e1bac8759db11871"),

@@ -148,7 +148,7 @@ def test_a_race_says_that_a_stored_contender_differs(program, options):
 def test_a_printed_line_opens_although_its_message_is_no_longer_sent():
     # Version 0.14.0 sent 719 messages in this run.
     line = (
-        "run --preset default-node --node-count 5 --rate 50 --time-limit 8 --seed 42 "
+        "run --preset default-node --no-hand-off --node-count 5 --rate 50 --time-limit 8 --seed 42 "
         "--do 'loss 0.3 n0|*@1 heal@5 drop message 718@6'")
     (notice,) = notices([LABORATORY, *shlex.split(line)])
     assert "there is no message 718" in notice

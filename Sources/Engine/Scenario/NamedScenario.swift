@@ -70,11 +70,12 @@ package struct NamedScenario: Hashable, Sendable {
     /// slow machine.
     package static let defaultNode = NamedScenario(
         "default-node",
-        "maelstrom-broadcast without options: a hub with 100 ms batches, and anti-entropy"
+        "maelstrom-broadcast without options: a hub with batches, hand-off and anti-entropy"
     ) {
         $0.broadcastProtocol = BroadcastProtocol(
             .hub, batching: .every(.milliseconds(100), sendsEmpty: false),
             antiEntropy: .versionVectors(every: .seconds(1), fanout: 1))
+        $0.broadcastProtocol.rule[DisseminationRule.handOff] = true
     }
 
     private static let frontier3d = NamedScenario(

@@ -104,6 +104,11 @@ package struct LegacyModel: Sendable, Equatable {
             subject: "the commands of its first seed in every run", effect: .commandsOfOneSeed(nil),
             lastRelease: ReleaseNumber(0, 11), lastImplyingRelease: .current,
             affects: { $0.scenario.script != nil }),
+        // A stored sweep may name the preset `default-node`, which had no hand-off up to 0.15.0.
+        LegacyModel(
+            subject: "the default node", effect: .flag(.handOff, false),
+            lastRelease: ReleaseNumber(0, 15), lastImplyingRelease: .current,
+            affects: { Setting.handOff.value($0.scenario) == .flag(true) }),
     ]
 
     package static func == (left: Self, right: Self) -> Bool { left.subject == right.subject }

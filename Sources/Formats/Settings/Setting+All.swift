@@ -10,7 +10,7 @@ extension Setting {
         [preset], cluster, clients, [untilConverged], network, [roundTrip], bandwidth, faults,
         disseminationSettings, rounds, antiEntropySettings, gossipPeerSettings, run, [tcp],
         membership, [legacyConvergence], valueScheduleSettings,
-        gossipSub, [retryInterval, batchClock, legacyRestarts, legacyCopying],
+        gossipSub, [retryInterval, batchClock, legacyRestarts, legacyCopying, handOff],
     ].flatMap { (settings: [Setting]) in settings }
 
     // MARK: Preset and cluster

@@ -100,7 +100,7 @@ extension Setting {
             }),
     ]
 
-    // The next two rows are not in the list above, because `Setting.all` has them near its end.
+    // The next three rows are not in the list above, because `Setting.all` has them near its end.
 
     static let retryInterval = Setting(
         "retry-interval", .spreading,
@@ -130,6 +130,23 @@ extension Setting {
                 broadcastProtocol.batching == .eager
                 ? "no batches" : "\(broadcastProtocol.rule.name) times its own batches"
             return Inactivity(reason: reason, advice: nil)
+        })
+
+    static let handOff = Setting(
+        "hand-off", .spreading, isLive: false,
+        """
+        In the hub protocol, send a client's value to another node before acknowledging it, so \
+        that one crash cannot lose it. (default: off)
+        """, .flag, steps: [], neutral: false,
+        get: { $0.broadcastProtocol.rule[DisseminationRule.handOff] ?? false },
+        set: { $0.broadcastProtocol.rule[DisseminationRule.handOff] = $1 },
+        inactivity: { scenario in
+            guard scenario.broadcastProtocol.rule[DisseminationRule.handOff] == nil else {
+                return nil
+            }
+            return Inactivity(
+                reason: "not the hub",
+                advice: "needs the hub protocol: choose '--preset default-node'.")
         })
 
     static let fanoutSteps = ["1", "2", "3", "5", "8", "13"]

@@ -9,10 +9,10 @@ import Text
 /// `row(of:_:by:)` list the groups of columns in the same order.
 ///
 /// A scenario's `csvColumns` are its options in three lists: the oldest, the later and the newest.
-/// A few metrics have their columns in the middle of the last two lists:
+/// Some metrics have their columns in the middle of the last two lists:
 ///
 ///     later options    …,dead-gossip-time | reach and rounds | until-converged,…
-///     newest options   … | recorded metrics | batch-clock,…
+///     newest options   … | recorded metrics | batch-clock,… | coverage and goals | hand-off,…
 struct RunTable {
     /// The statistics of the numbers that a user's protocol records, such as `estimate.mean`.
     private let recordedMetrics: [Metric]
@@ -53,10 +53,11 @@ struct RunTable {
             laterOptions.map(\.name).inserting(
                 Self.reachAndRounds.map(\.exportKey), at: Self.indexOfReachAndRounds),
             Metric.deliveryColumns.map(\.exportKey),
-            newestOptions.map(\.name).inserting(
+            newestOptions[..<Self.indexOfCoverage].map(\.name).inserting(
                 recordedMetrics.map(\.name), at: Self.indexOfRecordedMetrics),
             Metric.allCoverageMetrics.map(\.exportKey),
             extraQuantities.map(\.readingKey),
+            newestOptions[Self.indexOfCoverage...].map(\.name),
         ]
         return Array(groups.joined()).csvRow
     }
@@ -80,10 +81,11 @@ struct RunTable {
             laterOptions.map(\.value.text).inserting(
                 Self.reachAndRounds.map(cell), at: Self.indexOfReachAndRounds),
             Metric.deliveryColumns.map(cell),
-            newestOptions.map(\.value.text).inserting(
+            newestOptions[..<Self.indexOfCoverage].map(\.value.text).inserting(
                 recordedMetrics.map(cell), at: Self.indexOfRecordedMetrics),
             Metric.allCoverageMetrics.map(cell),
             extraQuantities.map { outcome.value(of: $0)?.compactText ?? "" },
+            newestOptions[Self.indexOfCoverage...].map(\.value.text),
         ]
         return Array(groups.joined()).csvRow
     }
@@ -95,9 +97,14 @@ struct RunTable {
 
     /// The place of the recorded metrics among the newest options: after those of version 0.9.0.
     /// The first option that 0.9.0 lacked is `batch-clock`.
-    private static let indexOfRecordedMetrics = Scenario().csvColumns.newest.prefix {
-        $0.name != "batch-clock"
-    }.count
+    private static let indexOfRecordedMetrics = indexOfNewestOption(called: "batch-clock")
+
+    /// The place of the coverage metrics and the user's quantities among the newest options.
+    private static let indexOfCoverage = indexOfNewestOption(called: "hand-off")
+
+    private static func indexOfNewestOption(called name: String) -> Int {
+        Scenario().csvColumns.newest.prefix { $0.name != name }.count
+    }
 }
 
 extension [String] {

@@ -55,6 +55,6 @@ struct ArticleAcceptanceTests {
 
     @Test func `The default node is faster and cheaper than the article's`() throws {
         let hub = try figures(of: NamedScenario.defaultNode.scenario)
-        #expect(hub == Figures(median: 187, maximum: 313, messagesPerOperation: 3.9))
+        #expect(hub == Figures(median: 164, maximum: 277, messagesPerOperation: 3.9))
     }
 }

@@ -211,7 +211,7 @@ import Testing
             propagation.until-90-percent-of-nodes.messages,\
             propagation.until-95-percent-of-nodes.time,\
             propagation.until-95-percent-of-nodes.rounds,\
-            propagation.until-95-percent-of-nodes.messages
+            propagation.until-95-percent-of-nodes.messages,hand-off
             """
         #expect(RunTable().header == header)
     }

@@ -41,7 +41,7 @@ import Text
             "stall", "no-stall", "probes", "no-probes", "legacy-memberlist",
             "no-legacy-memberlist", "rejoin-interval", "dead-gossip-time", "warm-up",
             "no-idontwant", "no-flood-publish", "batch-clock", "legacy-restarts",
-            "no-legacy-restarts", "legacy-copying", "no-legacy-copying",
+            "no-legacy-restarts", "legacy-copying", "no-legacy-copying", "hand-off", "no-hand-off",
         ]
         let options = TypedCommand.all.filter { $0.kind != .command }.map(\.name)
         let offered = Set(Parameter.allCases.map(\.name))

@@ -88,7 +88,7 @@ struct MetricsTableTests {
             propagation.duplicates-per-node,value-interval,warm-up,d,d-low,d-high,d-out,\
             heartbeat-interval,prune-backoff,d-lazy,gossip-factor,mcache-len,mcache-gossip,\
             idontwant,idontwant-threshold,validation,flood-publish,flood-publish-limit,\
-            silent-nodes,retry-interval,batch-clock,legacy-restarts,legacy-copying
+            silent-nodes,retry-interval,batch-clock,legacy-restarts,legacy-copying,hand-off
             """
         #expect(header == expected)
         let options = Scenario().settingValues.map(\.name)

@@ -8,7 +8,14 @@ struct BatchSeries: Sendable {
     /// The reports since the latest batch. The next batch has a receipt for each.
     private var reportsAwaitingReceipt: [(source: NodeID, number: Int, arrival: Instant)] = []
 
-    mutating func recordReport(_ number: Int, from source: NodeID, at now: Instant) {
+    mutating func recordReport(
+        _ number: Int, from source: NodeID, at now: Instant, settings: HubSettings
+    ) {
+        // With hand-offs, there is a report for each value. A spoke reads only the receipt for its
+        // latest report, so the others would just swell the batch.
+        if settings.handsOff {
+            reportsAwaitingReceipt.removeAll { $0.source == source && $0.number <= number }
+        }
         reportsAwaitingReceipt.append((source, number, now))
     }
 

@@ -23,8 +23,10 @@
 /// - A restarted node announces itself to all nodes, because it may have been the hub.
 ///
 /// Only an outstanding report times out, so a node with nothing to report does not notice that it
-/// has lost the hub. Lasting faults therefore need anti-entropy, such as a `VectorExchange`. A
-/// value is lost if its origin crashes before passing it on, unless nodes store values durably.
+/// has lost the hub. Lasting faults therefore need anti-entropy, such as a `VectorExchange`.
+///
+/// A queued value is lost if its origin crashes, unless nodes store values durably. With the
+/// setting `handOff`, a client's value therefore leaves its origin at once.
 ///
 /// The node has the entries, and dispatches messages and timers. Each role has its own state:
 /// `BatchSeries` for the hub, and `Spoke`, which also runs the comparisons and the failover.
@@ -91,7 +93,7 @@ struct HubNode: DisseminationStrategy {
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {
-        guard broadcastProtocol.rule == .hub else { return false }
+        guard broadcastProtocol.rule.name == DisseminationRule.hub.name else { return false }
         spoke.settings = HubSettings(broadcastProtocol)
         updateVectorExchange()
 
@@ -145,8 +147,8 @@ struct HubNode: DisseminationStrategy {
 
     /// Makes this node the origin of `value`, and queues it for the next batch or report.
     ///
-    /// Only values without a known origin come here, such as those of clients, so `source` does not
-    /// matter. The entries in reports and batches keep their origins, and bypass this method.
+    /// Only values without a known origin come here, such as those of clients. The entries in
+    /// reports and batches keep their origins, and bypass this method.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         // If the node kept the value on disk through a restart, the host supplies its sequence
         // number, so that each further restart does not make a new entry of it.
@@ -154,7 +156,24 @@ struct HubNode: DisseminationStrategy {
         let entry = log.addOwnValue(value, at: id, now: host.now, storedNumber: storedNumber)
         vectorExchange?.record(entry)
         enqueue(entry, at: host.now)
+
+        let isOnlyCopy = source == nil && storedNumber == nil
+        if settings.handsOff && isOnlyCopy { handOff(entry, on: &host) }
         scheduleNextSend(on: &host)
+    }
+
+    /// Sends a queued entry to another node now, so that it survives a crash of this node. Nothing
+    /// waits for an answer, so clients are still served during a partition.
+    private mutating func handOff(_ entry: SequencedValue, on host: inout some NodeHost) {
+        guard isHub else { return sendBatchOrReport(on: &host) }
+        guard nodeCount > 1 else { return }
+
+        // An early batch would cost a message for each node. So the hub reports to one spoke, the
+        // first in line to take over, which relays the entry like that of a detour.
+        let successor = NodeID((id.index + 1) % nodeCount)
+        let report = HubMessage.Report(
+            number: HubMessage.Report.number(sentAt: host.now), request: nil)
+        host.send(message(.report(report), carrying: [entry]), to: successor)
     }
 
     private mutating func enqueue(_ entry: SequencedValue, at now: Instant) {
@@ -285,7 +304,9 @@ struct HubNode: DisseminationStrategy {
     private mutating func receiveReport(
         _ report: HubMessage.Report, from source: NodeID, on host: inout some NodeHost
     ) {
-        if isHub { batches.recordReport(report.number, from: source, at: host.now) }
+        if isHub {
+            batches.recordReport(report.number, from: source, at: host.now, settings: settings)
+        }
         guard let sendersVector = report.request else { return }
 
         // With anti-entropy, each peer has a budget of bytes, and the list is empty once that is
@@ -348,8 +369,12 @@ struct HubNode: DisseminationStrategy {
 }
 
 extension DisseminationRule {
+    /// True if a node sends a client's value to another node before it acknowledges the value.
+    package static let handOff = SettingKey("hand-off", default: false)
+
     /// The rule of `HubNode`.
     package static let hub = DisseminationRule(
+        settings: [handOff.setting()],
         traits: ProtocolTraits(
             name: "hub", routing: .fixedTopology(.star), strategyType: { _ in HubNode.self },
             sending: .init(knowsAllNodes: true, strategyTimesBatches: { _ in true }),

@@ -7,10 +7,13 @@ struct HubSettings: Sendable {
 
     let batchInterval: TimeSpan
     let hasVectorAntiEntropy: Bool
+    /// True if a client's value is sent to another node before it is acknowledged.
+    let handsOff: Bool
 
     init(_ broadcastProtocol: BroadcastProtocol) {
         batchInterval = broadcastProtocol.batching.interval ?? .zero
         hasVectorAntiEntropy = broadcastProtocol.antiEntropy?.usesVectors ?? false
+        handsOff = broadcastProtocol.rule.value(DisseminationRule.handOff)
     }
 
     var heartbeatInterval: TimeSpan { max(.seconds(3), batchInterval * 2) }

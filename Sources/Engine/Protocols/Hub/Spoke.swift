@@ -226,9 +226,10 @@ struct Spoke: Sendable {
         unacknowledged.removeAll(where: relayed.contains)
         confirmations.confirm(entries, relayed: relayed, at: now)
 
-        // Anti-entropy can take a queued entry to the hub. The hub relays an entry only once, so it
-        // would not come back if this node reported it later.
-        if settings.hasVectorAntiEntropy { queue.removeAll(where: relayed.contains) }
+        // The hub may have a queued entry already: from anti-entropy, or because it has handed the
+        // entry off. It relays an entry only once, so a later report would never be acknowledged.
+        let mayHubHaveQueuedEntries = settings.hasVectorAntiEntropy || settings.handsOff
+        if mayHubHaveQueuedEntries { queue.removeAll(where: relayed.contains) }
     }
 
     /// Checks a heartbeat's fingerprint against this node's own. If they are equal, the hub has all
