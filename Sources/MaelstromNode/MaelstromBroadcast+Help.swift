@@ -2,18 +2,6 @@ import ArgumentParser
 import Formats
 
 /// The help texts.
-///
-/// The node starts from a base protocol, and applies the user's options on top of it. The options
-/// also choose that base (`NodeOptions` has the exact rule), so for some options every value
-/// changes the node, and their help names no default:
-///
-///     command line             base           batch interval   anti-entropy
-///     no options               default node   100 ms           vectors
-///     --gossip-interval 2s     default node   100 ms           vectors, every 2 s
-///     --topology heap          plain flood    0 ms             none
-///     --batch-interval 200ms   plain flood    200 ms           none
-///     --gossip-mode push       plain flood    0 ms             push
-///     --protocol hub           hub alone      0 ms             only the hub's own repair
 extension MaelstromBroadcast {
     static let configuration = CommandConfiguration(
         commandName: "maelstrom-broadcast",
@@ -26,20 +14,21 @@ extension MaelstromBroadcast {
             Reads requests from stdin and writes replies to stdout, one JSON object per line. \
             Diagnostics go to stderr.
 
-            Without options, the node runs the preset 'default-node': a hub collects all values and \
-            sends them to the other nodes ten times a second, and anti-entropy takes them around \
-            cuts and dead nodes. The article's designs are 'blog-heap' and 'blog-heap-batched'.
+            The default node is the preset 'default-node': a hub collects all values and sends \
+            them to the other nodes ten times a second, and anti-entropy takes them around cuts \
+            and dead nodes. A node hands each value to another node before it acknowledges it, so \
+            one crash on a healthy network loses nothing. More crashes, or a crash in a \
+            partition, need '--data-dir'.
 
-            A preset, a protocol or a topology chooses another design. To change one option of a \
-            preset, name the preset too, as in 'default-node --batch-interval 200ms'. Without a \
-            design, options that a plain flood can run, such as '--batch-interval', select that \
-            flood. An option that it cannot run, such as '--gossip-interval', keeps the default \
-            node. A flood sends each value only once, so partitions and crashes need anti-entropy, \
-            such as '--gossip-mode push'. The node logs its protocol when it starts.
+            Options such as '--batch-interval 200ms' tune the default node. A topology, such as \
+            'heap', selects a flood that repairs losses by random gossip; with batches, it needs \
+            '--data-dir' to survive a crash. A preset or a protocol runs as it is, with or without \
+            repair. The article's designs are 'blog-heap' and 'blog-heap-batched'. The node logs \
+            its protocol when it starts.
 
-            Without '--topology' or '--preset', the node uses the neighbours that Maelstrom \
-            suggests, and all nodes until then. Without '--seed', the seed is random, but a \
-            random topology is the same for all nodes.
+            A protocol without '--topology' uses the neighbours that Maelstrom suggests, and all \
+            nodes until then. Without '--seed', the seed is random, but a random topology is the \
+            same for all nodes.
 
             '--node-count' and the options for clients, the network and faults have no effect \
             here, because Maelstrom provides those.
@@ -63,54 +52,36 @@ extension MaelstromBroadcast {
             "preset", "protocol", "topology", "fanout", "batch-interval", "gossip-mode", "data-dir",
         ],
         takesScenario: true,
-        summaries: ownSummaries.merging(floodOptionSummaries) { own, _ in own },
+        summaries: ownSummaries,
         defaults: [
-            "gossip-interval": "the design's, such as 1s in default-node; otherwise 5s",
-            "gossip-fanout": "the design's, such as 1 in default-node; otherwise 5",
+            "batch-interval": "the design's, such as 100ms in default-node; 0ms in a flood",
+            "gossip-mode": "the design's, such as vectors in default-node; push with a topology",
+            "gossip-interval": "the design's, such as 1s in default-node and with a topology",
+            "gossip-fanout": "the design's, such as 1 in default-node; 4 with a topology",
+            "hand-off": "the design's, such as on in default-node",
             "rate": "Maelstrom's", "time-limit": "Maelstrom's",
         ])
 
-    private static let floodRemark = "Given alone, it selects a flood without repair."
-
     private static let ownSummaries = [
         "preset": """
-        A whole design, such as blog-heap; other options override parts of it. Without options, \
-        the node runs default-node.
+        A whole design, such as blog-heap; other options override parts of it. (default: \
+        default-node)
         """,
         "protocol": """
-        Another design: a built-in protocol, such as hub or acked-flood, or a Python file. Given \
-        alone, it drops the batches and anti-entropy of default-node.
+        Another design: a built-in protocol, such as flood or acked-flood, or a Python file. It \
+        starts without the batches, hand-off and anti-entropy of default-node, and may lose values.
         """,
-        "topology": "The links of a flood: grid, heap, tree4, a file, and more. \(floodRemark)",
-        "batch-interval": """
-        The batch interval; 0ms sends values at once. Without a design before it, it selects a \
-        flood without repair. To keep the hub and its repair, write 'default-node \
-        --batch-interval 200ms'.
-        """,
-        "gossip-mode": """
-        The anti-entropy mode, such as push or vectors. Given alone, any mode but vectors selects \
-        a flood.
+        "topology": """
+        The links of a flood: grid, heap, tree4, a file, and more. Without a preset or protocol, \
+        it selects a flood with repair.
         """,
         // With `--challenge`, the grid takes the place of Maelstrom's topology.
         "challenge": """
-        Not needed, because Maelstrom's options select the challenge. It only makes the grid a \
-        flood's default topology.
+        Not needed, because Maelstrom's options select the challenge. It only makes the grid the \
+        default topology of '--protocol'.
         """,
         "seed": "The seed of the node's random numbers. (default: random)",
     ]
-
-    /// The summaries of the other options that select a flood, even with the simulator's default.
-    private static var floodOptionSummaries: [String: String] {
-        let names = [
-            "send-empty-batches", "batch-clock", "gossip-peers", "strict-rounds",
-            "legacy-memberlist",
-        ]
-        var summaries: [String: String] = [:]
-        for setting in names.compactMap({ Setting.named($0) }) {
-            summaries[setting.name] = "\(setting.helpWithoutDefault) \(floodRemark)"
-        }
-        return summaries
-    }
 
     // MARK: Words that are meant for a harness
 

@@ -48,19 +48,15 @@ struct MaelstromBroadcast: DocumentedCommand {
     /// Turns each bare word into its option, such as `tree4` into `--topology tree4`, and then
     /// checks all options.
     mutating func validate() throws {
-        let challenges = words.filter(isChallenge)
-        for word in words where !challenges.contains(word) { try addOption(for: word) }
+        for word in words { try addOption(for: word) }
         words = []
-
         try nodeOptions.validate()
-        // The error for a challenge suggests a command that is built from the other options, so
-        // those have to be added and checked first.
-        if let name = challenges.first { throw nodeOptions.error(forChallenge: name) }
     }
 
     private mutating func addOption(for word: String) throws {
         let isHarnessCommand = word == "test" && BareWord.option(for: word) == nil
         if isHarnessCommand { throw ValidationError("'\(word)' \(Self.harnessAdvice)") }
+        try checkIsNoChallenge(word)
 
         let option = try BareWord.requireOption(for: word)
         // A file that is neither a protocol nor a graph is taken for a stored run (`--scenario`),
@@ -76,17 +72,15 @@ struct MaelstromBroadcast: DocumentedCommand {
         try options.addBareWord(option, word, raceCommand: "gossip-lab race")
     }
 
-    /// Returns true if `word` can only mean a challenge, such as `3c`. The word `3d` is also the
-    /// name of a topology, and counts as the topology unless the command names another.
-    private func isChallenge(_ word: String) -> Bool {
-        guard BroadcastChallenge.named(word) != nil else { return false }
-        let hasSecondMeaning = BareWord.option(for: word) != nil
-        guard hasSecondMeaning else { return true }
+    /// Throws for the name of a challenge, even if it also names a topology, as `3d` does.
+    private func checkIsNoChallenge(_ word: String) throws {
+        guard BroadcastChallenge.named(word.lowercased()) != nil else { return }
 
-        let hasOtherTopology =
-            options.given.contains("topology")
-            || words.contains { $0 != word && BareWord.option(for: $0) == "--topology" }
-        return hasOtherTopology
+        var message = "'\(word)' is a challenge, which Maelstrom's options select: leave it out."
+        if let overlay = Overlay.named(word) {
+            message += " For the topology, write '\(overlay.name)'."
+        }
+        throw ValidationError(message)
     }
 
     // MARK: Running

@@ -5,38 +5,61 @@ import Maelstrom
 /// The command line of `maelstrom-broadcast`, and the protocol that it selects.
 ///
 /// The node shares its options with the simulator, but not its default. The simulator starts from a
-/// plain flood. The node starts from the preset `default-node`: a hub with batches and
-/// anti-entropy.
+/// plain flood, whereas the node repairs losses unless the user says otherwise. The options select
+/// a `Design`, and then change only what they name.
 ///
-/// The first row that matches decides what the options are applied to:
-///
-/// | the options include | they start from |
-/// |---|---|
-/// | a preset or a protocol | that preset or protocol |
-/// | `--gossip-mode vectors`, which a flood cannot use | the default node |
-/// | another `--gossip-mode`, or a topology | a flood |
-/// | no option for spreading or repair | the default node |
-/// | one that a plain flood refuses, such as `--gossip-interval` | the default node |
-/// | only ones that it accepts, such as `--batch-interval` | a flood |
-///
-/// A protocol *refuses* an option that it has no use for. The last row exists for compatibility:
-/// released versions run a flood with those options.
-///
-/// `NodeOptions+Diagnostics` has the errors and warnings, and `NodeOptions+Suggestions` the command
-/// lines that they suggest.
+/// `NodeOptions+Diagnostics` has the errors and warnings.
 struct NodeOptions {
+    /// The protocol to which the options are applied.
+    enum Design {
+        /// The preset or protocol that the options name, with or without repair.
+        case named
+        /// A flood with `floodRepair`, if the options name only a topology.
+        case repairedFlood
+        /// The preset `default-node`, if they name none of the three.
+        case defaultNode
+    }
+
+    /// The anti-entropy of a flood that a topology has selected.
+    static let floodRepair = AntiEntropy(.push, every: .seconds(1), fanout: 4)
+
     /// The options of the scenario, as the user typed them.
     private(set) var given = GivenSettings()
     /// The value of `--data-dir`.
     private(set) var dataFolder: String?
 
+    var design: Design {
+        // `--protocol` stores a built-in protocol as `dissemination`, and a file under its own name.
+        let namesProtocol =
+            given.contains("dissemination") || given.contains(Setting.protocolFile.name)
+        if namesPreset || namesProtocol { return .named }
+        return namesTopology ? .repairedFlood : .defaultNode
+    }
+
+    var namesTopology: Bool { given.contains("topology") }
+
+    private var namesPreset: Bool { given.presetName != nil }
+
+    /// The typed options, with the preset `default-node` if that is the design.
+    var givenWithPreset: GivenSettings {
+        guard design == .defaultNode else { return given }
+        return given.adding(GivenSettings([GivenSetting(preset: .defaultNode)]))
+    }
+
     /// Returns the scenario whose protocol the node runs.
     ///
-    /// Throws a `ValidationError` if an option is wrong or, unless `skipsRefused`, refused.
-    func scenario(skipsRefused: Bool = false) throws -> Scenario {
+    /// Throws a `ValidationError` if an option is wrong, or does not fit the design.
+    func scenario() throws -> Scenario {
+        var settings = givenWithPreset
+        var base = Scenario()
+        if design == .repairedFlood {
+            base.broadcastProtocol.antiEntropy = Self.floodRepair
+            // A challenge would replace the base, and has nothing to add to it.
+            settings = settings.removing(["challenge"])
+        }
+
         // The size of the cluster is not known until Maelstrom's `init` request.
-        try withDefaultPresetIfImplied.given.scenario(
-            knowsNodeCount: false, skipsInactive: skipsRefused)
+        return try settings.scenario(base: base, knowsNodeCount: false)
     }
 
     /// Returns the node's settings in `scenario`. A scenario always has a seed and a topology, but
@@ -51,88 +74,5 @@ struct NodeOptions {
             settings.overlay = scenario.overlay
         }
         return settings
-    }
-
-    /// The command line that starts a node with these options, quoted for a shell.
-    var command: String {
-        var words = ["maelstrom-broadcast"]
-        // The preset is written as a bare word, `blog-heap`, and all else as options.
-        if let preset = given.presetName { words.append(preset) }
-        words += given.removing(["preset"]).arguments
-        if let dataFolder { words += ["--data-dir", dataFolder] }
-        return words.shellCommand
-    }
-
-    // MARK: The choice of the protocol
-
-    /// True if the options name a built-in protocol or a protocol file. `--protocol` accepts both,
-    /// and a built-in protocol is stored as the setting `dissemination`.
-    var namesProtocol: Bool { given.contains("dissemination") || namesProtocolFile }
-
-    var namesProtocolFile: Bool { given.contains(Setting.protocolFile.name) }
-
-    private var namesPreset: Bool { given.presetName != nil }
-
-    var namesTopology: Bool { given.contains("topology") }
-
-    var namesPresetProtocolOrTopology: Bool { namesPreset || namesProtocol || namesTopology }
-
-    var hasSpreadingOrRepairOption: Bool {
-        Self.spreadingAndRepairSettings.contains(where: given.contains)
-    }
-
-    private static let spreadingAndRepairSettings: [String] = (Setting.all + [.fanout])
-        .filter { [.spreading, .repair].contains($0.group) }.map(\.name)
-
-    /// These options, with the preset `default-node` written out if they start from it.
-    var withDefaultPresetIfImplied: NodeOptions {
-        switch startingPoint {
-        case .defaultNode: withDefaultPreset
-        case .namedPresetOrProtocol, .flood: self
-        }
-    }
-
-    /// The protocol to which the options are applied.
-    private enum StartingPoint {
-        case namedPresetOrProtocol
-        case defaultNode
-        case flood
-    }
-
-    /// The starting point by the table at the top of this file.
-    private var startingPoint: StartingPoint {
-        if namesPreset || namesProtocol { return .namedPresetOrProtocol }
-        if given.text(of: "gossip-mode") == AntiEntropyMode.vectorsName { return .defaultNode }
-        if given.text(of: "gossip-mode") != nil || namesTopology { return .flood }
-        if !hasSpreadingOrRepairOption { return .defaultNode }
-        return hasOptionThatFloodRefuses ? .defaultNode : .flood
-    }
-
-    /// True if a plain flood refuses one of the options for spreading or repair. False if the
-    /// options are wrong for another reason.
-    private var hasOptionThatFloodRefuses: Bool {
-        // Without a preset, `given` describes a flood. Build it from the options that it accepts.
-        guard let flood = try? given.scenario(knowsNodeCount: false, skipsInactive: true) else {
-            return false
-        }
-        let refused = given.refusedSettings(in: flood)
-        return refused.contains { Self.spreadingAndRepairSettings.contains($0.name) }
-    }
-
-    // MARK: Other command lines
-
-    /// Returns these options plus `arguments`. If both have the same option, `arguments` wins.
-    func adding(_ arguments: [String]) throws -> NodeOptions {
-        with(given.adding(try GivenSettings(arguments: arguments)))
-    }
-
-    func removing(_ names: [String]) -> NodeOptions { with(given.removing(names)) }
-
-    var withDefaultPreset: NodeOptions {
-        with(given.adding(GivenSettings([GivenSetting(preset: .defaultNode)])))
-    }
-
-    private func with(_ given: GivenSettings) -> NodeOptions {
-        NodeOptions(given: given, dataFolder: dataFolder)
     }
 }

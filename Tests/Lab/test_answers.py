@@ -126,13 +126,13 @@ def test_a_run_without_values_says_so(choice):
 
 def test_the_folder_of_a_test_names_a_lost_value_if_the_first_has_arrived():
     options = "-w broadcast --node-count 3 --time-limit 3 --seed 1 --fault 'cut n0|* at 1s for 2s'"
-    assert lab(f"test {options} --bin {NODE} -- --topology line").returncode == 1
+    assert lab(f"test {options} --bin {NODE} -- flood --topology line").returncode == 1
     named = re.match(r"value \d+", facts("explain store/latest")["caution"])[0]
     assert named in answer("explain --lost store/latest")
 
 
 def test_a_value_is_found_in_the_folder_of_a_test():
-    assert lab(f"test --challenge 3c --seed 1 --bin {NODE} -- --topology line").returncode == 1
+    assert lab(f"test --challenge 3c --seed 1 --bin {NODE} -- flood --topology line").returncode == 1
     assert "A cut stopped" in answer("explain --lost store/latest")
     assert "lack value 0" in answer("explain store/latest")
     assert facts("explain 11 store/latest") == facts("explain 11 --trace store/latest")

@@ -84,7 +84,7 @@ def test_a_full_set_beyond_the_limit_goes_in_several_lines(start):
 def test_what_one_line_causes_is_written_as_it_comes_however_slow_the_reader():
     values = [f"{index} " + "x" * 1_000 for index in range(4_000)]
     with subprocess.Popen(
-            [NODE, "--topology", "total"], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as node:
+            [NODE, "flood", "total"], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as node:
         gossip = packet({"type": "gossip", "msg_id": 5, "messages": values}, source="n1")
         node.stdin.write(packet(init(60)) + gossip)
         node.stdin.flush()
@@ -143,7 +143,8 @@ def random_line(chance):
 
 def test_a_node_lives_through_random_lines_with_all_it_had(start):
     chance = random.Random(1)
-    node = start("--gossip-mode", "push-pull-digest", "--gossip-interval", "500ms", "--seed", "1")
+    node = start(
+        "flood", "--gossip-mode", "push-pull-digest", "--gossip-interval", "500ms", "--seed", "1")
     node.ask(broadcast("kept"))
     for _ in range(10):
         data = b"".join(random_line(chance) for _ in range(100))

@@ -111,9 +111,11 @@ def test_a_closed_output_ends_the_node_quietly():
     ("blog-heap", "flood, push to 5 peers every 5 s, over heap", False),
     ("ring acked-flood", "acked-flood, repair by retries, over ring", False),
     ("--protocol hub --batch-interval 200ms", "hub, batches every 200 ms", False),
-    ("--batch-interval 200ms", "flood, batches every 200 ms", True),
-    ("--topology grid", "flood, no anti-entropy, over grid", True),
-    ("--topology grid --gossip-mode push", "flood, push to 5 peers", False)])
+    ("--batch-interval 200ms", "hub, batches every 200 ms, compare vectors with 1", False),
+    ("flood --batch-interval 200ms", "flood, batches every 200 ms", True),
+    ("--topology grid", "flood, push to 4 peers every 1 s, over grid", False),
+    ("--topology grid --gossip-mode none", "flood, no anti-entropy, over grid", True),
+    ("flood --topology grid --gossip-mode push", "flood, push to 5 peers", False)])
 def test_the_log_names_the_protocol_and_a_lack_of_repair(options, protocol, warns):
     log = subprocess.run(
         [NODE, *options.split()], input="", capture_output=True, text=True, timeout=PATIENCE,
@@ -214,7 +216,7 @@ def receive_gossip(node, count):
 
 @pytest.mark.alone
 def test_batches_come_at_their_interval_without_any_input(start):
-    node = start("--batch-interval", "50ms", "--send-empty-batches", "--topology", "star")
+    node = start("--batch-interval", "50ms", "--send-empty-batches", "flood", "star")
     node.read()
     receive_gossip(node, 1)
     beginning = time.monotonic()
@@ -224,7 +226,7 @@ def test_batches_come_at_their_interval_without_any_input(start):
 
 
 def test_timers_fire_while_input_floods_in(start):
-    node = start("--batch-interval", "20ms", "--send-empty-batches", "--topology", "star")
+    node = start("--batch-interval", "20ms", "--send-empty-batches", "flood", "star")
     node.send(broadcast("x" * 10_000))
     deadline = time.monotonic() + PATIENCE
     kinds = collections.Counter()
@@ -273,7 +275,7 @@ def test_it_starts_nearly_as_fast_as_the_smallest_program():
 def test_a_seed_decides_whom_repair_goes_to_and_without_one_each_start_differs(start):
     def peers(*seed):
         gossip = ["--gossip-mode", "push", "--gossip-interval", "5ms", "--gossip-fanout", "2"]
-        node = start(*gossip, *seed, node_count=25)
+        node = start("flood", *gossip, *seed, node_count=25)
         node.read()
         return [node.receive()["dest"] for _ in range(40)]
 
@@ -286,7 +288,7 @@ def test_a_seed_decides_whom_repair_goes_to_and_without_one_each_start_differs(s
 
 @pytest.mark.parametrize("options, before, after", [
     (["--dissemination", "flood"], ["n1", "n2", "n3"], ["n3"]),
-    (["--topology", "line"], ["n1"], ["n1"]),
+    (["flood", "--topology", "line"], ["n1"], ["n1"]),
     (["--preset", "blog-heap"], ["n1", "n2"], ["n1", "n2"]),
 ])
 def test_values_go_to_neighbours_of_the_options_else_of_the_topology_message_else_to_all(
@@ -339,7 +341,7 @@ def test_synchronous_nodes_that_start_one_after_another_have_the_same_rounds(sta
     moment = clock() + 5
     gossip = ["--gossip-mode", "push", "--gossip-clock", "synchronous", "--topology", "star"]
     gossip += ["--gossip-interval", f"{round(moment * 1_000)}ms"]
-    nodes = [start(*gossip, node=index) for index in range(2)]
+    nodes = [start("flood", *gossip, node=index) for index in range(2)]
     for node in nodes:
         node.read()
     for node in nodes:
@@ -349,7 +351,7 @@ def test_synchronous_nodes_that_start_one_after_another_have_the_same_rounds(sta
 
 def test_values_reach_every_node_and_repair_brings_what_a_cut_lost(start):
     options = ["--gossip-mode", "push", "--gossip-interval", "100ms", "--gossip-fanout", "2"]
-    cluster = Cluster(start, 5, *options)
+    cluster = Cluster(start, 5, "flood", *options)
     others = ["n0", "n1", "n2", "n3"]
     cluster.cut("n4", others)
     for index, node in enumerate(cluster.nodes.values()):

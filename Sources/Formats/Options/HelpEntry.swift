@@ -143,11 +143,6 @@ extension JSONValue {
     fileprivate func isTrue(at key: String) -> Bool { value(at: key) == true }
 }
 
-extension Setting {
-    /// The help for a command in which the option has no default.
-    package var helpWithoutDefault: String { help.removingDefault }
-}
-
 extension String {
     /// The summary of an option without its note such as ` (default: 100)`.
     var removingDefault: String { replacing(/\ \(default: [^)]*\)/, with: "") }
