@@ -40,7 +40,7 @@ package final class BackgroundTest: Sendable {
         package var realTimeReason: String?
         /// A repetition of the run, if the tester may be to blame for its result; otherwise nil.
         package var rerun: Rerun?
-        /// The reason why the run could not begin, or why its log is cut off; nil if there is none.
+        /// The reason why the run could not begin, or why it cannot be stored; nil for none.
         package var failure: String?
 
         package init() {}
@@ -166,7 +166,7 @@ package final class BackgroundTest: Sendable {
                 mailbox.status.isHealable = isHealable
                 mailbox.status.runFolder = run.store.path
                 mailbox.status.realTimeReason = realTimeReason
-                mailbox.status.failure = run.store.failure.map { "the log is cut off: \($0)" }
+                mailbox.status.failure = run.store.failureMessage
 
                 mailbox.pace = mailbox.pace.following(events.map(\.event), at: now)
             }

@@ -92,10 +92,25 @@ package final class RunStore {
     /// The error that stopped all writing; nil if there was none.
     package private(set) var failure: SystemFailure?
 
-    /// The failure with advice, as a sentence without its full stop; nil if there is none.
+    /// The names of the files whose ends the failure has kept from being written.
+    private var cutOffFiles: Set<String> = []
+    /// The names of the files that the failure has kept from being written at all.
+    private var missingFiles: [String] = []
+
+    /// The failure with advice and the `damage` so far, as a sentence without its full stop; nil if
+    /// there is none.
     package var failureMessage: String? {
-        failure.map {
-            "'\(path)' cannot be written: \($0): make room, or name another folder with '--store'"
+        guard let failure else { return nil }
+        let message =
+            "'\(path)' cannot be written: \(failure): make room, or name another folder with "
+            + "'--store'"
+        return ([message] + damage).joined(separator: ". ")
+    }
+
+    /// Sentences that name the files which could not be written, without their full stops.
+    private var damage: [String] {
+        [("Cut off", cutOffFiles.sorted()), ("Missing", missingFiles)].compactMap { state, names in
+            names.isEmpty ? nil : "\(state): \(names.joined(separator: ", "))"
         }
     }
 
@@ -219,8 +234,13 @@ package final class RunStore {
 
     /// Flushes the log and the history. A history beyond `maxHistorySize` is deleted.
     func flush() {
+        attempt { try log.flush() }
+        if failure != nil { cutOffFiles.insert("log.ndjson") }
+        flushHistory()
+    }
+
+    private func flushHistory() {
         attempt {
-            try log.flush()
             try history?.flush()
 
             if let length = history?.length, length > Self.maxHistorySize {
@@ -229,11 +249,12 @@ package final class RunStore {
                 unsafe unlink("\(path)/history.edn")
             }
         }
+        if failure != nil, history != nil { cutOffFiles.insert("history.edn") }
     }
 
     /// Flushes the history, and removes its marker. A history with the marker cannot be judged.
     func finishHistory() {
-        flush()
+        flushHistory()
         attempt { try history?.removeMarker() }
     }
 
@@ -244,6 +265,7 @@ package final class RunStore {
             try file.write("\(text)\n")
             try file.finish()
         }
+        if failure != nil { missingFiles.append(name) }
     }
 
     /// Sets `failure` if the disk is full, which it tests by writing a small file. Writing the log
