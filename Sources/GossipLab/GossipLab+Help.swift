@@ -6,7 +6,7 @@ import Formats
 extension GossipLab: DocumentedCommand {
     static var shortHelp: ShortHelp {
         ShortHelp([
-            "gossip-lab run heap --challenge 3d",
+            "gossip-lab run blog-heap --challenge 3d",
             "gossip-lab race grid heap",
             "gossip-lab sweep --topology grid,heap --batch-interval 0ms,50ms",
             "gossip-lab test --challenge 3b --bin ./node.py",
@@ -18,7 +18,7 @@ extension RunCommand: DocumentedCommand {
     static var shortHelp: ShortHelp {
         ShortHelp(
             [
-                "gossip-lab run heap --challenge 3d",
+                "gossip-lab run blog-heap --challenge 3d",
                 "gossip-lab run plumtree --runs 5",
                 "gossip-lab run --protocol push-pull --fanout 3",
                 "gossip-lab run tree4 acked-flood --batch-interval 100ms",
@@ -138,7 +138,7 @@ extension TestCommand: DocumentedCommand {
             ],
             options: [
                 "challenge", "bin", "protocol", "build", "workload", "node-count", "time-limit",
-                "rate", "latency", "nemesis", "runs", "must-pass", "watch",
+                "rate", "latency", "nemesis", "runs", "watch",
             ])
     }
 }

@@ -152,7 +152,7 @@ def test_the_node_passes_challenge_3b(installed, resolve):
     node = resolve(installed / "maelstrom-broadcast")
     report = output(
         installed / "gossip-lab", "test", "--challenge", "3b", "--seed", "5", "--bin", node)
-    assert report.startswith("VALID")
+    assert report.startswith("challenge 3b passed")
     assert "5: n0 n1 n2 n3 n4" in report
 
 

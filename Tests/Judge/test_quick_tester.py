@@ -87,7 +87,7 @@ def test_it_gives_the_verdict_of_the_optimized_tester_or_leaves_the_test_to_it(c
         assert challenge == "3e"
     else:
         assert ended.returncode == expected.returncode
-        assert ended.stdout.split()[0] == expected.stdout.split()[0]
+        assert ended.stdout.split()[:3] == expected.stdout.split()[:3]
 
 
 @pytest.mark.alone

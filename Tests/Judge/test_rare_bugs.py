@@ -97,7 +97,7 @@ def test_a_correct_node_passes_the_minimal_run_of_a_node_that_crashes_in_a_read(
 def test_challenge_3d_must_pass_under_partitions_too(options, status, result):
     ended = run(
         LABORATORY, "test", "--challenge", "3d", "--node-count", "5", "--time-limit", "1",
-        "--seed", "1", "--must-pass", "--bin", NODE, "--", *options)
+        "--seed", "1", "--bin", NODE, "--", *options)
     assert ended.returncode == status
     assert re.search(rf"^partitions +a second run, with seed \d+: {result}$", ended.stdout, re.M)
 

@@ -11,7 +11,7 @@ import sys
 import pytest
 
 from judge import command, run, unwrapped, wait_until
-from programs import LABORATORY, PATIENCE, ROOT
+from programs import LABORATORY, NODE, PATIENCE, ROOT
 
 NOISY = ROOT / "Tests/Judge/nodes/noisy.py"
 
@@ -116,3 +116,13 @@ def test_no_node_is_blamed_if_files_cannot_grow(options):
     assert ended.returncode == 255
     assert "cannot be written: File too large: make room" in text
     assert "n0 ended" not in text and "fails in" not in text
+
+
+def test_every_file_that_could_not_be_written_is_named():
+    ended = subprocess.run(
+        [LABORATORY, "test", "-w", "broadcast", "--time-limit", "5", "--seed", "1", "--bin", NODE],
+        capture_output=True, text=True, timeout=PATIENCE, check=False,
+        preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (8_000, 8_000)))
+    assert ended.stderr.endswith(
+        "Cut off: history.edn, log.ndjson. "
+        "Missing: results.json, results.edn, jepsen.log, messages.svg.\n")

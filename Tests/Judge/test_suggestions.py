@@ -80,7 +80,7 @@ def test_the_hint_on_partitions_adds_only_a_partition(seed):
     old, new = (test.settings.get("fault") or [] for test in (first, second))
     [added] = [fault for fault in new if fault not in old]
     assert added.startswith("partition majority") and len(new) == len(old) + 1
-    assert "--must-pass" in words and "untested" not in second.text
+    assert "untested" not in second.text
 
 
 def test_the_stored_report_has_the_same_hint():

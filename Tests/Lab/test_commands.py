@@ -265,6 +265,16 @@ def test_a_reopened_report_has_its_challenge():
     assert output("run", "c.json", "--format", "json") == stored
 
 
+def test_a_reopened_report_keeps_a_failure_with_partitions_and_the_status_of_its_run():
+    stored = run("run", "heap", "--challenge", "3d", "--format", "json").stdout
+    pathlib.Path("d.json").write_text(stored)
+    assert output("run", "d.json", "--format", "json") == stored
+    assert "as in the file" in output("replay", "d.json")
+
+    first, second, *_ = output("run", "d.json").splitlines()
+    assert first.startswith("valid") and second.startswith("challenge 3d not passed")
+
+
 def test_a_sweep_judges_each_of_its_challenges():
     ended = lab("sweep --challenge 3b,3c --protocol flood,hub --runs 3 --format text")
     assert "flood" in fact("challenge 3b", ended) or "hub" in fact("challenge 3b", ended)

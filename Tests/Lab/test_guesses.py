@@ -48,22 +48,34 @@ def test_a_guess_gives_the_same_run(guess, spelled_out):
 def test_a_report_begins_with_its_verdict_and_can_be_repeated(line):
     lines = run("run", *line.split()).stdout.splitlines()
     (repeat,) = (line for line in lines if line.startswith("repeat"))
-    assert lines[0].split()[0] in ("valid", "INVALID")
-    commands = ("repeat", "explain", "whole test")
+    assert lines[0].split()[0] in (["challenge"] if "--challenge" in line else ["valid", "INVALID"])
+    commands = ("repeat", "explain", "look at it")
     assert all(len(line) <= 80 for line in lines if not line.startswith(commands))
     again = run(*shlex.split(repeat)[2:])
-    # Only `--challenge`, which the repeated command lacks, adds the hint at the whole test.
-    results = {line for line in lines if not line.startswith("whole test")} - {repeat}
-    assert again.stderr == "" and results <= set(again.stdout.splitlines())
+    assert again.stderr == "" and set(lines) - {repeat} <= set(again.stdout.splitlines())
 
 
-@pytest.mark.parametrize("line, verdict", [
-    ("heap --challenge 3d", "3d passed"), ("--challenge 3d", "3d not passed"),
-    ("--challenge 3c", "3c not passed"), ("acked-flood --challenge 3c", "3c passed"),
-    ("heap --challenge 3d --node-count 5", "3d not judged"),
+@pytest.mark.parametrize("more", ["", "--runs 2"])
+@pytest.mark.parametrize("line, verdict, status", [
+    ("blog-heap --challenge 3d", "passed", 0), ("ring --challenge 3d", "not passed", 1),
+    ("heap --challenge 3d", "not passed", 1), ("tree4 --challenge 3d", "not passed", 1),
+    ("--challenge 3c", "not passed", 1), ("acked-flood --challenge 3c", "passed", 0),
+    ("--challenge 3c --seed 54 --nemesis duplicate", "not passed", 1),
+    ("blog-heap --challenge 3d --nemesis partition", "passed", 0),
+    ("blog-heap --challenge 3d --node-count 5", "not judged", 2),
 ])
-def test_a_challenge_is_judged(line, verdict):
-    assert f"challenge {verdict}" in run("run", *line.split()).stdout
+def test_the_first_line_and_the_status_answer_a_challenge(line, verdict, status, more):
+    words = ["run", *line.split(), *more.split()]
+    text, data = run(*words), run(*words, "--format", "ndjson")
+    assert re.match(rf"challenge 3. {verdict}\b", text.stdout), text.stdout
+    assert json.loads(data.stdout)["challenge"]["verdict"] == verdict
+    assert text.returncode == data.returncode == status
+
+
+def test_a_failure_with_partitions_comes_with_its_command():
+    text = run("run", "heap", "--challenge", "3d").stdout
+    command = re.search(r"^look at it +gossip-lab (.*)", text, re.MULTILINE)[1]
+    assert "\nvalid " in text and "\nINVALID " in run(*shlex.split(command)).stdout
 
 
 @pytest.mark.parametrize("line, part", [

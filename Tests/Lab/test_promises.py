@@ -35,6 +35,9 @@ OLD_SWEEP = [
     "sweep", "--preset", "memberlist-lan", "--node-count", "10,20",
     "--batch-interval", "100ms,200ms", "--time-limit", "3", "--seeds", "2"]
 
+# These floods keep the limits of 3d, and lose values in the run with partitions that it requires.
+FLOODS_IN_3D = ["run heap --challenge 3d --seed 5", "run tree10 --challenge 3d --seed 6"]
+
 
 def report(*words, **settings):
     return json.loads(run("run", *words, "--format", "json", **settings).stdout)
@@ -198,6 +201,8 @@ def test_a_command_line_gives_its_figures(release, line):
 
 @pytest.mark.parametrize("line, verdict", EXPECTED[V9]["verdicts"].items())
 def test_a_run_keeps_its_verdict(line, verdict):
+    if line in FLOODS_IN_3D:
+        verdict = "challenge 3d not passed in the run with partitions"
     assert verdict in " ".join(run(*line.split(), cwd=V9).stdout.lower().split())
 
 
@@ -205,6 +210,8 @@ def test_a_run_keeps_its_verdict(line, verdict):
     (release, line) for release in (V10, V11) for line in EXPECTED[release]["verdicts"]])
 def test_a_run_keeps_its_verdict_in_json(release, line):
     expected = EXPECTED[release]["verdicts"][line]
+    if line in FLOODS_IN_3D:
+        expected = expected | {"verdict": "not passed", "passed-count": 0}
     again = json.loads(run(*line.split(), "--format", "json", cwd=release).stdout)
     assert as_released(again["challenge"], expected) == expected
 

@@ -27,7 +27,8 @@ def test_a_verdict_on_several_runs_has_their_range():
     assert f"in 2 of 2 runs, not passed: {reason}" in words(output("run", "heap", "--runs", "2"))
     assert f"heap: in 2 of 2 runs, not passed: {reason}" in words(
         output("race", "grid", "heap", "--runs", "2"))
-    assert report("heap", "--runs", "2", "--challenge", "3e")["challenge"]["reasons"] == [reason]
+    asked = run("run", "heap", "--runs", "2", "--challenge", "3e", "--format", "json")
+    assert json.loads(asked.stdout)["challenge"]["reasons"] == [reason]
 
 
 def test_means_are_called_means():

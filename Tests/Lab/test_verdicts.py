@@ -29,6 +29,9 @@ CASES = [
     ("3e", ["--do", "pause n3@1 resume n3@2"], (OPEN, OPEN, FAILED)),
     ("3b", ["--do", "end@0.001"], (OPEN, OPEN, OPEN)),
     ("3d", ["--do", "link n0 n24@1"], (OPEN, OPEN, FAILED))]
+# The verdicts of `run` that differ, by the index of the case. Only `run` adds the runs that a
+# challenge requires: that with partitions, and that without faults.
+WITH_ADDED_RUNS = {4: (PASSED, PASSED, FAILED), 8: (PASSED, FAILED, FAILED)}
 
 
 def verdict_after(label, text):
@@ -79,7 +82,10 @@ def verdicts(challenge, design, options):
 def test_all_commands_agree(seed, design):
     challenge, options, expected = CASES[seed]
     found = verdicts(challenge, DESIGNS[design], [*options, "--seed", str(seed)])
-    assert set(found.values()) == {expected[list(DESIGNS).index(design)]}, found
+    index = list(DESIGNS).index(design)
+    answers = {found.pop(name) for name in list(found) if name.startswith(("run", "series"))}
+    assert set(found.values()) == {expected[index]}, found
+    assert answers == {WITH_ADDED_RUNS.get(seed, expected)[index]}
 
 
 def test_seeds_without_a_partition_do_not_count_against_the_others():

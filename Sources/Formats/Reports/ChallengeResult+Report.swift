@@ -16,7 +16,7 @@ extension ChallengeResult {
         return verdicts.filter { $0.label == overallLabel }
     }
 
-    private var reasons: [String] { overallVerdict.reasons(in: agreeingVerdicts) }
+    package var reasons: [String] { overallVerdict.reasons(in: agreeingVerdicts) }
 
     /// The verdict with its `passQualifier` or its reasons: `passed without partitions`, or
     /// `not passed: 23.51 msgs/op, limit 20`.
@@ -52,6 +52,8 @@ extension ChallengeResult {
     }
 
     package static let jsonKey = "challenge"
+    /// The key of the `RequiredRuns` that a verdict includes.
+    package static let addedRunsKey = "added-runs"
 
     package var json: JSONValue {
         [
@@ -70,6 +72,12 @@ extension JSONValue {
     package var challenge: BroadcastChallenge? {
         guard let result = value(at: ChallengeResult.jsonKey) else { return nil }
         return BroadcastChallenge.named(result.text(at: "name"))
+    }
+
+    /// True if the verdict in this stored report includes the challenge's `RequiredRuns`. Otherwise
+    /// it is about the report's own runs.
+    package var hasWholeChallenge: Bool {
+        value(at: ChallengeResult.jsonKey)?.value(at: ChallengeResult.addedRunsKey) != nil
     }
 
     /// Returns this report with the verdict on `runs`; unchanged if `challenge` is nil.

@@ -49,6 +49,7 @@ extension Session {
             self.init(scenario: loaded, entries: [], engine: try EngineVersion(of: json))
         }
         challenge = json.challenge
+        hasWholeChallenge = json.hasWholeChallenge
 
         if loaded.hasOtherProtocolCode(than: stored), let file = scenario.protocolFile {
             self = warning(

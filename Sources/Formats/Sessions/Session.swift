@@ -34,6 +34,8 @@ package struct Session: Equatable {
     /// to have printed its `--do` line; nil if there is none.
     private var assumedLegacyModel: LegacyModel?
     package var challenge: BroadcastChallenge?
+    /// True if the stored verdict in the `challenge` includes the runs that it requires.
+    package var hasWholeChallenge = false
     package var comparisonFacts = ComparisonFacts()
     /// A warning that the run may not be the one that was saved, for a reason that is known before
     /// it is repeated.
@@ -213,6 +215,7 @@ package struct Session: Equatable {
         session.scriptAsTyped = scriptAsTyped
         session.hasPermanentFaults = hasPermanentFaults
         session.challenge = challenge
+        session.hasWholeChallenge = hasWholeChallenge
         session.comparisonFacts = comparisonFacts
         return session
     }

@@ -61,6 +61,8 @@ struct RunLine {
     let hasGroups: Bool
     let hasMembership: Bool
     private(set) var challenge: BroadcastChallenge?
+    /// True if the verdict in the `challenge` includes the runs that it requires.
+    private(set) var hasWholeChallenge = false
     /// The place of the run in its sweep; nil for a single run, and before version 0.11.0.
     private(set) var job: SweepJob?
 
@@ -103,6 +105,7 @@ struct RunLine {
         hasGroups = json.value(at: "groups") != nil
         hasMembership = json.value(at: "membership") != nil
         challenge = json.challenge
+        hasWholeChallenge = json.hasWholeChallenge
 
         if let member = json.value(at: SweepJob.jsonKey) {
             guard let job = SweepJob(member) else { throw .missingMember(SweepJob.jsonKey) }

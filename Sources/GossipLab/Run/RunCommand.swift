@@ -33,6 +33,9 @@ struct RunCommand: ParsableCommand {
             Exit status: 0 when the run is valid or 'end' stops it early, 1 when a value was lost \
             or is missing at some node in the end, 2 when the options are wrong, 70 when the \
             program failed, 130 after Ctrl-C.
+
+            --challenge adds the runs that the challenge requires, such as one with partitions. \
+            The status is then 0 if it is passed, 1 if it is not passed, and 2 if it is not judged.
             """)
 
     @Option(help: ReportFormat.help)
@@ -131,7 +134,7 @@ struct RunCommand: ParsableCommand {
 
     private func runOnce(_ request: RunRequest) throws {
         let progressLine = ProgressLine()
-        let results = RunResults(
+        var results = RunResults(
             running: request.scenario, hasDetails: !asSweep, showing: progressLine)
         let report = results.report
         progressLine.clear()
@@ -145,13 +148,27 @@ struct RunCommand: ParsableCommand {
             return
         }
 
+        results.addAnswer(to: request.wholeChallenge, in: request.scenario) { text in
+            progressLine.update { text }
+        }
+        progressLine.clear()
+
         request.printResultWarnings(report.scriptResult, digests: [report.digest])
         try format.write(
             results.text(for: request),
             results.json(in: request.challenge, as: recordedSession(of: request, in: report)))
 
         if report.isInterrupted { throw ExitCode.interrupted }
-        if !RunOutcome(report).isValid { throw ExitCode.invalidRun }
+        try exitUnlessSuccessful(isValid: RunOutcome(report).isValid, answer: results.answer)
+    }
+
+    /// Throws the exit status that answers the command line's question, unless it is 0.
+    private func exitUnlessSuccessful(isValid: Bool, answer: ChallengeAnswer?) throws {
+        if let verdict = answer?.verdict, request.asksAboutChallenge || verdict == .interrupted {
+            if verdict != .passed { throw ExitCode(verdict.exitStatus) }
+        } else if !isValid {
+            throw ExitCode.invalidRun
+        }
     }
 
     /// Returns the session to store in the JSON, so that the dashboard can open the run; nil if
@@ -168,17 +185,23 @@ struct RunCommand: ParsableCommand {
             progressLine.update { progress().text(totalCount: count) }
         }
         let membership = measureFailureDetection(after: report, showing: progressLine)
+        let answer = request.wholeChallenge.map { challenge in
+            ChallengeAnswer(to: challenge, after: report.evidence, of: request.scenario) { text in
+                progressLine.update { text }
+            }
+        }
         progressLine.clear()
 
         Scenario.warnAboutUnusedCommands(in: report.outcomes)
         request.printResultWarnings(nil, digests: report.outcomes.map(\.digest))
+        let json = { report.json.appendingMember("membership", membership?.json) }
         try format.write(
-            report.text(for: request, membership: membership),
-            report.json.appendingMember("membership", membership?.json)
-                .withVerdict(in: request.challenge, on: report.evidence))
+            report.text(for: request, membership: membership, answer: answer),
+            answer?.added(to: json())
+                ?? json().withVerdict(in: request.challenge, on: report.evidence))
 
         if report.isPartial { throw ExitCode.interrupted }
-        if !report.isValid { throw ExitCode.invalidRun }
+        try exitUnlessSuccessful(isValid: report.isValid, answer: answer)
     }
 
     /// Runs the seeds of `series` again to follow the failure detector; nil if the scenario has no

@@ -62,6 +62,16 @@ struct RunRequest {
     /// The challenge that was named, or in which the stored run was judged; nil for none.
     var challenge: BroadcastChallenge? { options.given.challenge ?? session?.challenge }
 
+    /// True if the command line names a challenge, which then decides the exit status.
+    var asksAboutChallenge: Bool { options.given.challenge != nil }
+
+    /// The `challenge`, if its verdict is to include the runs that it requires. A stored run keeps
+    /// the kind of verdict that it has.
+    var wholeChallenge: BroadcastChallenge? {
+        let isWhole = asksAboutChallenge || session?.hasWholeChallenge == true
+        return isWhole ? challenge : nil
+    }
+
     /// True if the options describe any run but the default one.
     var differsFromDefault: Bool {
         scenario != Scenario() || options.presetWasGiven || options.seedWasGiven

@@ -12,6 +12,8 @@ struct RunResults {
     /// The results of the groups of a latency map; nil if there are none.
     var groups: GroupReport?
     private(set) var membership: MembershipReport?
+    /// The verdict in a challenge, with the runs that it requires; nil if none is wanted.
+    private(set) var answer: ChallengeAnswer?
 
     init(_ report: RunReport) { self.report = report }
 
@@ -45,10 +47,21 @@ struct RunResults {
         }
     }
 
+    /// Adds the `answer` to `challenge`, if there is one. `scenario` must be that of the report.
+    mutating func addAnswer(
+        to challenge: BroadcastChallenge?, in scenario: Scenario,
+        while shouldContinue: (String) -> Bool = { _ in true }
+    ) {
+        guard let challenge else { return }
+        answer = ChallengeAnswer(
+            to: challenge, after: [ChallengeEvidence(report)], of: scenario, while: shouldContinue)
+    }
+
     /// With a `session`, the dashboard can open the JSON.
     func json(in challenge: BroadcastChallenge?, as session: Session? = nil) -> JSONValue {
         var json = report.json(with: groups, membership)
         if let session { json = session.json(extending: json) }
+        if let answer { return answer.added(to: json) }
         return json.withVerdict(in: challenge, on: [ChallengeEvidence(report)])
     }
 
@@ -63,13 +76,17 @@ struct RunResults {
     ///     repeat       gossip-lab run --topology tree4 …
     func text(for request: RunRequest) -> String {
         // The verdict, and the reasons for it.
-        var lines = ([report.verdictFact] + report.challengeFacts(request.challenge)).wrappedLines
+        var lines =
+            answer?.openingLines(with: [report.verdictFact], for: request)
+            ?? ([report.verdictFact] + report.challengeFacts(request.challenge)).wrappedLines
         lines += cautionLines(for: request)
         lines += (report.missingFacts + report.adviceFacts).wrappedLines
         lines += Fact(forcedHealingIn: report)?.lines() ?? []
 
         // A command stays in one line, so that it can be copied.
-        lines += followUpCommands(for: request).map(\.line)
+        if let value = report.valueToExplain, let command = request.command(explaining: value) {
+            lines.append(Fact("explain", command).line)
+        }
 
         // The measurements.
         lines += detectionFacts.wrappedLines
@@ -88,23 +105,6 @@ struct RunResults {
         let outcomes = report.isInterrupted ? [] : [RunOutcome(report)]
         let series: RunSeries = (scenario: report.scenario, outcomes: outcomes)
         return Fact.cautionLines(on: [series]) { request.command(for: $0) }
-    }
-
-    /// Returns the commands to try next, where they apply: one that explains a missing value, and a
-    /// test that runs the challenge both with and without partitions.
-    private func followUpCommands(for request: RunRequest) -> [Fact] {
-        var facts: [Fact] = []
-        if let value = report.valueToExplain, let command = request.command(explaining: value) {
-            facts.append(Fact("explain", command))
-        }
-
-        let result = request.challenge?.result(of: [ChallengeEvidence(report)])
-        if let test = Fact(
-            testCommandCompleting: result, of: report.scenario, preset: request.preset)
-        {
-            facts.append(test)
-        }
-        return facts
     }
 
     private var detectionFacts: [Fact] {

@@ -13,19 +13,22 @@ extension SeriesReport {
     var text: String { text(for: RunRequest(scenario)) }
 
     /// `membership` has the results of the failure detector, if there is one.
-    func text(for request: RunRequest, membership: MembershipSeries? = nil) -> String {
+    func text(
+        for request: RunRequest, membership: MembershipSeries? = nil, answer: ChallengeAnswer? = nil
+    ) -> String {
         func seriesCommand(for variant: Scenario) -> String {
             request.command(for: variant, extraOptions: ["--runs", "\(requestedCount)"])
         }
 
         // The verdict, and the cautions about it.
-        var lines = (verdictFacts + challengeFacts(request.challenge)).wrappedLines
+        var lines =
+            answer?.openingLines(with: verdictFacts, for: request)
+            ?? (verdictFacts + challengeFacts(request.challenge)).wrappedLines
         lines += Fact.cautionLines(on: [(scenario, outcomes)]) { seriesCommand(for: $0) }
         if let caution = Fact(forcedHealingIn: outcomes) { lines += caution.lines() }
 
         // The commands to try next. Each stays in one line, so that it can be copied.
         lines += commandsForFailure(of: request).map(\.line)
-        if let command = commandForWholeChallenge(of: request) { lines.append(command.line) }
 
         // The measurements.
         if let membership { lines += membership.lines + [""] }
@@ -71,13 +74,6 @@ extension SeriesReport {
         var facts = [Fact("look at one", request.command(for: run))]
         if let explain = Fact(explaining: run, preset: request.preset) { facts.append(explain) }
         return facts
-    }
-
-    /// Returns the `gossip-lab test` command that runs the chosen challenge both with and without
-    /// partitions; nil unless the series lacks one of the two.
-    private func commandForWholeChallenge(of request: RunRequest) -> Fact? {
-        let result = request.challenge?.result(of: evidence)
-        return Fact(testCommandCompleting: result, of: scenario, preset: request.preset)
     }
 
     // MARK: Table

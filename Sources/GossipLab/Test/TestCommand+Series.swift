@@ -14,7 +14,7 @@ extension TestCommand {
         let progress = ProgressLine()
         let start = ContinuousClock.now
         let requestedCount = runs
-        let pool = TestPool(storingIn: store, mustPass: mustPass)
+        let pool = TestPool(storingIn: store, mustPass: requiresPass)
 
         var series = TestSeries(plan: try plan, pool: pool)
         series.run(count: requestedCount ?? Self.maxRuns, endsWithFailure: untilFailure) {
@@ -39,13 +39,12 @@ extension TestCommand {
             RunStore.linkAsLatest(interesting.path, in: store)
         }
 
-        let report = TestSeriesReport(
+        let summary = TestSeriesReport(
             outcomes: outcomes, requestedCount: requestedCount ?? outcomes.count, load: series.load,
             arguments: typedArguments, plan: series.plan)
-        let pendingReport = try writeOrWithhold(report.text, report.json)
         return TestResult(
             exitStatus: Self.exitStatus(after: outcomes), failures: failures, outcomes: outcomes,
-            pendingReport: pendingReport)
+            report: report(text: summary.text, json: summary.json))
     }
 
     private static func exitStatus(after outcomes: [TestPool.Outcome]) -> Int32 {

@@ -84,37 +84,29 @@ extension TestCommand {
                 "The run was stopped at \(end.text), because it can no longer be valid.")
         }
 
-        let pendingReport = try report(on: run)
-        return .ended(result(of: run, pendingReport: pendingReport))
+        if let message = run.store.failureMessage { StandardError.writeLine("Note: \(message).") }
+        return .ended(result(of: run))
     }
 
-    private func result(of run: TestRun, pendingReport: JSONValue?) -> TestResult {
-        let wasEndedEarly = run.record.isPartial
-        if wasEndedEarly {
-            let status = ExitCode.interrupted.rawValue
-            return TestResult(exitStatus: status, pendingReport: pendingReport)
-        }
+    private func result(of run: TestRun) -> TestResult {
+        let record = run.record
+        let wasEndedEarly = record.isPartial
+        var result =
+            wasEndedEarly
+            ? TestResult(exitStatus: ExitCode.interrupted.rawValue)
+            : TestResult(TestPool.Outcome(run, mustPass: requiresPass))
 
-        let outcome = TestPool.Outcome(run, mustPass: mustPass)
-        let failures = outcome.exitStatus == 0 ? [] : [outcome]
-        return TestResult(
-            exitStatus: outcome.exitStatus, failures: failures, outcomes: [outcome],
-            pendingReport: pendingReport)
-    }
-
-    private func report(on run: TestRun) throws -> JSONValue? {
-        if let failure = run.store.failure {
-            StandardError.writeLine("Note: the log in '\(run.store.path)' is cut off: \(failure).")
-        }
-
-        let pendingReport = try writeOrWithhold(
-            run.record.reportText(logPath: run.store.path), run.record.json)
+        // The answer to a challenge takes the place of the verdicts on this single run.
+        let isAnswered = options.namesChallenge
+        result.report = report(
+            text: record.reportText(logPath: run.store.path, hasChallengeVerdicts: !isAnswered),
+            json: record.json)
 
         // Like Maelstrom, end with its closing words if the run has a verdict.
-        if Self.isStartedAsMaelstrom && format == .text && run.record.isJudged {
-            try StandardOutput.writeRawLine("\n\(run.record.maelstromClosingText)")
+        if Self.isStartedAsMaelstrom && format == .text && record.isJudged && !isAnswered {
+            result.closingText = "\n\(record.maelstromClosingText)"
         }
-        return pendingReport
+        return result
     }
 
     /// True if the program was started as `maelstrom`, by scripts that expect Maelstrom's last

@@ -48,7 +48,11 @@ extension TestCommand {
                     throw ExitCode(continueInOptimizedTester(because: error.reason).exitStatus)
                 }
                 let areKnownFailuresFixed = minimal == nil && failures.isEmpty
-                if areKnownFailuresFixed { failures = try runWholeTest().failures }
+                if areKnownFailuresFixed {
+                    let result = try runWholeTest()
+                    try write(result)
+                    failures = result.failures
+                }
 
                 StandardError.writeLine(waitingNotice)
                 let shrunk = try shrink(minimal, or: failures.first, untilChangeOf: program)
@@ -188,7 +192,7 @@ extension TestCommand {
     /// as in a run with too few requests.
     private func repeatSeeds(of failures: [TestPool.Outcome]) throws -> RepeatedSeeds {
         let progress = ProgressLine()
-        let pool = TestPool(storingIn: store, mustPass: mustPass)
+        let pool = TestPool(storingIn: store, mustPass: requiresPass)
         let plan = try plan
         let plans = failures.prefix(Self.maxRepeatedSeeds)
             .map(plan.repeating)

@@ -11,7 +11,7 @@ import Workloads
 ///     gossip-lab test -w echo --bin ./node.py --runs 20
 ///
 /// A *run* starts the nodes once, with one seed. A *test* is a single run (`+SingleRun`) or a
-/// series with many seeds (`+Series`), followed by the runs that `--must-pass` adds
+/// series with many seeds (`+Series`), followed by the runs that `--challenge` requires
 /// (`+RequiredRuns`). `--test-count` repeats the test, and `--watch` repeats it after each edit
 /// (`+Watch`).
 ///
@@ -25,12 +25,17 @@ struct TestCommand: ParsableCommand {
             Takes the command line of './maelstrom test': the same names, units and defaults, the \
             same network, clients, faults and verdict. It needs no Java and says what to fix.
 
+            --challenge asks whether a challenge is passed, and adds the runs that it requires, \
+            such as one with partitions. The first line is the answer, and the exit status is 0 \
+            if it is passed, 1 if it is not passed, and 2 if it is not judged.
+
             The results, the event log and each node's standard error are in \
             store/latest. 'gossip-lab explain VALUE --trace store/latest/log.ndjson' shows how a value \
             spread, and 'gossip-lab report store/latest/log.ndjson' shows the results again.
 
-            Exit status as Maelstrom's: 0 valid, 1 invalid, 2 unknown, 254 wrong options, 255 no \
-            verdict, because the build failed, or a node ended or never got ready; 130 after Ctrl-C.
+            Otherwise the exit status is Maelstrom's: 0 valid, 1 invalid, 2 unknown. In both \
+            cases, 254 means wrong options; 255 no verdict, because the build failed, or a node \
+            ended or never got ready; and 130 Ctrl-C.
             """)
 
     /// Maelstrom's exit status for wrong options. Other commands use 2, which here means an unknown
@@ -51,7 +56,7 @@ struct TestCommand: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "The number of runs in a row; stops at the first that is not valid.", valueName: "n"),
+            "The number of runs in a row; stops at the first that fails.", valueName: "n"),
         transform: { try OptionText.wholeNumber($0, in: 1...100_000) })
     var testCount = 1
 
@@ -64,9 +69,8 @@ struct TestCommand: ParsableCommand {
 
     @Flag(
         help: ArgumentHelp(
-            "Fail a valid run that misses a limit or has a proven mistake (status 1), or that is "
-                + "not the challenge's run (status 2). Add a run with partitions, or without faults, if the challenge "
-                + "requires it."))
+            "With -w, fail a valid run that has a proven mistake or misses the limits of the "
+                + "challenges. --challenge always does."))
     var mustPass = false
 
     @Flag(
@@ -94,6 +98,9 @@ struct TestCommand: ParsableCommand {
     /// True if a test is a series, whose runs have different seeds and execute concurrently.
     private var isSeries: Bool { runs != nil || untilFailure }
 
+    /// True if a valid run fails when there is an objection to it.
+    var requiresPass: Bool { mustPass || options.namesChallenge }
+
     func validate() throws {
         _ = try options.plan()  // Throws if an option is wrong.
         if isSeries || watch, let option = conflictingOption {
@@ -117,28 +124,6 @@ struct TestCommand: ParsableCommand {
         if logNetSend { return "--log-net-send" }
         if logNetRecv { return "--log-net-recv" }
         return nil
-    }
-
-    /// The result of a test. Each `TestPool.Outcome` is the result of one run.
-    struct TestResult {
-        let exitStatus: Int32
-        /// The runs that have failed. Watch mode tries their seeds first after the next edit.
-        var failures: [TestPool.Outcome] = []
-        /// The runs, failed or not, that are judged against the challenge's limits.
-        var outcomes: [TestPool.Outcome] = []
-        /// The JSON report, if it waits for the runs that `--must-pass` adds.
-        var pendingReport: JSONValue?
-
-        /// The gaps of the first run that has any: the reasons why it cannot be judged in its
-        /// challenge, such as a wrong node count. Missing partitions do not count, because
-        /// `--must-pass` adds a run with them.
-        var challengeGaps: [ChallengeVerdict.Gap] {
-            for outcome in outcomes {
-                let gaps = outcome.reasonsNotJudged.filter { $0 != .noPartitions }
-                if !gaps.isEmpty { return gaps }
-            }
-            return []
-        }
     }
 
     /// The words after the subcommand's name.
@@ -174,15 +159,31 @@ struct TestCommand: ParsableCommand {
         }
         guard isBuilt else { throw ExitCode(Self.noVerdictStatus) }
 
-        // A test whose status is not 0 ends the command at once. A gap does not stop the later
-        // tests, and matters only under `--must-pass`, where it makes the verdict unknown.
-        var hasGaps = false
-        for _ in 0..<testCount {
+        let result = try runTests()
+        if options.namesChallenge { try write(result) }
+
+        let status = requiresPass ? result.verdict.exitStatus : result.exitStatus
+        if status != 0 { throw ExitCode(status) }
+    }
+
+    /// Runs the test `testCount` times, and returns the result that decides: that of a failure,
+    /// which ends the tests, or else the first that is not judged, or else the last.
+    ///
+    /// Writes each report, unless the answer to a challenge has to come first.
+    private func runTests() throws -> TestResult {
+        var deciding = TestResult(exitStatus: 0)
+        for number in 1...testCount {
             let result = try runWholeTest()
-            if result.exitStatus != 0 { throw ExitCode(result.exitStatus) }
-            if !result.challengeGaps.isEmpty { hasGaps = true }
+            if !options.namesChallenge {
+                try write(result)
+            } else if testCount > 1 {
+                StandardError.writeLine("Test \(number) of \(testCount): \(result.verdict.text()).")
+            }
+
+            if result.exitStatus != 0 { return result }
+            if deciding.verdict == .passed { deciding = result }
         }
-        if mustPass && hasGaps { throw ExitCode(Self.unknownStatus) }
+        return deciding
     }
 
     /// Builds the program with `work`, which receives a cancellation check. If the build fails,
@@ -205,7 +206,7 @@ struct TestCommand: ParsableCommand {
 
     func runWholeTest() throws -> TestResult {
         let result = isSeries ? try runSeries() : try runOnce()
-        return mustPass ? try finishMustPassTest(result) : result
+        return options.namesChallenge ? try answeringChallenge(after: result) : result
     }
 
     /// Leaves the whole command to an optimized tester. If that is not possible, prints an error,
@@ -218,13 +219,42 @@ struct TestCommand: ParsableCommand {
         return TestResult(exitStatus: Self.noVerdictStatus)
     }
 
-    /// Writes a report in the chosen `format`, and returns nil. A JSON report under `--must-pass`
-    /// is returned instead, because the final verdict must be added first.
-    func writeOrWithhold(
-        _ text: @autoclosure () -> String, _ json: @autoclosure () -> JSONValue
-    ) throws -> JSONValue? {
-        if mustPass && format != .text { return json() }
-        try format.write(text(), json())
-        return nil
+    /// Returns the report in the chosen `format`.
+    func report(text: @autoclosure () -> String, json: @autoclosure () -> JSONValue)
+        -> TestResult.Report
+    {
+        format == .text ? .text(text()) : .json(json())
+    }
+
+    /// Writes the report on a whole test, with its final verdict if it must pass.
+    func write(_ result: TestResult) throws {
+        switch result.report {
+        case nil:
+            return
+        case .text(let report):
+            let whole = try result.answer.map {
+                try text(of: $0, after: result.outcomes, report: report)
+            }
+            try StandardOutput.writeLine(whole ?? report)
+        case .json(let report):
+            let whole = (result.answer?.added(to: report) ?? report)
+                .appendingMember("must-pass", requiresPass ? result.verdictJSON : .none)
+            try format.write("", whole)
+
+            // A text report contains this hint itself.
+            if result.exitStatus == 0, let challengeResult = result.outcomes.challengeResult {
+                for line in try plan.linesOnUntestedPartitions(after: [challengeResult]) {
+                    StandardError.writeLine(line)
+                }
+            }
+        }
+
+        if let closingText = result.closingText { try StandardOutput.writeRawLine(closingText) }
+
+        let isValidButNotJudged = result.exitStatus == 0 && result.verdict != .passed
+        if mustPass, result.answer == nil, isValidButNotJudged {
+            let verdict = result.verdict.text()
+            StandardError.writeLine("'--must-pass' fails, because the challenge was \(verdict).")
+        }
     }
 }

@@ -31,7 +31,7 @@ extension TestPlan {
     /// without any partition.
     ///
     ///     untested     partitions, which 3b does not require. To test them too:
-    ///                  gossip-lab test --must-pass --fault 'partition majority at 10s' …
+    ///                  gossip-lab test --fault 'partition majority at 10s' …
     func linesOnUntestedPartitions(after results: [ChallengeResult]) -> [String] {
         guard let result = results.first(where: Self.leavesPartitionsUntested) else { return [] }
 
@@ -54,11 +54,11 @@ extension TestPlan {
     private func commandWithPartition(in challenge: String) -> String? {
         guard hasNumberedNodes, let timeLimit = scenario.workload.timeLimit else { return nil }
 
-        // The limits hold only without faults. With these two options, a second run checks them.
+        // The limits hold only without faults. With `--challenge`, a second run checks them.
         var arguments = userArguments
         if challengeName == nil { arguments = arguments.adding(["--challenge", challenge]) }
         let partition = "partition majority at \(timeLimit / 2)"
-        return arguments.adding(["--fault", partition]).adding(["--must-pass"]).command
+        return arguments.adding(["--fault", partition]).command
     }
 
     private static func leavesPartitionsUntested(_ result: ChallengeResult) -> Bool {

@@ -7,8 +7,12 @@ import Workloads
 
 /// The text report on a run of real nodes, which `gossip-lab test` prints at the end.
 extension TestRecord {
-    func reportText(logPath path: String) -> String {
-        ResultText(run: self, verdict: verdict, judgement: judgement, path: path).text
+    /// `hasChallengeVerdicts` is false if the report follows a `ChallengeAnswer`.
+    func reportText(logPath path: String, hasChallengeVerdicts: Bool = true) -> String {
+        ResultText(
+            run: self, verdict: verdict, judgement: judgement, path: path,
+            hasChallengeVerdicts: hasChallengeVerdicts
+        ).text
     }
 }
 
@@ -39,6 +43,7 @@ private struct ResultText {
     let judgement: Judgement
     /// The path of the log, or of the run's folder.
     let path: String
+    let hasChallengeVerdicts: Bool
 
     var text: String {
         let statistics = TestRunFacts(run: run, verdict: verdict, judgement: judgement).all
@@ -200,9 +205,9 @@ private struct ResultText {
     private var challengeLines: [String] {
         guard run.isJudged else { return [] }
 
-        let resultsThatCount = judgement.decisiveResults
-        return judgement.challengeResults.flatMap { Fact($0).lines() }
-            + run.plan.linesOnUntestedPartitions(after: resultsThatCount)
+        let results = hasChallengeVerdicts ? judgement.challengeResults : []
+        return results.flatMap { Fact($0).lines() }
+            + run.plan.linesOnUntestedPartitions(after: judgement.decisiveResults)
     }
 
     /// The checker's notes on mistakes that do not change the verdict.

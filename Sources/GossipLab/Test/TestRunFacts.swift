@@ -137,27 +137,14 @@ struct TestRunFacts {
         }
     }
 
-    /// Sentences about faults that were requested or required, but never took effect.
+    /// Sentences about faults that were requested, but never took effect.
     private var untestedFaults: [String] {
         guard run.isJudged else { return [] }
 
-        let families = run.plan.scenario.nemesis.families
+        return run.plan.scenario.nemesis.families.compactMap { family in
+            // The verdict in the challenge says whether its partitions were tested.
+            if family == .partition, run.plan.requiresPartitions { return nil }
 
-        // The challenge requires partitions, and the user has asked for no random faults at all.
-        if run.lacksPartitions && families.isEmpty {
-            let remedy =
-                run.plan.userArguments.contains("--must-pass")
-                ? "--must-pass tests them only after a run that passes"
-                : "--must-pass makes a second run, with --nemesis partition"
-            let challenge = run.plan.challengeName ?? ""
-            return ["partitions, which challenge \(challenge) also requires: \(remedy)"]
-        }
-
-        return families.compactMap { family in
-            // Partitions were asked for, but the run had none that counts for its challenge.
-            if family == .partition, judgement.reasonsNotJudged.contains(.noPartitions) {
-                return unsuitablePartitions
-            }
             guard let clause = missingEffect(of: family) else { return nil }
             return "--nemesis \(family.rawValue): \(clause) in this run"
         }
@@ -175,14 +162,5 @@ struct TestRunFacts {
         case .duplicate: traffic.duplicateCount == 0 ? "no message came twice" : nil
         case .clog: nil
         }
-    }
-
-    /// The reason why this run's partitions do not count for its challenge, and the next step.
-    private var unsuitablePartitions: String {
-        let reason =
-            run.hasCutLinks
-            ? "each partition was short, or left a path between all nodes" : "no link was ever cut"
-        return "--nemesis partition: with this seed, \(reason). Leave out --seed, or add "
-            + "--must-pass, which makes a second run with a long partition"
     }
 }

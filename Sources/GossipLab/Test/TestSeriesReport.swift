@@ -13,7 +13,7 @@ import Text
 ///                  shrink   gossip-lab shrink store/broadcast/…
 ///
 /// A valid run with an objection is "valid, but not passed". It is counted apart from the failures,
-/// unless `--must-pass` is given.
+/// unless `--challenge` or `--must-pass` is given.
 struct TestSeriesReport {
     let outcomes: [TestPool.Outcome]
     let requestedCount: Int
@@ -47,14 +47,6 @@ struct TestSeriesReport {
 
     private var unpassedKinds: [Kind] { Self.kinds(of: unpassed) { $0.objection?.kind ?? "" } }
 
-    /// The result of all runs in the challenge that was named; nil for none.
-    private var challengeResult: ChallengeResult? {
-        let results = outcomes.compactMap(\.challengeResult)
-        guard let first = results.first else { return nil }
-        return ChallengeResult(
-            name: first.name, limits: first.limits, verdicts: results.flatMap(\.verdicts))
-    }
-
     private static func kinds(
         of runs: [TestPool.Outcome], name: (TestPool.Outcome) -> String
     ) -> [Kind] {
@@ -69,8 +61,7 @@ struct TestSeriesReport {
 
     var text: String {
         var lines = [headline]
-        if let challengeResult {
-            lines.append(Fact(challengeResult).line)
+        if let challengeResult = outcomes.challengeResult {
             lines += plan?.linesOnUntestedPartitions(after: [challengeResult]) ?? []
         }
 
@@ -210,14 +201,13 @@ struct TestSeriesReport {
     // MARK: JSON
 
     var json: JSONValue {
-        let report: JSONValue = [
+        [
             "requested-count": JSONValue(requestedCount),
             "failure-count": JSONValue(failures.count),
             "failure-share": failureRate.json,
             "valid-but-not-passed-count": JSONValue(unpassed.count),
             "runs": .array(outcomes.map(Self.json(ofRun:))),
         ]
-        return report.appendingMember(ChallengeResult.jsonKey, challengeResult?.json)
     }
 
     /// Returns one run. `failures` has all its kinds of failure, and `failure` the most important.

@@ -228,6 +228,9 @@ struct RunFile: ~Copyable {
             // The report is from a sweep, so it also has the metrics that the sweep asked for.
             newJSON = line
         } else {
+            if stored.hasWholeChallenge {
+                results.addAnswer(to: stored.challenge, in: report.scenario)
+            }
             let session = stored.session?.recorded(by: report)
             newJSON = results.json(in: stored.challenge, as: session)
         }

@@ -60,6 +60,7 @@ extension Session {
             results.addDetails(
                 of: scriptedScenario, includesGroups: stored.value(at: "groups") != nil,
                 includesMembership: stored.value(at: "membership") != nil)
+            if hasWholeChallenge { results.addAnswer(to: challenge, in: scriptedScenario) }
         }
 
         return results.json(in: challenge, as: replayed)

@@ -98,3 +98,10 @@ extension TestPlan {
         return TestPlan(program: "node", names: names, workload: workload, scenario: scenario)
     }
 }
+
+extension TestPlan {
+    /// The run with partitions that the challenge adds; nil without a challenge or a seed for it.
+    var partitioned: TestPlan? {
+        requiredRuns?.scenario(of: .partitions).map(replacingScenario)
+    }
+}

@@ -60,7 +60,7 @@ package struct BroadcastChallenge: Hashable, Sendable {
         result(of: outcomes.map { ChallengeEvidence($0, of: scenario) })
     }
 
-    private var rules: ChallengeRules {
+    package var rules: ChallengeRules {
         var required = Scenario()
         apply(to: &required)
         return ChallengeRules(required, limits: limits)

@@ -3,7 +3,7 @@
 /// judges them alike.
 package struct ChallengeEvidence {
     let scenario: Scenario
-    let disturbances: Disturbances
+    package let disturbances: Disturbances
     /// Returns the value of a metric; nil if it was not measured.
     let metricValue: (Metric) -> Double?
     /// The delays of the machine that ran real nodes; nil in a simulation, or if they are unknown.

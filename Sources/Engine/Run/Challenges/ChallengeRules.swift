@@ -20,7 +20,7 @@ package struct ChallengeRules: Sendable {
     package static let minSeparation = TimeSpan.seconds(1)
 
     /// The run that the challenge's command describes.
-    private let requiredScenario: Scenario
+    let requiredScenario: Scenario
     private let limits: ChallengeLimits?
     private var hasLimits: Bool { limits != nil }
 
@@ -28,6 +28,13 @@ package struct ChallengeRules: Sendable {
         requiredScenario = scenario
         self.limits = limits
     }
+
+    /// True if the challenge's command has random partitions.
+    var hasPartitions: Bool { requiredScenario.nemesis.families.contains(.partition) }
+
+    /// True if nodes must pass a run with partitions. The command of 3d has no partitions, but that
+    /// challenge asks for a second run with them.
+    package var requiresPartitions: Bool { hasPartitions || (limits?.needsSecondRun ?? false) }
 
     /// Returns the verdict: not passed if there is any failure, or else not judged if there is any
     /// gap, or else passed.
@@ -175,11 +182,10 @@ package struct ChallengeRules: Sendable {
             return hasFaults ? [.faults] : []
         }
 
-        let isRequired = requiredScenario.nemesis.families.contains(.partition)
         let isTested =
             scenario.nemesis.families.contains(.partition)
             && run.disturbances.longestSeparation >= Self.minSeparation
-        return isRequired && !isTested ? [.noPartitions] : []
+        return hasPartitions && !isTested ? [.noPartitions] : []
     }
 }
 

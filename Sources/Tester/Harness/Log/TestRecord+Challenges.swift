@@ -68,29 +68,11 @@ extension TestRecord {
         return plan.scenario.network.latency.mean * Int64(diameter)
     }
 
-    /// True if the run's challenge requires partitions, and the run has had none that counts. A
-    /// partition counts if:
-    ///
-    /// - It is random (from the `nemesis`), and the run has no scheduled `faults`.
-    /// - It lasts at least the default recovery period, or half of the time limit if that is
-    ///   shorter. The recovery period is the time within which even slow batches must be sent.
-    /// - It lasts until the clients stop. After an earlier end, the next request could prompt the
-    ///   repair that a node otherwise lacks.
+    /// True if the run's challenge requires partitions, and this run does not count as the run with
+    /// them.
     package var lacksPartitions: Bool {
-        guard plan.requiresPartitions else { return false }
-
-        let scenario = plan.scenario
-        let arePartitionsRandom =
-            scenario.faults.isEmpty && scenario.nemesis.families.contains(.partition)
-        guard arePartitionsRandom, let timeLimit = scenario.workload.timeLimit,
-            let separation = measurements.disturbances.latestSeparation
-        else { return true }
-
-        let defaultRecoveryPeriod = Scenario().recovery
-        let requiredLength = min(defaultRecoveryPeriod, timeLimit / 2)
-        let beginsEarlyEnough = separation.lowerBound.sinceStart <= timeLimit - requiredLength
-        let lastsUntilClientsStop = separation.upperBound.sinceStart >= timeLimit
-        return !(beginsEarlyEnough && lastsUntilClientsStop)
+        guard let required = plan.requiredRuns, required.requiresPartitions else { return false }
+        return !required.isPartitionRun(with: measurements.disturbances)
     }
 
     // MARK: Causes of missed limits

@@ -57,6 +57,8 @@ extension TestOptions {
 
     // MARK: Challenge and workload
 
+    package var namesChallenge: Bool { challenge != nil }
+
     func chosenChallenge() throws -> Challenge? {
         guard let name = challenge else { return nil }
         guard let challenge = Challenge.named(name) else {

@@ -26,7 +26,7 @@ package struct TestOptions: ParsableArguments {
 
     @Option(
         text: "name",
-        "A challenge, with all its options: "
+        "Ask whether the nodes pass a challenge, with all its options and runs: "
             + Challenge.all.map(\.name).joined(separator: ", ") + ".",
         completion: .list(Challenge.all.map(\.name)))
     var challenge: String?

@@ -133,13 +133,22 @@ package struct TestPlan: Sendable {
 
     // MARK: Judging
 
-    /// True if the run's challenge requires partitions, and there are nodes to separate.
-    package var requiresPartitions: Bool {
-        guard let challengeName, let challenge = Challenge.named(challengeName) else {
-            return false
-        }
-        return challenge.requiresPartitions && nodeNames.count > 1
+    /// The runs that the challenge requires besides this run; nil without a challenge.
+    package var requiredRuns: RequiredRuns? {
+        guard let challenge = challengeName.flatMap(Challenge.named) else { return nil }
+        return RequiredRuns(of: challenge.rules, for: scenario, prescribesTopology: true)
     }
+
+    /// Returns the plan of one of the `requiredRuns`, whose topology does not come from a file.
+    package func replacingScenario(with required: Scenario) -> TestPlan {
+        var plan = self
+        plan.scenario = required
+        plan.topologyFormat = nil
+        return plan
+    }
+
+    /// True if the run's challenge requires partitions, and there are nodes to separate.
+    package var requiresPartitions: Bool { requiredRuns?.requiresPartitions ?? false }
 
     var judge: Judge { Judge(workload, options, clientCount: clientCount) }
 

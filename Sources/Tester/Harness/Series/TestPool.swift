@@ -238,7 +238,7 @@ package final class TestPool: Sendable {
 /// The results that a pool keeps of each run.
 ///
 /// A valid run passes only if there is no `Objection` to it, such as a deadlock. With
-/// `--must-pass`, a valid run with an objection counts as failed.
+/// `--challenge` or `--must-pass`, a valid run with an objection counts as failed.
 extension TestPool {
     /// A proven mistake or an exceeded limit, which Maelstrom's verdict need not show.
     package struct Objection: Hashable, Sendable {
@@ -274,8 +274,6 @@ extension TestPool {
         package var objection: Objection?
         package var faultFamilies: [Nemesis.Family] = []
         package var lacksPartitions = false
-        /// True if a partition has separated nodes for long enough to count.
-        package var wasPartitioned = false
         /// The result in the challenge that the user named; nil if the user named none.
         package var challengeResult: ChallengeResult?
         package var reasonsNotJudged: [ChallengeVerdict.Gap] = []
@@ -292,9 +290,10 @@ extension TestPool {
 
         /// True if a search for a smaller failing run makes sense. It does not if the program did
         /// not start, or if the run only exceeds limits, which do not apply to smaller runs.
-        package var canBeShrunk: Bool {
-            hasStarted && objection?.kind != Objection.exceededLimitsKind
-        }
+        package var canBeShrunk: Bool { hasStarted && !onlyExceedsLimits }
+
+        /// True if the nodes are correct, but too slow or too costly for a challenge.
+        package var onlyExceedsLimits: Bool { objection?.kind == Objection.exceededLimitsKind }
     }
 }
 
@@ -305,7 +304,6 @@ extension TestPool.Outcome {
         let errorLine = Self.startupErrorLine(of: record, in: path) ?? record.failure
         let objection = record.objection
         let judgement = record.judgement
-        let longestSeparation = record.measurements.disturbances.longestSeparation
 
         let exitStatus: Int32
         let failures: [String]
@@ -327,7 +325,6 @@ extension TestPool.Outcome {
             errorLine: errorLine, objection: objection,
             faultFamilies: record.plan.scenario.nemesis.families,
             lacksPartitions: record.lacksPartitions,
-            wasPartitioned: longestSeparation >= ChallengeRules.minSeparation,
             challengeResult: judgement.ownChallengeResult,
             reasonsNotJudged: judgement.reasonsNotJudged,
             hasConclusiveAnomaly: record.hasConclusiveAnomaly)

@@ -63,12 +63,7 @@ package struct Challenge: Sendable {
 
     package static func named(_ name: String) -> Challenge? { all.first { $0.name == name } }
 
-    /// True if nodes must pass a run with partitions. The command of 3d has no partitions, but that
-    /// challenge asks for a second run with them.
-    package var requiresPartitions: Bool {
-        let needsSecondRunWithPartitions = limits?.needsSecondRun ?? false
-        return hasPartitions || needsSecondRunWithPartitions
-    }
+    package var requiresPartitions: Bool { rules.requiresPartitions }
 
     /// The conditions and limits by which a run is judged in this challenge.
     package var rules: ChallengeRules {
