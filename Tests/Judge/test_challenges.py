@@ -13,7 +13,7 @@ from judge import run, unwrapped
 from programs import LABORATORY, NODE
 
 SILENT = ["--dissemination", "none"]
-SLOW = ["--topology", "star", "--batch-interval", "3s", "--gossip-mode", "push"]
+SLOW = ["flood", "--topology", "star", "--batch-interval", "3s", "--gossip-mode", "push"]
 # Options that leave the run that of the challenge, and options that do not.
 HARMLESS = ["--topology total", "--runs 2", "--format json", "--nemesis partition"]
 OPTIONS = [
@@ -114,10 +114,9 @@ def test_a_node_that_maelstrom_accepts_does_not_pass(options):
     assert (ended.returncode, ended.stdout[:23]) == (1, "challenge 3b not passed"), ended.stdout
 
 
-def test_a_topology_does_not_excuse_a_node_from_forwarding():
-    ended = careless("3b", "--topology total", "neighbors")
-    assert ended.returncode == 1
-    assert ended.stdout.startswith("challenge 3b not passed in the run with the standard network")
+@pytest.mark.parametrize("topology, status", [("grid", 1), ("total", 0)])
+def test_a_node_is_judged_on_the_topology_that_the_user_has_chosen(topology, status):
+    assert careless("3b", f"--topology {topology}", "neighbors").returncode == status
 
 
 @pytest.mark.alone
@@ -166,7 +165,7 @@ def test_a_run_without_a_challenge_may_be_short():
 
 @pytest.mark.parametrize("seed", range(50, 58))
 def test_a_flood_never_passes_3c_and_says_why(seed):
-    flood = ["--topology", "total", "--batch-interval", f"{seed % 4 * 3}s"]
+    flood = ["flood", "--topology", "total", "--batch-interval", f"{seed % 4 * 3}s"]
     ended = challenged("3c", ["--seed", str(seed)], flood)
     assert ended.returncode == 1 and "nothing repairs losses" in ended.stdout, ended.stdout
 
@@ -215,7 +214,7 @@ def test_another_fault_does_not_replace_the_partitions():
 
 @pytest.mark.alone
 def test_the_cause_belongs_to_the_limit_that_was_missed():
-    text = unwrapped(challenged("3e", [], ["--topology", "heap"]).stdout)
+    text = unwrapped(challenged("3e", [], ["flood", "--topology", "heap"]).stdout)
     assert "too costly for 3e" in text and "messages per value" in text
     text = unwrapped(challenged("3d", [], ["--preset", "frontier-3e"]).stdout)
     assert "2 hops of 100 ms, and waited" in text and "messages per value" not in text

@@ -78,7 +78,7 @@ def test_a_small_run_gives_the_report_of_the_optimized_build_with_the_users_scri
 @pytest.mark.alone
 @pytest.mark.parametrize("challenge, node", [
     ("3c", [*PYTHON, str(ROOT / "docs/examples/node.py")]),
-    ("3c", ["--bin", NODE, "--", "--topology", "grid"]), ("3e", ["--bin", NODE])])
+    ("3c", ["--bin", NODE, "--", "flood", "grid"]), ("3e", ["--bin", NODE])])
 def test_it_gives_the_verdict_of_the_optimized_tester_or_leaves_the_test_to_it(challenge, node):
     words = ["test", "--challenge", challenge, "--seed", "1", *node]
     ended, expected = quick(*words), run(LABORATORY, *words)

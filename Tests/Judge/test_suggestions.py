@@ -22,7 +22,7 @@ FURTHER_OPTIONS = [
     ["--value-keys messages,news"], ["--nemesis duplicate --nemesis-interval 2"],
     ["--fault 'pause n1 at 1s for 1s'"], ["--store results"], ["--must-pass"], [BUILD]]
 # Floods whose batches wait for longer than the test takes, and therefore always lose values.
-LOSING_NODE = ["--topology", "total", "--batch-interval", "100s"]
+LOSING_NODE = ["flood", "--topology", "total", "--batch-interval", "100s"]
 
 
 def stored_settings(folder):

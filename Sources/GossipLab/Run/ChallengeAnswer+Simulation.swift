@@ -15,7 +15,7 @@ extension ChallengeAnswer {
             return
         }
 
-        let required = RequiredRuns(of: challenge.rules, for: scenario, prescribesTopology: false)
+        let required = RequiredRuns(of: challenge.rules, for: scenario)
         let hasPartitionRun = runs.contains { required.isPartitionRun(with: $0.disturbances) }
         self.init(result, completing: required, hasPartitionRun: hasPartitionRun) { kind, added in
             let report = Experiment(added).run { shouldContinue("\(kind.phrase): \($0.text)") }

@@ -22,7 +22,7 @@ struct FinalVerdictTests {
 
         return ChallengeAnswer(
             ChallengeResult(name: name, limits: challenge.limits, verdicts: [first]),
-            completing: RequiredRuns(of: challenge.rules, for: scenario, prescribesTopology: true),
+            completing: RequiredRuns(of: challenge.rules, for: scenario),
             hasPartitionRun: false
         ) { kind, added in
             ChallengeAnswer.AddedRun(

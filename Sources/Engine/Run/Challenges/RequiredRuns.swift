@@ -5,7 +5,7 @@
 ///
 /// 1. A run under the challenge's own conditions, if the user has added faults or changed the
 ///    network. Limits hold only there, and other conditions may hide a bug: a node that is down all
-///    the time makes no mistakes, and a node that is linked to all others need not forward.
+///    the time makes no mistakes. The topology stays, because it is a part of the design.
 /// 2. A run with a long partition, if the challenge requires partitions and no run had one. It need
 ///    only be correct, because no node could meet a limit on latency in it.
 package struct RequiredRuns: Sendable {
@@ -13,7 +13,7 @@ package struct RequiredRuns: Sendable {
     package enum Kind: String, Sendable {
         /// The run under the challenge's conditions, after a run with faults.
         case withoutFaults = "no faults"
-        /// The same run, after a run that differs only in its network or topology.
+        /// The same run, after a run that differs only in its network.
         case standard
         case partitions
     }
@@ -27,16 +27,12 @@ package struct RequiredRuns: Sendable {
     private let rules: ChallengeRules
 
     /// Creates the requirements for the user's `scenario`.
-    ///
-    /// `prescribesTopology` is true for real nodes, to which the topology is an input. In a
-    /// simulation, it is a part of the design that is judged.
-    package init(of rules: ChallengeRules, for scenario: Scenario, prescribesTopology: Bool) {
+    package init(of rules: ChallengeRules, for scenario: Scenario) {
         var standard = scenario
         standard.faults = []
         standard.script = nil
         standard.nemesis = Nemesis()
         standard.network = rules.requiredScenario.network
-        if prescribesTopology { standard.overlay = rules.requiredScenario.overlay }
 
         given = scenario
         self.standard = standard
@@ -95,9 +91,7 @@ package struct RequiredRuns: Sendable {
         !given.faults.isEmpty || !given.scriptedCommands.isEmpty
     }
 
-    private var hasStandardNetwork: Bool {
-        given.network == standard.network && given.overlay == standard.overlay
-    }
+    private var hasStandardNetwork: Bool { given.network == standard.network }
 
     /// Returns true if the last separation of nodes meets both conditions:
     ///

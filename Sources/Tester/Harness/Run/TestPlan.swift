@@ -136,14 +136,13 @@ package struct TestPlan: Sendable {
     /// The runs that the challenge requires besides this run; nil without a challenge.
     package var requiredRuns: RequiredRuns? {
         guard let challenge = challengeName.flatMap(Challenge.named) else { return nil }
-        return RequiredRuns(of: challenge.rules, for: scenario, prescribesTopology: true)
+        return RequiredRuns(of: challenge.rules, for: scenario)
     }
 
-    /// Returns the plan of one of the `requiredRuns`, whose topology does not come from a file.
+    /// Returns the plan of one of the `requiredRuns`.
     package func replacingScenario(with required: Scenario) -> TestPlan {
         var plan = self
         plan.scenario = required
-        plan.topologyFormat = nil
         return plan
     }
 
