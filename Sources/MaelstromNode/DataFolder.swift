@@ -54,9 +54,6 @@ final class DataFolder: ServiceStorage {
             // and opening it again would fail. Closing the file releases the lock.
             file = nil
             file = try LockedFile(appendingTo: path(of: node))
-
-            // A power failure may lose a new file unless its directory is synced too.
-            Folder.synchronize(folder)
             return try file?.readRest() ?? []
         }
     }

@@ -62,7 +62,7 @@ import Testing
                 directory.path + "/none/a.svg",
                 "its directory does not exist: create it, or choose another path"
             ),
-            ("/dev/null", "it is not a regular file"),
+            ("/dev/null", "it is not a regular file: choose another name"),
         ]
         for (path, reason) in cases {
             let error = #expect(throws: SystemFailure.self) { try begin(path) }

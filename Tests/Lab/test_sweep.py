@@ -215,12 +215,11 @@ def test_a_disk_without_any_room_is_an_error(small_disk):
 
 
 @pytest.mark.parametrize("path, part", [
-    ("folder.ndjson", "it is a directory"), ("pipe.ndjson", "not a regular file"),
+    ("folder.ndjson", "it is a directory"),
     ("no/runs.ndjson", "its directory does not exist"), ("runs.json", ".csv"),
 ])
 def test_a_file_that_cannot_be_is_refused_before_anything_runs(path, part):
     os.mkdir("folder.ndjson")
-    os.mkfifo("pipe.ndjson")
     refusal("sweep", *MANY_RUNS, "--output", path, says=[f"--output {path}", part])
 
 

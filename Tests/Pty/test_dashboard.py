@@ -309,6 +309,8 @@ def test_a_pasted_text_is_no_keys(dashboard):
     (["lesson", "gird"], "there is no chapter 'gird'; perhaps 'grid'?"),
     (["race", "grid", "nobody"], "'nobody' is not a contender"),
     (["--record", "nowhere/a.cast"], "its directory does not exist"),
+    (["--record", "-"], "the dashboard needs it for the screen"),
+    (["--record", "/dev/tty"], "the dashboard needs it for the screen"),
     (["--scenario", "missing.json"], "No such file"),
     (["--scenario", "empty.json"], "it has no scenario"),
     (["test"], "gossip-tui test --challenge 3b --bin docs/examples/node.py"),

@@ -32,3 +32,28 @@ def test_a_session_is_saved_over_the_one_that_was_opened(dashboard):
         session.press(":export run.json\r")
         session.wait_for("wrote run.json")
         session.assert_quits()
+
+
+def test_an_export_and_a_recording_keep_the_mode_of_the_files_that_they_replace(dashboard):
+    paths = [pathlib.Path("run.json"), pathlib.Path("talk.cast")]
+    for path in paths:
+        path.touch(0o600)
+    session = dashboard("--record", "talk.cast")
+    session.press(":export run.json\r")
+    session.wait_for("wrote run.json")
+    session.assert_quits()
+    for path in paths:
+        assert path.stat().st_size > 0
+        assert path.stat().st_mode & 0o777 == 0o600
+
+
+def test_a_recording_goes_into_a_pipe_until_its_reader_leaves(dashboard):
+    os.mkfifo("pipe")
+    reader = os.open("pipe", os.O_RDONLY | os.O_NONBLOCK)
+    session = dashboard("--record", "pipe")
+    os.set_blocking(reader, True)
+    assert os.read(reader, 10) == b'{"version"'
+    os.close(reader)
+    session.wait_for("recording stopped: Broken pipe")
+    session.press("q")
+    session.assert_ends(70)

@@ -53,7 +53,9 @@ struct ReportCommand: ParsableCommand {
         ))
     var files: [String]
 
-    @Option(help: ArgumentHelp("Draw the chart into this file.", valueName: "file"))
+    @Option(
+        help: ArgumentHelp(
+            "Draw the chart into this file; - prints only the chart.", valueName: "file"))
     var svg: String?
 
     @Option(help: "The output: the summary, or each run as a row of CSV.")
@@ -64,6 +66,11 @@ struct ReportCommand: ParsableCommand {
 
     func validate() throws {
         try checkFilesDiffer(outputs: ["--svg": svg])
+        if let svg, DirectOutput.isStandardOutput(svg), format == .csv {
+            throw ValidationError(
+                "'--format csv' and '--svg \(svg)' both need standard output: name a file for "
+                    + "the chart.")
+        }
 
         if let error = files.compactMap(HistoryFolder.missingLogError).first {
             throw ValidationError(error)
@@ -133,7 +140,7 @@ struct ReportCommand: ParsableCommand {
         let notices = [missing.skippedLinesNotice, collection.mixedReleasesNotice]
         Scenario.printWarnings(notices.compactMap(\.self))
         switch format {
-        case .text:
+        case .text where !svg.namesStandardOutput:
             var lines = openingLines
             if !lines.isEmpty { lines.append("") }
             lines.append(report.text(columns: SweepReport.outputColumnCount, goals: criteria.goals))
@@ -142,8 +149,9 @@ struct ReportCommand: ParsableCommand {
             if let partial = missing.partialFact { lines.append(partial.line) }
             try StandardOutput.writeLine(lines.joined(separator: "\n"))
 
-        case .csv:
-            try collection.printCSV(with: criteria.requiredQuantities)
+        case .text, .csv:
+            // Standard output has only the table, or only the chart.
+            if format == .csv { try collection.printCSV(with: criteria.requiredQuantities) }
             for line in openingLines + closingNotes(on: collection) {
                 StandardError.writeLine(line)
             }

@@ -19,9 +19,12 @@ extension SweepReport {
     /// is nil, only checks that the file could be written.
     private static func write(_ svg: String?, to path: String) throws {
         do {
-            let chartKind = FileKind(prefix: TradeOffChart.svgStart)
-            var file = try AtomicFile(path: path, mayReplaceKinds: [chartKind])
-            guard let svg else { return }
+            let kinds = [FileKind(prefix: TradeOffChart.svgStart)]
+            guard let svg else {
+                try OutputFile.checkWritable(path, mayReplaceKinds: kinds)
+                return
+            }
+            var file = try OutputFile(path: path, mayReplaceKinds: kinds)
             try file.write(svg)
             try file.finish()
         } catch {

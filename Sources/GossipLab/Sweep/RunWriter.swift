@@ -3,11 +3,17 @@ import Files
 import Formats
 import Maelstrom
 import Search
+import Text
 
-/// Writes each finished run of a sweep as one line of JSON or CSV, to a file or to standard output.
+/// Writes each finished run of a sweep as a line of JSON or CSV, to `--output` or standard output.
 struct RunWriter: Sendable {
-    /// The file of `--output`; nil for standard output.
-    let file: SweepFile?
+    enum Destination {
+        case file(SweepFile)
+        case stream(DirectOutput)
+        case standardOutput
+    }
+
+    let destination: Destination
     /// The columns of the CSV; nil for JSON.
     let table: RunTable?
     let job: @Sendable (Int) -> SweepJob
@@ -26,13 +32,12 @@ struct RunWriter: Sendable {
     }
 
     private func write(line: String) throws {
-        if let file {
-            try file.append(line)
-        } else if table != nil {
-            // A line of CSV is already escaped.
-            try StandardOutput.writeRawLine(line)
-        } else {
-            try StandardOutput.writeJSON(line)
+        // A stream may be a terminal. A line of CSV is already escaped.
+        var escaped: String { table == nil ? line.withUnicodeEscapes : line }
+        switch destination {
+        case .file(let file): try file.append(line)
+        case .stream(let stream): try stream.write(Array("\(escaped)\n".utf8))
+        case .standardOutput: try StandardOutput.writeRawLine(escaped)
         }
     }
 }

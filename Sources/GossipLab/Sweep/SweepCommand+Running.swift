@@ -41,9 +41,9 @@ extension SweepCommand {
         do {
             try makeRuns(of: &work)
         } catch let failure as SystemFailure {
-            throw InputFailure(
-                "'--output \(output ?? "")' cannot be written: \(failure). "
-                    + advice(for: failure, after: work))
+            let message = "'--output \(output ?? "")' cannot be written: \(failure)."
+            let advice = advice(for: failure, after: work)
+            throw InputFailure(advice.map { "\(message) \($0)" } ?? message)
         }
         Scenario.warnAboutUnusedCommands(in: work.sweep.newOutcomes)
 
@@ -58,7 +58,7 @@ extension SweepCommand {
 
     /// True if each run is printed, as a line of JSON or CSV, as soon as it has finished.
     private var printsRuns: Bool {
-        if output != nil { return false }
+        if output != nil || svg.namesStandardOutput { return false }
 
         // The CSV table must include the runs of `--skip`, so it is printed whole at the end.
         if format == .csv, !skip.isEmpty { return false }
@@ -70,7 +70,8 @@ extension SweepCommand {
     }
 
     private var printsSummary: Bool {
-        let printsSomethingElse = printsRuns || listJobs || format == .csv
+        let printsSomethingElse =
+            printsRuns || listJobs || format == .csv || svg.namesStandardOutput
         let isWholeSweep = shard == nil
         return isWholeSweep && !printsSomethingElse
     }
@@ -113,7 +114,7 @@ extension SweepCommand {
     /// Executes the missing runs. Stops early after Ctrl-C, or if another program changes the file.
     private func makeRuns(of work: inout SweepWork) throws {
         let file = work.file
-        let writer = makeWriter(for: work)
+        let writer = try makeWriter(for: work)
         try writer?.writeHeader()
 
         let totalCount = work.sweep.runs.count
@@ -134,20 +135,25 @@ extension SweepCommand {
     }
 
     /// Returns the writer for the finished runs; nil if they are neither stored nor printed.
-    private func makeWriter(for work: SweepWork) -> RunWriter? {
+    private func makeWriter(for work: SweepWork) throws -> RunWriter? {
+        let destination: RunWriter.Destination
         let isCSV: Bool
-        if let file = work.file {
-            isCSV = file.format == .csv
+        if let output {
+            destination = try work.file.map { .file($0) } ?? .stream(DirectOutput(path: output))
+            isCSV = try SweepFile.Format(ofFileAt: output) == .csv
         } else if printsRuns {
+            destination = .standardOutput
             isCSV = format == .csv
         } else {
             return nil
         }
-        return RunWriter(file: work.file, table: isCSV ? work.table : nil, job: work.jobForRun)
+        return RunWriter(
+            destination: destination, table: isCSV ? work.table : nil, job: work.jobForRun)
     }
 
-    private func advice(for failure: SystemFailure, after work: SweepWork) -> String {
-        let canResume = work.file?.format == .ndjson
+    private func advice(for failure: SystemFailure, after work: SweepWork) -> String? {
+        guard let file = work.file else { return nil }
+        let canResume = file.format == .ndjson
 
         if failure.isExternalChange {
             return canResume
@@ -155,7 +161,7 @@ extension SweepCommand {
                 : "Delete what is left of it, and repeat the command."
         }
 
-        // The cause is presumably a full disk.
+        guard failure.isLackOfSpace else { return nil }
         let state = "It has \(work.sweep.completedCount) of \(work.sweep.runs.count) runs"
         return canResume
             ? "\(state): make room and repeat the command, which resumes from there."
@@ -206,10 +212,12 @@ extension SweepCommand {
     }
 
     private func printTableOrNotes(of work: SweepWork, storedCount: Int) throws {
-        let notes = notes(on: work.sweep, storedCount: storedCount)
+        let notes = notes(on: work, storedCount: storedCount)
         if format == .csv {
             try work.printTable()
             if !work.sweep.isComplete { Scenario.printWarnings(notes) }
+        } else if svg.namesStandardOutput {
+            Scenario.printWarnings(notes)
         } else {
             for note in notes { try StandardOutput.writeLine(note) }
         }
@@ -217,7 +225,8 @@ extension SweepCommand {
 
     /// Returns the lines that say which runs exist, such as `PARTIAL  ended after 5 of 12 runs`.
     /// `storedCount` runs were in the files before this command.
-    private func notes(on sweep: Sweep, storedCount: Int) -> [String] {
+    private func notes(on work: SweepWork, storedCount: Int) -> [String] {
+        let sweep = work.sweep
         let count = sweep.runs.count
         var notes: [String] = []
 
@@ -234,7 +243,7 @@ extension SweepCommand {
 
         if !sweep.isComplete {
             var note = "PARTIAL  ended after \(sweep.completedCount) of \(count) runs"
-            if let output, output.hasSuffix(".ndjson") { note += "; repeat the command to resume" }
+            if work.file?.format == .ndjson { note += "; repeat the command to resume" }
             if let svg { note += "\n         \(svg) is drawn only for a complete sweep" }
             notes.append(note)
         }

@@ -33,7 +33,7 @@ struct SweepCommand: ParsableCommand {
         help: ArgumentHelp(
             """
             Collect the runs in a file whose name ends in .ndjson, for lines of JSON, which a \
-            later sweep continues, or .csv, for a new table.
+            later sweep continues, or .csv, for a new table; - is stdout.
             """, valueName: "file"))
     var output: String?
 
@@ -42,7 +42,9 @@ struct SweepCommand: ParsableCommand {
         in: 1...1_024)
     var parallel: Int?
 
-    @Option(help: ArgumentHelp("Draw the chart into this file.", valueName: "file"))
+    @Option(
+        help: ArgumentHelp(
+            "Draw the chart into this file; - prints only the chart.", valueName: "file"))
     var svg: String?
 
     @OptionGroup var axes: ComparisonOptions
@@ -90,9 +92,35 @@ struct SweepCommand: ParsableCommand {
     }
 
     mutating func validate() throws {
+        try checkStreams()
+        if output.namesStandardOutput {
+            // The runs are then printed, as they are without `--output`.
+            try checkFilesDiffer(outputs: ["--output": output, "--svg": svg])
+            format = format ?? (output?.hasSuffix(".csv") == true ? .csv : .ndjson)
+            output = nil
+        }
         try checkOutputs()
         plan = try SweepPlan(arguments: arguments, seedCount: seeds, commands: commands)
         try checkFilesDiffer(outputs: ["--output": output, "--svg": svg])
+    }
+
+    /// Refuses the options that cannot go with an output to a stream, such as `-` or a pipe.
+    private func checkStreams() throws {
+        if let output, listJobs, DirectOutput.isStream(output) {
+            throw ValidationError(
+                "'--list-jobs' looks for finished runs in '--output', and '\(output)' is not a "
+                    + "regular file: name one, or leave '--output' out.")
+        }
+        if let output, DirectOutput.isStandardOutput(output), format == .text {
+            throw ValidationError(
+                "'--format text' and '--output \(output)' both need standard output: name a file "
+                    + "for the runs.")
+        }
+        if let svg, DirectOutput.isStandardOutput(svg), let format {
+            throw ValidationError(
+                "'--format \(format)' and '--svg \(svg)' both need standard output: name a file "
+                    + "for the chart.")
+        }
     }
 
     private func checkOutputs() throws {
@@ -181,7 +209,8 @@ extension SweepCommand {
         \(GoalText.help)
 
         With --output, runs are appended to the file in order, one per line. Ctrl-C ends the sweep \
-        and prints a summary so far; a second Ctrl-C exits at once.
+        and prints a summary so far; a second Ctrl-C exits at once. A pipe or a device gets all \
+        runs, as lines of JSON unless its name ends in .csv.
 
         An .ndjson file has what 'gossip-lab run --format ndjson' prints, and the place of each \
         run in its sweep. The same command continues it where it ended. A file with runs of \

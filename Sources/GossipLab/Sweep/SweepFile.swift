@@ -18,8 +18,10 @@ final class SweepFile: Sendable {
         /// A table for spreadsheets, with a header. Sweeps write it, but cannot read it.
         case csv
 
+        /// A stream, such as `/dev/fd/3`, needs no extension, and then gets lines of JSON.
         init(ofFileAt path: String) throws {
-            guard let format = Self.allCases.first(where: { path.hasSuffix(".\($0)") }) else {
+            let named = Self.allCases.first { path.hasSuffix(".\($0)") }
+            guard let format = named ?? (DirectOutput.isStream(path) ? .ndjson : nil) else {
                 throw ValidationError(
                     "'--output \(path)' must end in .ndjson, for lines of JSON, or .csv, for a "
                         + "table.")

@@ -12,7 +12,7 @@ import Formats
 /// old and new runs are comparable.
 struct SweepWork {
     let plan: SweepPlan
-    /// The file of `--output`; nil if there is none.
+    /// The file of `--output`; nil if there is none, or if it is a stream.
     let file: SweepFile?
     var sweep: Sweep
     /// Returns the job of the run with a sweep index.
@@ -72,10 +72,10 @@ struct SweepWork {
             leavesAnswerToReport && Self.hasCriteria(otherThan: criteria, in: storedRuns)
     }
 
-    /// Returns the file of `--output`; nil if there is none. Also nil if `--list-jobs` finds no
-    /// such file, because listing must not create the file.
+    /// Returns the file of `--output`; nil if there is none, or a stream, which cannot be read.
+    /// Also nil if `--list-jobs` finds no such file, because listing must not create the file.
     private static func outputPath(of command: SweepCommand) -> String? {
-        guard let path = command.output else { return nil }
+        guard let path = command.output, !DirectOutput.isStream(path) else { return nil }
         if command.listJobs, !LineFile.exists(at: path) { return nil }
         return path
     }

@@ -11,9 +11,20 @@ extension ParsableCommand {
         // The words for each output in an error message.
         var names: [FileIdentity: String] = [:]
         if let identity = FileIdentity.standardOutput { names[identity] = "standard output" }
+        var printedName: String?
 
-        for case (let option, let path?) in outputs {
+        for case (let option, let path?) in outputs where path != "/dev/null" {
             let name = "'\(option) \(path)'"
+            // One output may take the place of what the command would print.
+            if DirectOutput.isStandardOutput(path) {
+                if let printedName {
+                    throw ValidationError(
+                        "\(printedName) and \(name) are both standard output: name a file for one.")
+                }
+                printedName = name
+                continue
+            }
+
             let otherOutput = names.updateValue(name, forKey: FileIdentity(path: path))
             let input = InputFiles.path(ofFileAt: path).map { "'\($0)'" }
             if let other = otherOutput ?? input {
@@ -21,4 +32,9 @@ extension ParsableCommand {
             }
         }
     }
+}
+
+extension String? {
+    /// True if this value of an option is `-`, or another name of standard output.
+    var namesStandardOutput: Bool { map(DirectOutput.isStandardOutput) ?? false }
 }

@@ -33,7 +33,7 @@ struct TraceCommand: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Write to this file; it appears when the trace is complete. (default: stdout)",
+            "Write to this file, which appears when the trace is complete, or to a pipe. (default: -, stdout)",
             valueName: "file"))
     var output: String?
 
@@ -77,46 +77,38 @@ struct TraceCommand: ParsableCommand {
         }
     }
 
-    /// Writes the trace to standard output, or atomically to a file. The only kind of file that it
-    /// overwrites is another trace.
+    /// Writes the trace to its output. The only kind of file that it overwrites is another trace.
     private func writeTrace(as encoder: some TraceEncoder) throws {
-        // Nil for standard output. The type is noncopyable, so it is used in place, as `file?`.
-        var file: AtomicFile?
-        do {
-            if let output {
-                file = try AtomicFile(
-                    path: output, mayReplaceKinds: NDJSONTrace.kinds + [ShiVizLog.kind])
+        guard let output, !DirectOutput.isStandardOutput(output) else {
+            try runScenario(encodingWith: encoder, writesToTerminal: StandardOutput.isTerminal) {
+                try StandardOutput.write($0)
             }
-        } catch {
-            throw InputFailure("'--output \(output ?? "")' cannot be made: \(error).")
+            return
         }
 
         do {
-            try runScenario(encodingWith: encoder) { block in
-                if file == nil {
-                    try StandardOutput.write(block)
-                } else {
-                    try file?.write(block)
-                }
+            var file = try OutputFile(
+                path: output, mayReplaceKinds: NDJSONTrace.kinds + [ShiVizLog.kind])
+            try runScenario(encodingWith: encoder, writesToTerminal: file.isTerminal) {
+                try file.write($0)
             }
-            try file.take()?.finish()
+            try file.finish()
         } catch let failure as SystemFailure {
-            let advice =
-                failure.isExternalChange
-                ? "repeat the command" : "make room, or name a file elsewhere"
-            throw InputFailure(
-                "'--output \(output ?? "")' cannot be written: \(failure): \(advice).")
+            var message = "'--output \(output)' cannot be written: \(failure)"
+            if failure.isExternalChange { message += ": repeat the command" }
+            if failure.isLackOfSpace { message += ": make room, or name a file elsewhere" }
+            throw InputFailure(message + ".")
         }
     }
 
     /// Runs the scenario, and passes its trace to `write` in blocks of whole lines.
     private func runScenario(
-        encodingWith encoder: some TraceEncoder, _ write: ([UInt8]) throws -> Void
+        encodingWith encoder: some TraceEncoder, writesToTerminal: Bool,
+        _ write: ([UInt8]) throws -> Void
     ) throws {
         var encoder = encoder
         var run = TracedRun(scenario)
 
-        let writesToTerminal = output == nil && StandardOutput.isTerminal
         let progressLine = ProgressLine(isVisible: !writesToTerminal)
         defer { progressLine.clear() }
 

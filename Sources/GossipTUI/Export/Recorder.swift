@@ -1,18 +1,18 @@
 import Drawing
 import Files
+import Platform
 
 /// The recorder of `--record`, which keeps everything that the dashboard shows: as an animated SVG
 /// (`ScreenSVG`) if the file's name ends in `.svg`, and for asciinema (`Asciicast`) if it ends in
-/// `.cast`.
+/// `.cast` or is a stream, such as a pipe.
 ///
-/// Call `record` for each screen, and `finish` at the end. The output goes to a temporary file,
-/// which `finish` renames to the user's path. An asciicast is written as it grows; an SVG is kept
-/// in memory, and written only by `finish`.
+/// Call `record` for each screen, and `finish` at the end. A file appears only then. An
+/// asciicast is written as it grows; an SVG is kept in memory, and written only by `finish`.
 struct Recorder: ~Copyable {
     /// The limit for an animated SVG, in bytes. Once it is exceeded, later screens are ignored.
     private static let maxSVGBytes = 30_000_000
 
-    private var file: AtomicFile
+    private var file: OutputFile
     private let isSVG: Bool
     /// The encoder of an asciicast; unused for an SVG.
     private var encoder = Asciicast()
@@ -25,15 +25,24 @@ struct Recorder: ~Copyable {
     /// Opens the file. Throws if `path` has other content than an earlier recording of ours.
     init(path: String) throws(SystemFailure) {
         let isSVG: Bool = path.hasSuffix(".svg")
-        guard isSVG || path.hasSuffix(".cast") else {
+        let isStream: Bool = DirectOutput.isStream(path)
+        guard isSVG || isStream || path.hasSuffix(".cast") else {
             throw SystemFailure("its name must end in .svg or .cast")
         }
-        let file: AtomicFile = try AtomicFile(
+        let file: OutputFile = try OutputFile(
             path: path, mayReplaceKinds: [isSVG ? ScreenSVG.fileKind : Asciicast.fileKind])
+        if file.isTerminal || DirectOutput.isStandardOutput(path) {
+            throw SystemFailure(
+                "the dashboard needs it for the screen: name a file, or print a recording with "
+                    + "'--print 120x40 --format cast'")
+        }
+
+        // If the reader of a pipe leaves, only the recording should end.
+        if isStream { signal(SIGPIPE, SIG_IGN) }
         self.init(file, isSVG: isSVG)
     }
 
-    private init(_ file: consuming AtomicFile, isSVG: Bool) {
+    private init(_ file: consuming OutputFile, isSVG: Bool) {
         self.file = file
         self.isSVG = isSVG
     }

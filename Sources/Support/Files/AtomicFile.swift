@@ -1,5 +1,6 @@
 import Platform
 import SystemPackage
+import Text
 
 /// A file that appears under its name only when it is complete.
 ///
@@ -8,12 +9,16 @@ import SystemPackage
 ///     try file.finish()    // Renames a.svg.part to a.svg.
 ///
 /// Regenerating a chart must be easy, but must never destroy another file. So only these files are
-/// replaced, and the last two only if they are not read-only:
+/// replaced, and only if the user may write them:
 ///
 /// - An empty file.
 /// - A file of a given `FileKind`, such as our charts, which is recognized by its first bytes. It
 ///   must not be one of the `InputFiles`, unless the kind `isUpdatedInPlace`.
 /// - A file that the caller wrote, and that nobody has changed since.
+///
+/// A replaced file keeps its owner, its group, its permissions and its hard links. Where renaming
+/// would lose one of these, or is impossible, the finished bytes are copied into the file instead,
+/// which is not atomic. Until then, only the user can read them. A new file follows the umask.
 ///
 /// After a failed write, the file is incomplete, and replaces no earlier file.
 ///
@@ -47,17 +52,7 @@ package struct AtomicFile: ~Copyable {
         try Self.checkReplaceable(path, kinds: kinds, ownFiles: ownFiles)
 
         let finalPath = FileIdentity.resolved(path)
-        let partPath = finalPath + ".part"
-        do {
-            try Self.checkReplaceable(partPath, kinds: kinds, isUnfinished: true)
-        } catch {
-            throw SystemFailure("'\(partPath)' is in the way: \(error)")
-        }
-
-        // Truncate only with the lock held: until then, another program may be writing the file.
-        var partFile = try LockedFile(
-            path: partPath, .writeOnly, options: [.create, .append, .noFollow])
-        try partFile.truncate(to: 0)
+        let partFile = try Self.createPartFile(for: finalPath, kinds: kinds)
 
         self.path = finalPath
         self.replaceableKinds = kinds
@@ -66,32 +61,78 @@ package struct AtomicFile: ~Copyable {
         self.writeFailure = nil
     }
 
+    /// Creates and locks the file that collects the bytes for `path`.
+    private static func createPartFile(
+        for path: String, kinds: [FileKind]
+    ) throws(SystemFailure) -> LockedFile {
+        let hasEarlierFile = Stat(path: path) != nil
+        var partPath = path + ".part"
+
+        // A file may be writable although its folder is not.
+        if hasEarlierFile, unsafe access(path.pathParts.folder, W_OK) != 0 {
+            let folder = Environment.value(of: "TMPDIR") ?? "/tmp"
+            partPath = "\(folder)/gossip-\(UInt64.random(in: 0 ... .max)).part"
+            guard unsafe access(folder, W_OK) == 0 else {
+                throw SystemFailure(
+                    "neither its directory nor '\(folder)' can hold the unfinished file: set "
+                        + "TMPDIR to a writable directory")
+            }
+        }
+
+        try removeLeftover(at: partPath, kinds: kinds)
+        return try LockedFile(
+            path: partPath, .readWrite, options: [.create, .exclusiveCreate, .append],
+            permissions: hasEarlierFile ? .ownerReadWrite : .readWriteForAll)
+    }
+
+    /// Deletes the `.part` file of a killed program. It is not used again, because it may have
+    /// other permissions, or somebody may have it open.
+    private static func removeLeftover(at path: String, kinds: [FileKind]) throws(SystemFailure) {
+        let inTheWay = "'\(path)' is in the way"
+        guard FileIdentity.linkTarget(path) == nil else {
+            throw SystemFailure("\(inTheWay): it is a symbolic link")
+        }
+        guard Stat(path: path) != nil else { return }
+        do {
+            try checkReplaceable(path, kinds: kinds, isUnfinished: true)
+        } catch {
+            throw SystemFailure("\(inTheWay): \(error)")
+        }
+
+        // Delete only with the lock held: until then, another program may be writing the file.
+        let leftover = try LockedFile(path: path, .writeOnly, options: [.create, .noFollow])
+        guard unsafe unlink(path) == 0 else {
+            throw SystemFailure("\(inTheWay): \(SystemFailure.fromErrno)")
+        }
+        _ = consume leftover
+    }
+
     /// Throws unless `path` is free, or has a file that may be replaced. `isUnfinished` is true for
     /// a leftover `.part` file, which may end within the first bytes that identify its kind.
     private static func checkReplaceable(
         _ path: String, kinds: [FileKind], ownFiles: Set<FileVersion> = [],
         isUnfinished: Bool = false
     ) throws(SystemFailure) {
-        guard let status = Stat(path: path) else { return }
+        guard let status = try Stat.ifPresent(at: path) else { return }
         try status.checkIsRegular()
+
+        // Renaming ignores the permissions of the file that it replaces, and so does root.
+        guard status.permissions.rawValue & writePermissions != 0 else {
+            throw SystemFailure("the file is read-only: delete it, or choose another name")
+        }
+        guard unsafe access(path, W_OK) == 0 else {
+            throw SystemFailure("\(SystemFailure.fromErrno): choose another name")
+        }
         if status.size == 0 { return }
 
         let isOwnFile = FileVersion(path: path).map(ownFiles.contains) ?? false
         let mayReplaceInput = isOwnFile || kinds.contains(where: \.isUpdatedInPlace)
-        if !mayReplaceInput, let input = InputFiles.path(ofFileAt: path) {
-            throw SystemFailure(
-                "it and the input '\(input)' are the same file: choose another name")
-        }
+        if !mayReplaceInput { try InputFiles.checkIsNoInput(path) }
 
         let isReplaceable =
             isOwnFile || kinds.contains { $0.matches(fileAt: path, isUnfinished: isUnfinished) }
         guard isReplaceable else {
             throw SystemFailure("a file of another kind exists: delete it, or choose another name")
-        }
-
-        // Renaming ignores the permissions of the file that it replaces.
-        guard status.permissions.rawValue & writePermissions != 0 else {
-            throw SystemFailure("the file is read-only: delete it, or choose another name")
         }
     }
 
@@ -110,10 +151,11 @@ package struct AtomicFile: ~Copyable {
         }
     }
 
-    /// Renames the file into place, replacing any earlier file.
+    /// Puts the file into place, replacing any earlier file.
     ///
     /// If a write has failed, or a file of another kind has appeared meanwhile, the earlier file
-    /// stays. What was written stays too, and the error contains the path of the `.part` file.
+    /// stays. Whenever the file cannot be put into place, what was written is kept, and the error
+    /// contains the path of the `.part` file.
     package consuming func finish() throws(SystemFailure) {
         if let writeFailure, partFile.length == 0 { throw writeFailure }
         try partFile.synchronize()
@@ -124,13 +166,16 @@ package struct AtomicFile: ~Copyable {
                 throw SystemFailure("\(writeFailure), so the earlier file stays")
             }
             try Self.checkReplaceable(path, kinds: replaceableKinds, ownFiles: ownFiles)
+
+            if try partFile.move(to: path) {
+                deletesPartFile = false
+            } else {
+                try partFile.overwrite(path)
+            }
         } catch {
             deletesPartFile = false
             throw SystemFailure("\(error); what was written is in '\(partFile.path)'")
         }
-
-        guard unsafe rename(partFile.path, path) == 0 else { throw SystemFailure.fromErrno }
-        deletesPartFile = false
     }
 
     deinit {

@@ -1,19 +1,26 @@
 import Platform
 package import SystemPackage
 
+extension FilePermissions {
+    /// The permissions with which to create a file, so that the umask decides who may use it.
+    package static var readWriteForAll: FilePermissions {
+        [.ownerReadWrite, .groupReadWrite, .otherReadWrite]
+    }
+}
+
 /// Opening files and reading them block by block, with errors as `SystemFailure`s.
 extension FileDescriptor {
     private static var blockSize: Int { 64 << 10 }
 
-    /// Opens a file like `FileDescriptor.open`. Child processes do not inherit the descriptor, and
-    /// a new file may be read and written by all whom the umask allows.
+    /// Opens a file like `FileDescriptor.open`. Child processes do not inherit the descriptor.
     static func openFile(
-        _ path: String, _ mode: AccessMode, options: OpenOptions = []
+        _ path: String, _ mode: AccessMode, options: OpenOptions = [],
+        permissions: FilePermissions = .readWriteForAll
     ) throws(SystemFailure) -> FileDescriptor {
         try SystemFailure.wrappingErrors {
             try open(
                 FilePath(path), mode, options: options.union(.closeOnExec),
-                permissions: [.ownerReadWrite, .groupReadWrite, .otherReadWrite])
+                permissions: permissions)
         }
     }
 

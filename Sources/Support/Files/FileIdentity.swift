@@ -13,7 +13,7 @@ package enum FileIdentity: Hashable, Sendable {
     case missing(path: String)
 
     /// The number of consecutive symbolic links that Linux follows.
-    private static let maxSymbolicLinks = 40
+    static let maxSymbolicLinks = 40
     private static let maxPathLength = 4_096
 
     package init(path: String) {

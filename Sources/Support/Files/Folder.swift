@@ -30,6 +30,9 @@ package enum Folder {
 
     /// Creates the folder at `path` and any missing parents.
     package static func create(_ path: String) throws(SystemFailure) {
+        guard path != "-" else {
+            throw SystemFailure("'-' is standard output: name a folder, such as './-'")
+        }
         if exists(path) { return }
 
         let parentWithSlash = path.pathParts.folder
@@ -59,6 +62,9 @@ package enum Folder {
         _ = fsync(folder.rawValue)
         try? folder.close()
     }
+
+    /// Flushes the entry of the file at `path` to disk, after it was created or renamed.
+    static func synchronize(containing path: String) { synchronize(path.pathParts.folder + ".") }
 
     /// Makes `path` a symbolic link to `target`, atomically. Errors are ignored.
     ///

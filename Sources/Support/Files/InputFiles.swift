@@ -20,6 +20,12 @@ package enum InputFiles {
         paths.withLock { $0[status.identity] = path == "-" ? "/dev/stdin" : path }
     }
 
+    /// Throws if the file at `output` is an input.
+    static func checkIsNoInput(_ output: String) throws(SystemFailure) {
+        guard let input = path(ofFileAt: output) else { return }
+        throw SystemFailure("it and the input '\(input)' are the same file: choose another name")
+    }
+
     /// Returns the path by which the file at `output` was read; nil if it is no input.
     package static func path(ofFileAt output: String) -> String? {
         let identity = FileIdentity(path: output)

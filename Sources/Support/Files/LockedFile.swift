@@ -17,11 +17,12 @@ package struct LockedFile: ~Copyable, Sendable {
     /// Throws if the file cannot be opened, or another program has a conflicting lock.
     init(
         path: String, _ mode: FileDescriptor.AccessMode,
-        options: FileDescriptor.OpenOptions = []
+        options: FileDescriptor.OpenOptions = [], permissions: FilePermissions = .readWriteForAll
     ) throws(SystemFailure) {
         let isShared = mode == .readOnly
         while true {
-            let descriptor = try Self.openDescriptor(path, mode, options: options)
+            let descriptor = try Self.openDescriptor(
+                path, mode, options: options, permissions: permissions)
             let file = LockedFile(path: path, descriptor: descriptor)
             try file.lock(isShared: isShared)
 
@@ -39,6 +40,8 @@ package struct LockedFile: ~Copyable, Sendable {
     /// Throws if that is impossible or another program is using the file.
     package init(appendingTo path: String) throws(SystemFailure) {
         try self.init(path: path, .readWrite, options: [.create, .append])
+        // A power failure may lose a new file unless its folder is synced too.
+        Folder.synchronize(containing: FileIdentity.resolved(path))
     }
 
     /// Creates a value for an open file, without locking it.
@@ -53,11 +56,13 @@ package struct LockedFile: ~Copyable, Sendable {
     }
 
     private static func openDescriptor(
-        _ path: String, _ mode: FileDescriptor.AccessMode, options: FileDescriptor.OpenOptions
+        _ path: String, _ mode: FileDescriptor.AccessMode, options: FileDescriptor.OpenOptions,
+        permissions: FilePermissions
     ) throws(SystemFailure) -> FileDescriptor {
         if mode == .readOnly { return try FileDescriptor.openInput(path) }
         do {
-            return try FileDescriptor.openFile(path, mode, options: options)
+            return try FileDescriptor.openFile(
+                path, mode, options: options, permissions: permissions)
         } catch {
             // With `.create`, the file itself need not exist.
             let isDirectoryMissing = error.isMissing && options.contains(.create)
@@ -82,14 +87,9 @@ package struct LockedFile: ~Copyable, Sendable {
 
     /// Throws if another program has moved, deleted, replaced or resized the file.
     func checkUnmodified() throws(SystemFailure) {
-        let status: Stat
-        do {
-            status = try SystemFailure.wrappingErrors { [path] in try Stat(FilePath(path)) }
-        } catch {
-            guard error.isMissing else { throw error }
+        guard let status = try Stat.ifPresent(at: path) else {
             throw SystemFailure(externalChange: "\(path) was deleted or moved")
         }
-
         guard isStillAtPath else {
             throw SystemFailure(externalChange: "another file replaced \(path)")
         }

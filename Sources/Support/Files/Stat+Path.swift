@@ -9,9 +9,20 @@ extension Stat {
         self = status
     }
 
+    /// Returns the status of the file at `path`; nil if there is no such file. Throws if that is
+    /// unknown, as for a cycle of symbolic links.
+    static func ifPresent(at path: String) throws(SystemFailure) -> Stat? {
+        do {
+            return try SystemFailure.wrappingErrors { try Stat(FilePath(path)) }
+        } catch {
+            guard error.isMissing else { throw error }
+            return nil
+        }
+    }
+
     func checkIsRegular() throws(SystemFailure) {
         if type == .directory { throw SystemFailure("it is a directory: give the name of a file") }
-        if type != .regular { throw SystemFailure("it is not a regular file") }
+        if type != .regular { throw SystemFailure("it is not a regular file: choose another name") }
     }
 
     var identity: FileIdentity {

@@ -9,6 +9,8 @@ package struct SystemFailure: Error, CustomStringConvertible {
     package let description: String
     /// True if there is no such file, as also for `a/b` if `a` is not a directory.
     package private(set) var isMissing = false
+    /// True if the disk is full, or a quota or the limit on a file's size is reached.
+    package private(set) var isLackOfSpace = false
     /// True if another program removed or changed the file while we were writing it.
     package private(set) var isExternalChange = false
     /// True if nothing is wrong with the file, but standard output has been sent to it.
@@ -36,6 +38,7 @@ package struct SystemFailure: Error, CustomStringConvertible {
         self.init("\(error)")
         let code = error as? Errno
         isMissing = code == .noSuchFileOrDirectory || code == .notDirectory
+        isLackOfSpace = code == .noSpace || code == .diskQuotaExceeded || code == .fileTooLarge
     }
 
     /// Returns the result of a system call, or throws its failure.

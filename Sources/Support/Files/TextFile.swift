@@ -10,6 +10,7 @@ import SystemPackage
 ///
 /// - `LineReader`: a file or a pipe, read one line at a time.
 /// - `AtomicFile`: an output file that appears only when it is complete.
+/// - `DirectOutput`: an output that is a stream, such as a pipe. An `OutputFile` is either kind.
 /// - `InputFiles`: the files that were read, which no output may replace.
 /// - `LineFile`: a file of whole lines, to which one program at a time appends.
 /// - `StandardOutput`, `StandardError`, `StatusLine`: results, messages and progress.

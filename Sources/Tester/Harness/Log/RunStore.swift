@@ -36,7 +36,7 @@ package final class RunStore {
             self.marker = Array(marker.utf8)
             descriptor = try .open(
                 FilePath(path), .writeOnly, options: [.create, .truncate, .closeOnExec],
-                permissions: [.ownerReadWrite, .groupRead, .otherRead])
+                permissions: .readWriteForAll)
         }
 
         /// Writes the buffered bytes. On failure, the file is left unchanged.

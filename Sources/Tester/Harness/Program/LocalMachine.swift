@@ -169,7 +169,7 @@ final class LocalMachine: Machine {
         do {
             return try .open(
                 FilePath(path), .writeOnly, options: [.create, .append, .closeOnExec],
-                permissions: [.ownerReadWrite, .groupRead, .otherRead])
+                permissions: .readWriteForAll)
         } catch {
             throw ProgramFailure(code: (error as? Errno)?.rawValue ?? EIO)
         }
