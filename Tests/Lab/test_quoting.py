@@ -6,7 +6,8 @@ import re
 
 import pytest
 
-from laboratory import output
+from laboratory import output, run
+from programs import NODE
 
 SHORT = ["--time-limit", "1", "--rate", "5"]
 CONTROLS = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202e]")
@@ -22,6 +23,38 @@ def test_the_printed_command_repeats_a_run_on_a_file_of_any_name(shell, name):
     (command,) = re.findall("^repeat +(.*)", text, re.MULTILINE)
     again = shell('sh -c "$(cat)"', input=command)
     assert (again.stdout, again.stderr) == (text, "")
+
+
+@pytest.mark.parametrize("name", ["-line.txt", "--line.txt", "--seed", "-h"])
+def test_the_printed_command_repeats_a_run_on_a_file_that_looks_like_an_option(shell, name):
+    pathlib.Path(name).write_text("a b\n")
+    text = output("run", f"--topology={name}", "--seed", "3", *SHORT)
+    (command,) = re.findall("^repeat +(.*)", text, re.MULTILINE)
+    again = shell(command)
+    assert (again.stdout, again.stderr) == (text, "")
+
+
+def test_listed_jobs_repeat_a_sweep_on_a_file_that_looks_like_an_option(shell):
+    pathlib.Path("-line.txt").write_text("a b\n")
+    sweep = ["sweep", "--topology=-line.txt", "--runs", "2", *SHORT]
+    jobs = shell(output(*sweep, "--list-jobs"))
+    assert (jobs.stdout, jobs.stderr) == (output(*sweep), "")
+
+
+def test_a_contender_may_look_like_an_option():
+    pathlib.Path("-line.txt").write_text("a b\n")
+    text = output("race", "--time-limit=1", "--rate=5", "--runs=1", "--", "-line.txt", "line")
+    assert "--topology=-line.txt" in text
+
+
+def test_the_tester_suggests_commands_for_a_store_that_looks_like_an_option(shell):
+    tested = run(
+        "test", "-w", "broadcast", "--seed", "1", "--node-count", "3", "--time-limit", "3",
+        "--rate", "20", "--store=-store", "--bin", NODE,
+        "--", "--protocol", "none", "--gossip-mode", "none")
+    (explain,) = re.findall("^explain +(.*) shows", tested.stdout, re.MULTILINE)
+    assert shell(explain).returncode == 0
+    assert "shrink ./-store/broadcast/" in tested.stdout
 
 
 def test_no_format_has_the_control_characters_of_a_name():

@@ -210,6 +210,7 @@ extension Scenario {
     /// Returns this scenario with the options that the user has typed, or with their preset in its
     /// place.
     fileprivate func applying(_ arguments: [String]) throws -> Scenario {
-        try ScenarioOptions.parse(reading: arguments, isTyped: true).scenario(base: self)
+        try ScenarioOptions.parse(reading: arguments.joiningDashedValues, isTyped: true)
+            .scenario(base: self)
     }
 }

@@ -75,6 +75,7 @@ extension Scenario {
 
     /// Returns the error that asks the user to add `--protocol`.
     private static func missingCodeFailure(for stored: ProtocolFile) -> InputFailure {
-        InputFailure(ProtocolFile.missingCodeMessage(for: stored.path.shellQuoted) + ".")
+        InputFailure(
+            ProtocolFile.missingCodeMessage(for: stored.path.asPathArgument.shellQuoted) + ".")
     }
 }

@@ -118,10 +118,10 @@ package enum BareWord {
     /// for a lesson or a folder, or else a similar name, or else the lists of all names.
     private static func alternatives(to word: String) -> String {
         if isLessonFile(word) {
-            return ". For a lesson, try: gossip-tui lesson \(word.shellQuoted)"
+            return ". For a lesson, try: gossip-tui lesson \(word.asPathArgument.shellQuoted)"
         }
         if Folder.exists(word) {
-            return ". For the folder of a test, try: gossip-tui --replay \(word.shellQuoted)"
+            return ". For the folder of a test, try: gossip-tui \(["--replay", word].shellCommand)"
         }
         return word.didYouMeanSuffix(
             among: allNames,

@@ -24,7 +24,7 @@ package enum HistoryFolder {
         }
         guard !hasLog, historyPath(in: path) != nil else { return nil }
         return "'\(path)' has only the clients' history, and no log of 'gossip-lab test'. "
-            + "'\(Launcher.lab.command(["judge", path]))' gives the verdict, and "
+            + "'\(Launcher.lab.command(["judge", path.asPathArgument]))' gives the verdict, and "
             + "'\(Launcher.dashboard.command(["test"]))' shows the node in a new run."
     }
 }

@@ -67,6 +67,12 @@ extension String {
         return "'" + replacingBytes(of: "'", with: "'\\''") + "'"
     }
 
+    /// The path as an argument without an option before it: `./-a.txt` for `-a.txt`, which would be
+    /// taken for an option. `-` stays, because it is standard input.
+    package var asPathArgument: String { looksLikeOption ? "./" + self : self }
+
+    fileprivate var looksLikeOption: Bool { utf8.first?.ascii == "-" && self != "-" }
+
     private var printfWord: String {
         // $(…) drops line feeds at the end, so those are written as $'\n'. The rest of the text
         // avoids the syntax $'…', because the shell dash lacks it.
@@ -121,8 +127,34 @@ extension String {
 }
 
 extension [String] {
-    /// The words as a command line for a shell.
-    package var shellCommand: String { map(\.shellQuoted).joined(separator: " ") }
+    /// The options whose value the user can name freely, so that it may begin with a dash.
+    private static let optionsWithNames: Set<String> = [
+        "--bin", "--build", "--data-dir", "--goal", "--latency-map", "--link-latency", "--nodes",
+        "--output", "--protocol", "--replay", "--scenario", "--set", "--solution", "--topology",
+        "--trace", "--value-keys", "--x-axis", "--y-axis",
+    ]
+
+    /// The words as a command line for a shell, which gives our programs the same arguments.
+    package var shellCommand: String {
+        joiningDashedValues.map(\.shellQuoted).joined(separator: " ")
+    }
+
+    /// The arguments with `--topology=-a.txt` in place of `--topology -a.txt`, whose value would be
+    /// taken for an option. The words after `--` belong to another program, and do not change.
+    package var joiningDashedValues: [String] {
+        var words: [String] = []
+        var rest = self[...]
+        while let word = rest.popFirst() {
+            if word == "--" { return words + [word] + rest }
+
+            if Self.optionsWithNames.contains(word), let value = rest.popFirst() {
+                words += value.looksLikeOption ? ["\(word)=\(value)"] : [word, value]
+            } else {
+                words.append(word)
+            }
+        }
+        return words
+    }
 
     /// The cells as a row of a CSV file, without a line break.
     package var csvRow: String { map(\.csvCell).joined(separator: ",") }

@@ -76,7 +76,7 @@ struct InvalidLine: Error, Equatable {
             "leave out the runs of one engine"
         case .otherEngine(let origin):
             "name another file, or continue with version \(origin.version); 'gossip-lab report "
-                + "\(path.shellQuoted)' shows the runs so far"
+                + "\(path.asPathArgument.shellQuoted)' shows the runs so far"
         case .otherSweep, .unusable(.invalidScenario):
             "repeat the command that wrote the file, or name another file"
         case .unusable(let failure) where lineNumber == 1 || failure.isSyntactic:
@@ -88,7 +88,7 @@ struct InvalidLine: Error, Equatable {
         case .cutOff:
             "make the run again"
         case .unusable:
-            "delete line \(lineNumber), for instance with sed -i.bak '\(lineNumber)d' \(path.shellQuoted)"
+            "delete line \(lineNumber), for instance with sed -i.bak '\(lineNumber)d' \(path.asPathArgument.shellQuoted)"
         }
     }
 }

@@ -14,10 +14,7 @@ struct RunFilePaths {
     let all: [String]
 
     init(_ paths: [String]) {
-        all = paths.map { path in
-            let looksLikeOption = path.hasPrefix("-") && path != "-"
-            return looksLikeOption ? "./\(path)" : path
-        }
+        all = paths.map(\.asPathArgument)
     }
 
     /// True if some lines came from a pipe, and so cannot be read again.

@@ -241,7 +241,7 @@ private struct ResultText {
             facts.append(Fact("explain", "\(command) shows that key's history"))
         }
         if let isValid = judgement.isValid, !isValid, run.isJudged {
-            let command = Launcher.lab.command(["shrink", folder])
+            let command = Launcher.lab.command(["shrink", folder.asPathArgument])
             facts.append(Fact("shrink", "\(command) finds a minimal run that fails like this"))
         }
         return facts

@@ -134,7 +134,8 @@ struct TestSeriesReport {
         let isIntermittent = kind.runs.count < outcomes.count
         details.append("repeat   \(repeatCommand(for: example, isIntermittent: isIntermittent))")
         if example.canBeShrunk {
-            details.append("shrink   \(Launcher.lab.command(["shrink", example.path]))")
+            let command = Launcher.lab.command(["shrink", example.path.asPathArgument])
+            details.append("shrink   \(command)")
         }
 
         return [Fact(kind.runs.count.times, title).line] + details.map { Fact("", $0).line }

@@ -41,8 +41,9 @@ struct ReplayCommand: ParsableCommand {
     func validate() throws {
         if let error = HistoryFolder.missingLogError(at: file) { throw ValidationError(error) }
         guard !Folder.exists(file) else {
+            let folder = file.asPathArgument.shellQuoted
             throw ValidationError(
-                "'\(file)' is no file from 'gossip-lab trace': it is a directory. If it has a run of 'gossip-lab test', 'gossip-tui --replay \(file.shellQuoted)' plays it, and 'gossip-lab report \(file.shellQuoted)' prints its results."
+                "'\(file)' is no file from 'gossip-lab trace': it is a directory. If it has a run of 'gossip-lab test', 'gossip-tui --replay \(folder)' plays it, and 'gossip-lab report \(folder)' prints its results."
             )
         }
     }

@@ -182,9 +182,10 @@ struct RunFile: ~Copyable {
         case .partial:
             return "give a file with whole runs"
         case .series(let count):
-            let file = lines.path == "-" ? "FILE" : lines.path.shellQuoted
-            let option = protocolFiles.first.map { " --protocol \($0.path.shellQuoted)" } ?? ""
-            return "repeat them with 'gossip-lab run --scenario \(file)\(option) --runs \(count) "
+            let file = lines.path == "-" ? "FILE" : lines.path
+            let protocolOption = protocolFiles.first.map { ["--protocol", $0.path] } ?? []
+            let options = (["--scenario", file] + protocolOption).shellCommand
+            return "repeat them with 'gossip-lab run \(options) --runs \(count) "
                 + "--format json', and compare the digests"
         default:
             return NumberedLines.wrongFileAdvice

@@ -102,7 +102,9 @@ struct TraceFile: ~Copyable {
         if isLogOfTest {
             throw lines.failure(
                 "it is the log of real nodes, which never run twice in the same way",
-                advice: "'gossip-lab report \(lines.path.shellQuoted)' shows its results")
+                advice:
+                    "'gossip-lab report \(lines.path.asPathArgument.shellQuoted)' shows its results"
+            )
         }
 
         let format = json.value(at: "trace")

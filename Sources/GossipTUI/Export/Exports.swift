@@ -100,12 +100,10 @@ struct Exports {
     /// race, a warning that the session file has only the first cluster.
     private func closingRemark(sessionPath path: String) -> String {
         if let contender { return "the session has \(contender) only" }
-        if let store { return "--replay \(store.shellQuoted) shows the run again" }
+        if let store { return "\(["--replay", store].shellCommand) shows the run again" }
 
-        let protocolOption = session.scenario.protocolFile.map {
-            " --protocol \($0.path.shellQuoted)"
-        }
-        return "--scenario \(path)\(protocolOption ?? "") opens it again"
+        let protocolOption = session.scenario.protocolFile.map { ["--protocol", $0.path] } ?? []
+        return "\((["--scenario", path] + protocolOption).shellCommand) opens it again"
     }
 
     /// Writes the `curves`, if there are any. Returns the written files, and a `clause` that

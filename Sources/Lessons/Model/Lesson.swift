@@ -52,6 +52,6 @@ package struct Lesson: Hashable, Sendable {
         // The command is meant to be shared, and an absolute path means nothing on another
         // computer.
         let file = name.hasPrefix("/") ? String(name.split(separator: "/").last ?? "") : name
-        return ["lesson", file, chapter.name, "--solution", attempt.movesText]
+        return ["lesson", file.asPathArgument, chapter.name, "--solution", attempt.movesText]
     }
 }

@@ -329,7 +329,8 @@ struct WatchedTest: RealRun {
     /// prints it is returned instead.
     private func advice(on mistake: Mistake) -> String {
         guard mistake.kind.isMissedLimit, !mistake.advice.isEmpty else { return mistake.adviceLine }
-        return "Run 'gossip-lab report \(store ?? "FILE")' to read the advice."
+        let folder = store?.asPathArgument.shellQuoted ?? "FILE"
+        return "Run 'gossip-lab report \(folder)' to read the advice."
     }
 
     /// Returns the counterexample of the final judgement or, before the end, the first one found;

@@ -40,10 +40,11 @@ class Program:
                 f"write {generator}(random.getrandbits(32))"
             )
         if not classes:
+            program = f"./{path}" if path.startswith("-") else path
             raise ProtocolError(
                 "the file defines no protocol: begin with 'from gossip_lab import Node' and "
                 "'class MyProtocol(Node):'. To judge a Maelstrom node instead, use "
-                f"'gossip-lab test --challenge 3b --bin {path}'"
+                f"'gossip-lab test --challenge 3b --bin {program}'"
             )
         self.protocol: type[Node] = classes[-1]
         self._is_one_of_several = len(set(classes)) > 1

@@ -39,10 +39,11 @@ extension TestOptions {
             throw ValidationError("'--bin \(bin)' is a folder: name a program.")
         case .notExecutable where Self.isProtocolFile(bin):
             throw ValidationError(
-                "'\(bin)' is a protocol file: write '--protocol \(bin.shellQuoted)'.")
+                "'\(bin)' is a protocol file: write '--protocol \(bin.asPathArgument.shellQuoted)'."
+            )
         case .notExecutable:
-            throw ValidationError(
-                "'--bin \(bin)' may not be run: type 'chmod +x \(bin.shellQuoted)' first.")
+            let file = bin.asPathArgument.shellQuoted
+            throw ValidationError("'--bin \(bin)' may not be run: type 'chmod +x \(file)' first.")
         }
     }
 
@@ -54,7 +55,7 @@ extension TestOptions {
 
         let option = Self.isProtocolFile(word) ? "--protocol" : "--bin"
         return ValidationError(
-            "name the program with '--bin'. Did you mean '\(option) \(word.shellQuoted)'?")
+            "name the program with '--bin'. Did you mean '\([option, word].shellCommand)'?")
     }
 
     /// Throws if `bin` is source code, such as `main.c`, or a command that compiles it, such as

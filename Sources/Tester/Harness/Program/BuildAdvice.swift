@@ -28,7 +28,8 @@ struct BuildAdvice: CustomStringConvertible {
 
     /// Creates the advice for a source file or a project folder; nil if the name suggests that it
     /// needs no compiler.
-    init?(source path: String) {
+    init?(source: String) {
+        let path = source.asPathArgument
         guard let advice = Self.ofProject(in: path) ?? Self.ofFile(at: path) else { return nil }
         self = advice
     }
