@@ -15,8 +15,8 @@ from laboratory import output, refusal, run
 from programs import DASHBOARD, NODE, PATIENCE, ROOT
 
 STORED = ROOT / "Tests/PromisesTests/Stored"
-RELEASES = [STORED / f"0.{minor}.0" for minor in (6, 7, 8, 9, 10, 11, 12, 13, 14)]
-V6, V7, V8, V9, V10, V11, V12, V13, V14 = RELEASES
+RELEASES = [STORED / f"0.{minor}.0" for minor in (6, 7, 8, 9, 10, 11, 12, 13, 14, 15)]
+V6, V7, V8, V9, V10, V11, V12, V13, V14, V15 = RELEASES
 EXPECTED = {release: json.loads((release / "expected.json").read_text()) for release in RELEASES}
 # Its expected.json lacks these statuses, which are those of version 0.10.0.
 EXPECTED[V10]["stores"] = {
@@ -25,7 +25,7 @@ EXPECTED[V10]["stores"] = {
 COUNTED_STORES = EXPECTED[V12].pop("stores")
 ADVISED_STORES = {
     release / name: expected
-    for release in (V13, V14) for name, expected in EXPECTED[release].pop("stores").items()}
+    for release in (V13, V14, V15) for name, expected in EXPECTED[release].pop("stores").items()}
 RUNS = {**EXPECTED[V7]["generators"], **EXPECTED[V8]["generators"], **EXPECTED[V8]["latencies"]}
 SERIES = [
     V6 / "report-seeds.json", V9 / "report-runs.json", V11 / "report-series.json",
@@ -94,11 +94,22 @@ def commands_in(path):
     for pattern in (
         "report-*.json", "session*.json", "sweep.ndjson", "sweep-p*json", "trace*json", "runs*json")
     for path in release.glob(pattern)
-    if path not in SERIES))
+    if path not in SERIES and "earlier" not in path.name))
 def test_a_stored_run_is_the_same_again(name):
     code = [f"--protocol={file}.py" for file in ("protocol", "mean") if file in name]
     text = output("replay", STORED / name, *code, cwd=(STORED / name).parent if code else None)
     assert "as in the file" in text and "not compared" not in text
+
+
+@pytest.mark.parametrize("name", EXPECTED[V15]["runs"])
+def test_a_reopened_run_keeps_its_members(name):
+    stored = without(json.loads((V15 / name).read_text()), "version")
+    assert as_released(report("--scenario", V15 / name), stored) == stored
+
+
+@pytest.mark.parametrize("name, digest", EXPECTED[V15]["traces"].items())
+def test_a_trace_has_its_digest(name, digest):
+    assert digest in output("replay", V15 / name)
 
 
 @pytest.mark.parametrize("path", SERIES, ids=str)
@@ -238,13 +249,14 @@ def test_the_dashboard_exports_the_same_tables(start_in_terminal, path, expected
         assert_keeps_cells(path.with_name(name), exported.read_text())
 
 
-@pytest.mark.parametrize("name, words", EXPECTED[V14]["screens"].items())
-def test_a_reopened_session_shows_its_comparison(name, words):
-    code = ["--protocol", "protocol.py"] if "protocol" in name else []
+@for_each("screens")
+def test_a_reopened_session_shows_its_comparison(path, expected):
+    code = ["--protocol", "protocol.py"] if "protocol" in path.name else []
     screen = subprocess.run(
-        [DASHBOARD, "--scenario", name, *code, "--print", "120x40"],
-        cwd=V14, capture_output=True, text=True, timeout=PATIENCE, check=True).stdout
-    assert [word for word in words if word not in screen.replace(",", "")] == []
+        [DASHBOARD, "--scenario", path.name, *code, "--print", "120x40"],
+        cwd=path.parent, capture_output=True, text=True, timeout=PATIENCE, check=True).stdout
+    figures = [word.replace(",", "") for word in expected]
+    assert [figure for figure in figures if figure not in screen.replace(",", "")] == []
 
 
 @pytest.mark.parametrize("options, words", EXPECTED[V14]["node"].items())
@@ -263,7 +275,7 @@ def test_a_configuration_finds_its_latency_map():
     assert EXPECTED[V14]["config"] in screen
 
 
-@pytest.mark.parametrize("release", [V9, V11, V12, V14], ids=str)
+@pytest.mark.parametrize("release", [V9, V11, V12, V14, V15], ids=str)
 def test_a_race_keeps_its_members(release):
     stored = json.loads((release / "race.json").read_text())
     text = run(*shlex.split(EXPECTED[release]["race"]), "--format", "json").stdout
@@ -301,7 +313,7 @@ def test_a_sweep_is_continued_and_its_columns_keep_their_places(release, options
         assert ("--legacy-memberlist" in ended.stderr) == bool(options)
     assert_keeps_lines(stored, lines_of("sweep.ndjson"))
     # The tables of later versions are from other sweeps, and are among their "tables".
-    if release not in (V10, V11, V12, V13, V14):
+    if release not in (V10, V11, V12, V13, V14, V15):
         output(*words[:-1], "sweep.csv", *options)
         assert_keeps_cells(release / "sweep.csv", pathlib.Path("sweep.csv").read_text())
 

@@ -1,5 +1,6 @@
 """A node that keeps its values in a folder: crashes, full disks, and others in the same folder."""
 
+import json
 import pathlib
 import resource
 import shutil
@@ -42,6 +43,12 @@ def test_the_values_of_the_latest_release_are_read(start):
 def test_the_values_of_three_lives_in_version_0_12_0_are_read(start):
     shutil.copytree(ROOT / "Tests/PromisesTests/Stored/0.12.0/values", "data/deep")
     assert start(*KEEPING).read() == [1, 2, "three", {"k": 4}]
+
+
+def test_the_values_of_version_0_15_0_are_read(start):
+    release = ROOT / "Tests/PromisesTests/Stored/0.15.0"
+    shutil.copytree(release / "values", "data/deep")
+    assert start(*KEEPING).read() == json.loads((release / "expected.json").read_text())["values"]
 
 
 def test_nodes_with_any_names_share_a_folder_and_not_a_file(start):

@@ -67,11 +67,20 @@ import Testing
         #expect(done.map(\.isCorrect) == [true, false] && done.last?.bestSolution == "link n0 n4")
     }
 
+    @Test func `The progress has its chapters of a course`() throws {
+        let lesson = try #require(try Lesson.named("article"))
+        let text = try StoredFile.text("0.15.0/progress.ndjson")
+        let progress = try StoredFile.withFile(text) { LearnerProgress(path: $0) }
+        let done = lesson.chapters.filter { progress[$0, of: lesson].isDone }
+        #expect(Set(done.map(\.name)) == ["trade-off", "four-designs"])
+    }
+
     @Test(arguments: [
         "0.8.0/session-gossipsub", "0.9.0/session-partition", "0.10.0/session-origin",
         "0.11.0/session-default-node", "0.12.0/session-durable", "0.13.0/session-control",
         "0.13.0/session-partition", "0.13.0/session-reset", "0.14.0/session-closed",
         "0.14.0/session-predecessor", "0.14.0/session-steady", "0.14.0/session-steady-off",
+        "0.15.0/session-faults", "0.15.0/session-intervals", "0.15.0/session-large",
     ])
     func `The table of a session keeps its cells`(name: String) throws {
         let run = ClusterRun(

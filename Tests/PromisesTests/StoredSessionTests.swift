@@ -142,6 +142,7 @@ import Testing
         "0.12.0/session-durable", "0.12.0/session-version", "0.13.0/session-control",
         "0.13.0/session-partition", "0.13.0/session-reset", "0.14.0/session-closed",
         "0.14.0/session-predecessor", "0.14.0/session-steady", "0.14.0/session-steady-off",
+        "0.15.0/session-faults", "0.15.0/session-intervals", "0.15.0/session-large",
     ])
     func aSessionSinceEngine3OpensWithItsDigest(name: String) throws {
         let session = try StoredFile.session(at: StoredFile.path("\(name).json"))

@@ -166,7 +166,7 @@ package struct Session: Equatable {
     /// 1. The protocol file or the simulation may have changed since the session was saved:
     ///    `mine.py has changed since this run was saved, so the run may differ`.
     /// 2. An earlier release seems to have printed the `--do` line, so the run imitates it:
-    ///    `memberlist as in 0.6.0; for today's, begin '--do' with version=0.15.0`.
+    ///    `memberlist as in 0.6.0; for today's, begin '--do' with version=0.16.0`.
     /// 3. The session is from a version of the simulation engine that gives other events.
     package var replayWarning: String? {
         if let changeWarning { return changeWarning }
