@@ -100,8 +100,8 @@ import Testing
         ("--topology star --node-count 1", ["--topology star", "--node-count", "2 or more"]),
         ("--topology ring --node-count 1", ["--topology ring", "--node-count", "2 or more"]),
         ("--topology total --node-count 1001", ["--topology total", "at most 1000"]),
-        ("--rate 1000000 --time-limit 1000000", ["--rate", "--time-limit", "at most 1000000000"]),
-        ("--node-count 1000000 --rate 1000", ["--node-count", "--rate", "at most 2000000000"]),
+        ("--rate 1000000 --time-limit 1000000", ["--rate", "--time-limit", "limit is 1.5 GB"]),
+        ("--node-count 1000000 --rate 1000", ["--node-count", "--rate", "limit is 5.5 GB"]),
         ("--node-count 1 --nemesis kill,loss", ["--nemesis loss", "needs links", "--node-count"]),
     ]
 

@@ -7,8 +7,8 @@ import time
 
 from programs import LABORATORY, PATIENCE
 
-# Hours of work in a single run, and too many runs to wait for.
-LONG_RUN = ["--time-limit", "500000"]
+# A run near the limit on memory, and too many runs to wait for.
+LONG_RUN = ["--time-limit", "80000"]
 MANY_RUNS = ["--topology", "grid,heap", "--seeds", "100000"]
 
 

@@ -108,7 +108,8 @@ import Text
             "4: 'max < 800' must end with a value with its unit, as in 'max < 800ms'"
         ),
         ("check: diameter < 8,5", "4: 'diameter < 8,5' must end with a value"),
-        ("scenario: --topology total --node-count 300 --rate 1000000", "2: this takes more than"),
+        ("scenario: --topology total --node-count 300 --rate 1000", "2: this takes more than"),
+        ("scenario: --topology total --node-count 300 --rate 1000000", "GB of memory"),
         ("check: diameter = 7", "4: the run has diameter 8, not 7"),
         ("check: rounds = 7", "4: the run has no value for 'rounds'"),
         ("check: nodes at 9 = 25", "4: 'nodes at 9' is after the end at 2 s"),

@@ -31,7 +31,8 @@ import Testing
     }
 
     @Test func `A run stops near its limit, even within one instant`() throws {
-        let fields = "scenario: --node-count 100 --batch-interval 1us --send-empty-batches"
+        let fields =
+            "scenario: --node-count 100 --batch-interval 1us --send-empty-batches --latency 10"
         var run = MeteredRun(try Example.chapter(fields).scenes[0].scenario)
         let isDone = run.run(until: .zero + .seconds(2), workLimit: 2_000)
         let work = run.work

@@ -22,3 +22,9 @@ def test_a_chapter_says_that_its_clients_are_off(start_in_terminal):
         "# Load\n\n## Steady\n\n"
         "```gossip\ndo: broadcast n0@0.1 rest 1s@0.2\nuntil: 1\n```\n\nText.\n")
     start_in_terminal(DASHBOARD, "lesson", "mine.md").wait_for("the clients are off")
+
+
+def test_a_command_that_would_fill_the_memory_is_refused(dashboard):
+    session = dashboard("--node-count", "1")
+    session.press(":rest 1us\r")
+    session.wait_for("GB of memory")

@@ -24,7 +24,7 @@ struct ValuePacer: Sendable {
     static let burst = (count: Workload.burstSize, gap: TimeSpan.milliseconds(5))
 
     /// The time between values once the clock has stood still: the shortest `--value-interval`.
-    private static let gapAfterStandstill = TimeSpan.milliseconds(1)
+    fileprivate static let gapAfterStandstill = TimeSpan.milliseconds(1)
 
     private let mode: Mode
     /// The earliest time for the next value, which is initially the end of the warm-up.
@@ -144,4 +144,13 @@ struct ValuePacer: Sendable {
 extension Workload {
     /// The number of values in a burst of the `ValuePacer`.
     package static let burstSize = 8
+
+    /// Returns the values per second of a `ValuePacer` that waits for `wait` after each value, or
+    /// after each burst.
+    package static func valueRate(afterEvery wait: TimeSpan, inBursts: Bool) -> Double {
+        guard inBursts else {
+            return 1 / (wait == .zero ? ValuePacer.gapAfterStandstill : wait).inSeconds
+        }
+        return Double(burstSize) / (wait + ValuePacer.burst.gap * Int64(burstSize - 1)).inSeconds
+    }
 }

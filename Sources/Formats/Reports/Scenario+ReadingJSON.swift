@@ -19,7 +19,7 @@ extension Scenario {
         }
         try Self.checkNames(in: object)
 
-        self = try GivenSettings(Self.givenSettings(in: object)).scenario()
+        self = try GivenSettings(Self.givenSettings(in: object)).scenarioOfAnyCost()
 
         // A null time limit means that there is none. For other options, null gives the default.
         if object["time-limit"] == .null { workload.timeLimit = nil }

@@ -133,7 +133,8 @@ extension LiveCommand {
             let settings = effect.namedSettings
             try checkCanChangeWhileRunning(settings)
 
-            let changed = try ScenarioOptions.parse(reading: arguments).scenario(base: scenario)
+            let given = try ScenarioOptions.parse(reading: arguments).given
+            let changed = try given.scenarioOfAnyCost(base: scenario)
             try checkNodeCount(of: changed, after: line, over: scenario)
             return changes(of: settings, to: changed).map(LiveCommand.change)
         }

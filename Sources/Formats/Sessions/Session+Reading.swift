@@ -20,6 +20,7 @@ extension Session {
             try self.init(json, traceEnd: JSONValue(endOfTraceAt: path, head: json)) {
                 try $0.loadingProtocol(from: given)
             }
+            try checkEstimate()
         } catch {
             let message = "'--scenario \(path)': \(error)"
             let endsSentence = message.last.map(".?!".contains) ?? false

@@ -106,7 +106,7 @@ package struct SessionOptions: ParsableArguments {
         let mayGuessRelease = !options.hasBareWords
         return try options.given.session(
             commandText: commands.joined(separator: " "),
-            in: options.scenario(base: .dashboardBase),
+            in: options.given.scenarioOfAnyCost(base: .dashboardBase),
             mayGuessRelease: mayGuessRelease, checksMessages: checksMessages)
     }
 
@@ -116,7 +116,8 @@ package struct SessionOptions: ParsableArguments {
 
         // A preset or `--do` is always refused, and other options only if they change the scenario.
         let isAlwaysRefused = options.presetWasGiven || hasCommands
-        if try isAlwaysRefused || options.scenario(base: session.scenario) != session.scenario {
+        let stored = session.scenario
+        if try isAlwaysRefused || options.given.scenarioOfAnyCost(base: stored) != stored {
             throw ValidationError(
                 "'--scenario' describes the whole run: leave the other scenario options out.")
         }
@@ -140,6 +141,7 @@ extension GivenSettings {
             let line = try SessionLine(commands)
             let session = try line.sessionChoosingModels(
                 in: scenario, given: self, mayGuessRelease: mayGuessRelease)
+            try session.checkEstimate()
             return checksMessages ? try session.checkingMessageCommands(of: line) : session
         } catch {
             throw ValidationError("'--do': \(error)")

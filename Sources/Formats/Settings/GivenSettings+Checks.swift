@@ -80,15 +80,11 @@ extension GivenSettings {
     // MARK: Size limits
 
     private static var maxNodesWithVectors: Int { 4_000 }
-    private static var maxOperations: Int { 1_000_000_000 }
-    /// The limit on the number of values times the number of nodes, each of which holds them all.
-    private static var maxHeldValues: Int { 1_000_000_000 }
 
     func checkSizeLimits(of scenario: Scenario, knowsNodeCount: Bool) throws {
         try checkTopologySize(of: scenario)
         if knowsNodeCount { try checkVectorSize(of: scenario) }
         try checkValueSize(of: scenario)
-        try checkWorkloadSize(of: scenario)
     }
 
     private func checkTopologySize(of scenario: Scenario) throws {
@@ -141,30 +137,6 @@ extension GivenSettings {
             "with '--protocol \(traits.name)', '--value-size' is at most \(largest), not "
                 + "\(scenario.workload.valueSize): a value must fit into a packet of \(packetSize)."
         )
-    }
-
-    private func checkWorkloadSize(of scenario: Scenario) throws {
-        // A run that ends at convergence spreads a single value, whatever its rate.
-        if scenario.endsAtConvergence { return }
-
-        // Half of the operations broadcast a value, and the other half are reads.
-        let seconds = scenario.workload.timeLimit?.inSeconds ?? 0
-        let operations = 2 * scenario.workload.valueRate * seconds
-        guard operations <= Double(Self.maxOperations) else {
-            throw ValidationError(
-                "'--rate' times '--time-limit' is at most \(Self.maxOperations) operations, "
-                    + "not \(Int(operations)).")
-        }
-
-        let values = operations / 2
-        let heldValues = values * Double(scenario.nodeCount)
-        guard heldValues <= Double(Self.maxHeldValues) else {
-            // The message doubles both numbers, because `--rate` also counts the reads.
-            throw ValidationError(
-                "\(Int(values)) values at \(scenario.nodeCount) nodes do not fit into memory: lower "
-                    + "'--node-count', '--rate' or '--time-limit' until their product is at most "
-                    + "\(2 * Self.maxHeldValues), not \(Int(2 * heldValues)).")
-        }
     }
 
     // MARK: Settings without a use

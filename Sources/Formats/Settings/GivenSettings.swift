@@ -110,8 +110,19 @@ package struct GivenSettings: Sendable {
     /// in the scenario are left out; otherwise they are errors. `knowsNodeCount` is false if the
     /// settings do not determine the size of the cluster, as for a node under Maelstrom. Fan-outs
     /// and the nodes of faults are then not checked. Throws a `ValidationError` if settings
-    /// contradict each other or exceed a limit.
+    /// contradict each other or exceed a limit, such as those of `RunEstimate`.
     package func scenario(
+        base: Scenario = Scenario(), knowsNodeCount: Bool = true, skipsInactive: Bool = false
+    ) throws -> Scenario {
+        let scenario = try scenarioOfAnyCost(
+            base: base, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
+        try RunEstimate(scenario).check()
+        return scenario
+    }
+
+    /// Returns the scenario without checking its `RunEstimate`. This is for a stored run that may
+    /// only be read, and for a run whose commands and end are yet to be added.
+    func scenarioOfAnyCost(
         base: Scenario = Scenario(), knowsNodeCount: Bool = true, skipsInactive: Bool = false
     ) throws -> Scenario {
         if let fanout = settingsByName[Setting.fanout.name] {
@@ -142,7 +153,7 @@ package struct GivenSettings: Sendable {
         _ fanout: GivenSetting, base: Scenario, knowsNodeCount: Bool, skipsInactive: Bool
     ) throws -> Scenario {
         let others = removing([fanout.name])
-        let withoutFanout = try others.scenario(
+        let withoutFanout = try others.scenarioOfAnyCost(
             base: base, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
 
         guard let ownSetting = try withoutFanout.fanoutSetting(fanout.text) else {
@@ -153,7 +164,7 @@ package struct GivenSettings: Sendable {
         }
 
         let spelledOut = others.adding(GivenSettings([ownSetting]))
-        return try spelledOut.scenario(
+        return try spelledOut.scenarioOfAnyCost(
             base: base, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
     }
 

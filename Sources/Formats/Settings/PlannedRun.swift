@@ -83,7 +83,7 @@ package struct PlannedRun {
         return reliesOnAnnouncements && mayKillNodes
     }
 
-    private var mayKillNodes: Bool {
+    var mayKillNodes: Bool {
         if scenario.nemesis.families.contains(.kill) { return true }
         let scheduled: [LiveCommand] = scenario.faults.map { .strike($0.fault) }
         return (scheduled + allCommands).contains(where: Self.killsNodes)

@@ -1,3 +1,4 @@
+import Engine
 import Files
 import Formats
 
@@ -88,6 +89,12 @@ struct NumberedLines: ~Copyable {
     /// Returns an error about `line`, by default the last line read.
     func failure(_ reason: String, line: Int? = nil, advice: String) -> InputFailure {
         InputFailure("'\(path)', line \(line ?? lineNumber): \(reason): \(advice).")
+    }
+
+    /// Throws if `scenario`, which is stored in `line`, exceeds a limit of `RunEstimate`.
+    func checkEstimate(of scenario: Scenario, line: Int) throws(InputFailure) {
+        guard let excess = RunEstimate(scenario).excess else { return }
+        throw InputFailure("'\(path)', line \(line): \(excess).")
     }
 
     /// Throws unless `line`, the last line read, equals `expected`, which includes the line break.

@@ -140,6 +140,7 @@ struct RunFile: ~Copyable {
             throw lines.failure("\(error)", line: lineNumber, advice: advice(for: error))
         }
 
+        try lines.checkEstimate(of: run.scenario, line: lineNumber)
         var scenario = try run.scenario.withProtocolCode(from: protocolFiles)
 
         // By default, a replay stops waiting for a killed node after the last command: the fault

@@ -29,6 +29,12 @@ extension Session {
             throw InputFailure("'\(file.path)': \(error): \(advice).")
         }
 
+        do {
+            try checkEstimate()
+        } catch {
+            throw InputFailure("'\(file.path)': \(error)")
+        }
+
         let storedText = contents.text
         let expected = origin.comparableJSON(from: newExport(like: json), like: storedText)
 
