@@ -13,7 +13,7 @@ package struct ControlMessage: Hashable, Sendable {
     /// there is none.
     package let data: [UInt8]
     /// True if a protocol file sent the message, whose verb then has no built-in meaning.
-    var isFromProtocolFile = false
+    package var isFromProtocolFile = false
 
     /// A number in a message of a protocol file.
     package enum Number {
@@ -69,6 +69,10 @@ extension Message.Content {
         // The payload is a batch even for one value. The simulator stores a dissemination with the
         // payload `.one` as a bare value, which would lose the control message.
         self.init(kind: kind, payload: .batch(values), controlMessages: [controlMessage])
+    }
+
+    package init(kind: Message.Kind, payload: Message.Payload, _ controlMessage: ControlMessage) {
+        self.init(kind: kind, payload: payload, controlMessages: [controlMessage])
     }
 
     package var controlMessage: ControlMessage? { controlMessages.first }

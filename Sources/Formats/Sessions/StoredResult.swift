@@ -52,22 +52,21 @@ package struct StoredResult: Equatable {
 
     /// Runs `scenario`, and returns a notice unless that proves to be the stored run.
     ///
-    /// The run goes on while `isWanted` returns true, by default as long as it is small. A protocol
-    /// file is not run, because it may print.
-    package func noticeAfterRunning(
-        _ scenario: Scenario,
-        while isWanted: (RunProgress) -> Bool = { $0.eventCount <= maxCheckedEvents }
-    ) -> String? {
+    /// The run goes on only as long as it is small. A protocol file is not run, because it may
+    /// print.
+    func noticeAfterRunning(_ scenario: Scenario) -> String? {
         let canRun = scenario.plannedDuration != nil && protocolFileName == nil
-        guard canRun, let isSame = isResult(of: scenario, while: isWanted) else {
+        guard canRun, let isSame = isResult(of: scenario) else {
             return release.uncheckedNotice
         }
         return isSame ? nil : mismatchNotice
     }
 
     /// Returns true if a run of `scenario` has this result; nil if there is nothing to compare, or
-    /// if `isWanted` has stopped the run.
-    private func isResult(of scenario: Scenario, while isWanted: (RunProgress) -> Bool) -> Bool? {
+    /// if the run is too long.
+    private func isResult(of scenario: Scenario) -> Bool? {
+        let isWanted = { (progress: RunProgress) in progress.eventCount <= Self.maxCheckedEvents }
+
         if !hasDigest, let eventCount {
             var run = TracedRun(scenario)
             while run.nextPiece() != nil {

@@ -125,19 +125,17 @@ package struct TraceReader {
     }
 
     /// Reads what a message carries: `"kind":"repair","values":[0],"says":"retry"`.
+    ///
+    /// Every member counts towards the size of the message, from which a `ValueJourney` computes
+    /// its time in the sender's queue.
     private func sentContent(_ members: Members) throws -> Message.Content {
-        let values = try members.values()
         let kind = Message.Kind(rawValue: try members.text("kind")) ?? .dissemination
+        let payload = try members.payload()
+        guard members.has("says") else { return Message.Content(kind: kind, payload: payload) }
 
-        // `says` has the protocol's own name for the message. Without it, a built-in protocol's
-        // retry would be taken for anti-entropy, which has the same `kind`.
-        let isBuiltInProtocol = scenario.protocolFile == nil
-        if isBuiltInProtocol, case .string(let verb) = members.line.value(at: "says") {
-            return Message.Content(kind, carrying: values, ControlMessage(verb))
-        }
-
-        let payload: Message.Payload = values.count == 1 ? .one(values[0]) : .batch(values)
-        return Message.Content(kind: kind, payload: payload)
+        var control = try members.controlMessage()
+        control.isFromProtocolFile = scenario.protocolFile != nil
+        return Message.Content(kind: kind, payload: payload, control)
     }
 
     /// Counts one more copy of a message, and returns the message; nil if it is not in flight.
@@ -168,6 +166,8 @@ private struct Members {
     let nodesByName: [String: NodeID]
     /// The number of values that were broadcast before this line.
     let valueCount: Int
+
+    func has(_ key: String) -> Bool { line.value(at: key) != nil }
 
     func isNull(_ key: String) -> Bool { line.value(at: key) == .null }
 
@@ -215,9 +215,29 @@ private struct Members {
     func nodes(_ key: String) throws -> NodeSet { NodeSet(try list(key).map { try node($0) }) }
 
     /// Reads `"values":[17]`; none if the member is missing.
-    func values() throws -> [ValueID] {
-        guard line.value(at: "values") != nil else { return [] }
-        return try list("values").map(valueID)
+    private func values(_ key: String) throws -> [ValueID] {
+        has(key) ? try list(key).map(valueID) : []
+    }
+
+    /// Reads the `values` of a message, with its `wanted` values, or else its `digest`.
+    func payload() throws -> Message.Payload {
+        if has("digest") { return .digest(ValueSet(try values("digest"))) }
+
+        let carried = try values("values")
+        if has("wanted") { return .difference(carried, wanted: ValueSet(try values("wanted"))) }
+        return carried.count == 1 && !has("says") ? .one(carried[0]) : .batch(carried)
+    }
+
+    /// Reads `"says":"graft","about":[7],"numbers":"0 12"`, and any `data` of a protocol file.
+    func controlMessage() throws -> ControlMessage {
+        let words = has("numbers") ? try text("numbers").split(separator: " ") : []
+        let numbers = words.compactMap { Int($0) }
+        guard numbers.count == words.count else {
+            throw ValidationError("'numbers' must be whole numbers with spaces between them")
+        }
+        return ControlMessage(
+            try text("says"), naming: try values("about"), numbers: numbers,
+            data: has("data") ? Array(try text("data").utf8) : [])
     }
 
     /// Reads `"value":17`.

@@ -58,17 +58,20 @@ extension ExplainCommand {
             journey.state = repeated.state
             journey.timerDueAfterEnd = repeated.timerDueAfterEnd
         }
-        let showProgress = { (progress: RunProgress) in progressLine.update { progress.text } }
 
         do {
             if file.canBeRepeated {
-                _ = try file.verify(while: showProgress, record)
+                _ = try file.verify(
+                    while: { progress in progressLine.update { progress.text } }, record)
                 addStateOfMissingValue(in: file.scenario)
             } else {
-                let end = try file.read(
+                let comparison = try file.read(
                     while: { number in progressLine.update { "line \(number)" } }, record)
-                if let end, file.isSameRunToday(end: end, while: showProgress) {
-                    addStateOfMissingValue(in: file.scenario)
+                if comparison == .same { addStateOfMissingValue(in: file.scenario) }
+                if comparison == .different,
+                    let cause = file.origin.mismatchCause(in: file.scenario)
+                {
+                    Scenario.printWarnings(["\(cause.reason); the events are those of the file"])
                 }
             }
         } catch {

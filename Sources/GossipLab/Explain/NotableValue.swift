@@ -66,8 +66,8 @@ enum NotableValue: String, EnumerableFlag {
         return try value(inTraceAt: path, showing: progressLine)
     }
 
-    /// Simulates the trace's scenario again if this release wrote it, and otherwise
-    /// measures the trace's events.
+    /// Takes the value from the report on a new run if that has the trace's events, and otherwise
+    /// from the events alone, which do not show whether a missing value is still spreading.
     private func value(inTraceAt path: String, showing progressLine: ProgressLine) throws
         -> ValueID?
     {
@@ -75,21 +75,26 @@ enum NotableValue: String, EnumerableFlag {
         let firstLine = try lines.readFirstEntry()
         var file = try TraceFile(firstLine, followedBy: lines)
 
-        if file.canBeRepeated {
-            let report = Experiment(file.scenario).run { progress in
-                progressLine.update { progress.text }
-            }
-            return value(in: report)
+        if !file.canBeRepeated {
+            var measurements = Measurements(nodeCount: file.scenario.nodeCount)
+            let comparison = try file.read(
+                while: { lineNumber in progressLine.update { "line \(lineNumber)" } },
+                { entry in measurements.fold(entry.event, at: entry.instant) })
+            guard comparison == .same else { return value(in: measurements) }
         }
 
-        var measurements = Measurements(nodeCount: file.scenario.nodeCount)
-        _ = try file.read(
-            while: { lineNumber in progressLine.update { "line \(lineNumber)" } },
-            { entry in measurements.fold(entry.event, at: entry.instant) })
+        try file.checkEstimate()
+        let report = Experiment(file.scenario).run { progress in
+            progressLine.update { progress.text }
+        }
+        return value(in: report)
+    }
 
+    private func value(in measurements: Measurements) -> ValueID? {
         let ledger = measurements.ledger
         guard ledger.valueCount > 0 else { return Self.valueOfEmptyRun }
-        return self == .lost ? ledger.firstMissingValue : ledger.slowestValue
+        guard self == .lost else { return ledger.slowestValue }
+        return measurements.workload.lost.first ?? ledger.firstMissingValue
     }
 
     private func value(in log: inout TestLog, showing progressLine: ProgressLine) throws -> ValueID?

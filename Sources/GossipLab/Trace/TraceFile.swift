@@ -8,9 +8,9 @@ import Maelstrom
 /// end. There are two ways to get its events:
 ///
 /// - `verify` runs the scenario again, and compares every line. `gossip-lab explain` prefers this,
-///   because it then trusts no edited line, and need not rebuild the nodes' state from text.
+///   because it then trusts no edited line.
 /// - `read` takes the lines as they are. It is for a trace that may not be repeatable: one from a
-///   protocol file, or from another version.
+///   protocol file, or from another version. It also tells whether a new run has the same events.
 ///
 /// The file is read during the run, so it may be a pipe and have any length.
 struct TraceFile: ~Copyable {
@@ -128,6 +128,8 @@ struct TraceFile: ~Copyable {
 
     // MARK: Verifying
 
+    func checkEstimate() throws(InputFailure) { try lines.checkEstimate(of: scenario, line: 1) }
+
     /// Runs the scenario again, compares each event with its line, and then passes it to `take`.
     ///
     /// Returns the number of events and their digest. Returns nil if `shouldContinue`, which is
@@ -140,6 +142,7 @@ struct TraceFile: ~Copyable {
         _ take: (TimedEvent) -> Void = { _ in }
     ) throws(InputFailure) -> (eventCount: Int, digest: UInt64)? {
         if let headFailure { throw headFailure }
+        try checkEstimate()
 
         // A trace has only the hash of its protocol file, so take the code from the user's files.
         let runnable = try scenario.withProtocolCode(from: protocolFiles)
@@ -217,46 +220,36 @@ struct TraceFile: ~Copyable {
         )
     }
 
-    // MARK: Reading without a run
+    // MARK: Reading the file's own events
 
-    /// Passes the events to `take` as they are in the file, without a new run.
+    /// Passes the events to `take` as they are in the file, and compares them with a new run.
     ///
     /// It calls `shouldContinue` with the number of the last line, and stops if that returns false.
-    /// Returns the line that ends the trace; nil if it was stopped. Throws an error about the first
-    /// line that is not an event, or if the file ends early.
+    /// Returns nil if it was stopped. Throws an error about the first line that is not an event, or
+    /// if the file ends early.
     mutating func read(
         while shouldContinue: (Int) -> Bool, _ take: (TimedEvent) -> Void
-    ) throws(InputFailure) -> JSONValue? {
+    ) throws(InputFailure) -> TraceComparison.Outcome? {
         var reader = TraceReader(
             nodeNames: (0..<scenario.nodeCount).map { "\(NodeID($0))" }, scenario: scenario)
+        var comparison = TraceComparison(of: scenario, storedBy: origin)
         while shouldContinue(lines.lineNumber) {
             guard let line = try lines.next() else {
                 throw missingEnd(advice: Self.malformedFileAdvice)
             }
             do {
                 let json = try JSONValue(parsing: line.bytes[...])
-                if json.value(at: "event") == "end" { return json }
-                // `readEvent` returns nil for an event of an unknown kind, which is skipped.
-                if let entry = try reader.readEvent(json) { take(entry) }
+                if json.value(at: "event") == "end" { return comparison.outcome(atEnd: line) }
+
+                // `readEvent` returns nil for an event of an unknown kind, which is skipped. The
+                // new run's own event is preferred, because a line only names what has changed,
+                // such as a topology from a file.
+                let stored = try reader.readEvent(json)
+                if let entry = comparison.nextEvent(matching: line) ?? stored { take(entry) }
             } catch {
                 throw lines.failure("\(error)", advice: Self.malformedFileAdvice)
             }
         }
         return nil
-    }
-
-    /// Returns true if the trace, which `read` has read up to its `end`, is from another release
-    /// and a new run has the same result. Prints a notice if the run differs.
-    func isSameRunToday(end: JSONValue, while shouldContinue: (RunProgress) -> Bool) -> Bool {
-        guard scenario.protocolFile == nil, let stored = StoredResult(end, of: scenario, by: origin)
-        else { return false }
-        guard let notice = stored.noticeAfterRunning(scenario, while: shouldContinue) else {
-            return true
-        }
-
-        if !ProgressLine.isInterrupted {
-            Scenario.printWarnings(["\(notice); the events are those of the file"])
-        }
-        return false
     }
 }
