@@ -3,6 +3,7 @@
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 
 import pytest
@@ -78,7 +79,7 @@ def test_the_countdown_follows_the_pace_of_the_build(project):
     assert left == list(range(500, 299, -1))
 
 
-def install(page):
+def install(page, status=0):
     """Installs an archive that has the programs and one manual page. Returns the lines printed."""
     files = ["./bin/gossip-lab", "./bin/gossip-tui", "./bin/maelstrom-broadcast", f"./{page}",
              "./share/gossip-tui/files"]
@@ -90,9 +91,10 @@ def install(page):
         ln -s gossip-tui bin/gossip-lab; ln bin/gossip-tui bin/maelstrom-broadcast
         printf '%s\\n' {" ".join(files)} >share/gossip-tui/files
         cd ..; tar -czf packed.tar.gz packed; echo packed.tar.gz""")
-    return subprocess.run(
-        ["scripts/install", "--prefix", "home"], capture_output=True, text=True, check=True
-    ).stderr.splitlines()
+    ended = subprocess.run(
+        ["scripts/install", "--prefix", "home"], capture_output=True, text=True, check=False)
+    assert ended.returncode == status, ended.stderr
+    return ended.stderr.splitlines()
 
 
 def test_the_program_is_installed_once_under_three_names(project):
@@ -110,3 +112,66 @@ def test_installing_again_replaces_files_and_does_not_write_into_them(project):
         assert running.read() == "old.1\n"
     assert pathlib.Path("home/bin/maelstrom-broadcast").read_text() == "new.1\n"
     assert sorted(os.listdir("home")) == ["bin", "new.1", "share"]
+
+
+SOLUTION = "#!/bin/sh\n: >was-started\n"
+
+
+def write(path, text):
+    path = pathlib.Path("home", path)
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.unlink(missing_ok=True)
+    path.write_text(text)
+    path.chmod(0o755)
+
+
+def install_without_checksums():
+    """Leaves what the script of version 0.15.0 did."""
+    write("bin/gossip-tui", "\0Watch values spread through a gossiping cluster. Press ?\0")
+    os.symlink("gossip-tui", "home/bin/gossip-lab")
+    os.link("home/bin/gossip-tui", "home/bin/maelstrom-broadcast")
+    write("old.1", "")
+    files = "bin/gossip-lab bin/gossip-tui bin/maelstrom-broadcast old.1 share/gossip-tui/files"
+    write("share/gossip-tui/files", "".join(f"./{file}\n" for file in files.split()))
+
+
+def contents():
+    return {path: path.read_bytes() for path in pathlib.Path("home").rglob("*") if path.is_file()}
+
+
+def test_an_installation_without_checksums_is_replaced(project):
+    install_without_checksums()
+    install("new.1")
+    assert pathlib.Path("home/bin/maelstrom-broadcast").read_text() == "new.1\n"
+    assert not os.path.exists("home/old.1")
+
+
+@pytest.mark.parametrize("name", ["gossip-lab", "gossip-tui", "maelstrom-broadcast"])
+@pytest.mark.parametrize("earlier", [None, "with checksums", "without checksums"])
+def test_a_foreign_program_stops_the_installation_before_the_build(project, earlier, name):
+    if earlier == "with checksums":
+        install("old.1")
+        shutil.rmtree("packed")
+    elif earlier:
+        install_without_checksums()
+    write(f"bin/{name}", SOLUTION)
+    before = contents()
+
+    assert f"  {project}/home/bin/{name}" in install("new.1", status=1)
+    assert contents() == before
+    assert not os.path.exists("packed") and not os.path.exists("was-started")
+
+
+def test_a_foreign_file_that_only_the_archive_reveals_stops_the_installation(project):
+    install("old.1")
+    write("new.1", "my notes")
+    before = contents()
+    assert f"  {project}/home/new.1" in install("new.1", status=1)
+    assert contents() == before
+
+
+def test_uninstalling_keeps_a_program_that_has_replaced_ours(project):
+    remedy = install("page.1")[-1].removeprefix("to remove them: ")
+    write("bin/maelstrom-broadcast", SOLUTION)
+    subprocess.run(["sh", "-c", remedy], check=True)
+    assert contents() == {pathlib.Path("home/bin/maelstrom-broadcast"): SOLUTION.encode()}
