@@ -14,6 +14,7 @@
 #include <ncurses.h>
 // Terminfo. Its macros (columns, lines, tab ...) would clash in C; Swift does not see them.
 #include <term.h>
+#include <wchar.h>
 
 // Returns the number of columns that a character takes, -1 if the locale cannot show it. It is part
 // of POSIX, but glibc declares it only if a macro is defined before its first header, and this
@@ -63,7 +64,18 @@ static inline void *curses_keyboard(void) {
     return pad;
 }
 
-static inline int curses_read(void *keyboard, wint_t *code) { return wget_wch(keyboard, code); }
+// Returns the next byte or the code of a special key; ERR if there is none.
+static inline int curses_read(void *keyboard) { return wgetch(keyboard); }
+
+// Returns the code of the character that the bytes encode in the locale; -1 if they are invalid,
+// and -2 if they are only its start. Swift's Glibc module lacks `mbrtowc`.
+static inline int curses_decode(const char *bytes, size_t count) {
+    mbstate_t state = {0};
+    wchar_t code = 0;
+    const size_t length = mbrtowc(&code, bytes, count, &state);
+    if (length == (size_t)-1) return -1;
+    return length == (size_t)-2 ? -2 : (int)code;
+}
 
 // Returns a string from the terminal's description by its terminfo name; NULL if there is none.
 static inline const char *curses_capability(const char *name) {

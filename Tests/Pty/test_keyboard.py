@@ -64,3 +64,31 @@ def test_a_reply_of_the_terminal_is_no_key(dashboard, reply):
     session = dashboard()
     session.press(f":before{reply}after")
     session.wait_for(":beforeafter")
+
+
+@pytest.mark.parametrize("terminal", ["xterm-256color", "screen-256color", "vt100"])
+def test_older_mouse_reports_and_eight_bit_replies_are_no_keys(dashboard, terminal):
+    reports = [
+        b"\x1b[M q!", b"\x1b[M0!q", b"\x1b[M \x7fq", b"\x1b[M \xc3q", b"\x1b[M \x90q",
+        b"\x1b[M q\xe2", b"\x1b[M \xc3\xa9", b"\x1b[M q!", b"\xc2\x90>q\xc2\x9c", b"\x90>q\x9c",
+        b"\x9d\xe2\x9c\x93q\x07", b"\x9b0 q", b"\x1b]l\xe9q\x07"]
+    session = dashboard(environment={"TERM": terminal})
+    os.write(session.controller, b":before" + b"".join(reports) + b"after")
+    session.wait_for(":beforeafter")
+
+
+# A pause of two seconds would end the paste.
+@pytest.mark.alone
+@pytest.mark.parametrize("start, rest, text", [
+    ("\x1b[200~abc", "def\rq\x1b[201~", "abcdef"), ("\x1bP>|abc", "def\x1b\\", "after")])
+def test_a_resize_ends_no_paste_and_no_reply(dashboard, start, rest, text):
+    session = dashboard(columns=120, rows=40)
+    session.press(" :before")
+    session.wait_for(":before")
+    session.press(start)
+    # After such a pause, a single input counts as typed.
+    session.wait_for_silence(0.15)
+    session.resize(120, 41)
+    session.wait_until(lambda: ":before" in session.row(40), "the line in the new last row")
+    session.press(rest + "after")
+    session.wait_for(f":before{text}")

@@ -5,14 +5,17 @@
 ///
 /// The opener is `P` (DCS), `]` (OSC), `_` (APC), `^` (PM) or `X` (SOS). We ask for no such reply,
 /// but tmux passes on those that come too late for itself. As keys, their text would run commands.
+/// Esc and the opener may also arrive as one 8-bit control, such as U+0090 for `Esc P`.
 ///
 /// Esc and an opener are also an Alt key, so an unterminated string may be that key and the keys
 /// after it. This type judges by the content, and `KeyReader` by the timing.
 struct ControlString {
-    /// The number of inputs before the body.
+    /// The number of inputs in Esc and an opener.
     static let openingLength = 2
 
     private let opener: Unicode.Scalar
+    /// True if the string begins with an 8-bit control, which nobody types.
+    let isEightBit: Bool
     /// The text so far.
     let body: KeyReader.Inputs
     /// The inputs after the body, from the terminator on.
@@ -20,12 +23,13 @@ struct ControlString {
 
     /// Reads the string with which `inputs` begin; nil if they begin with anything else.
     init?(startOf inputs: KeyReader.Inputs) {
-        guard inputs.first == .escape, let second = inputs.dropFirst().first, second.opensString,
-            let opener = second.scalar
-        else { return nil }
+        isEightBit = inputs.first != .escape
+        let fromOpener = isEightBit ? inputs : inputs.dropFirst()
+        guard let first = fromOpener.first, let opener = first.scalar else { return nil }
+        guard isEightBit ? first.opensEightBitString : first.opensString else { return nil }
 
         self.opener = opener
-        body = inputs.dropFirst(Self.openingLength).prefix(while: \.isPartOfString)
+        body = fromOpener.dropFirst().prefix(while: \.isPartOfString)
         rest = inputs[body.endIndex...]
     }
 
@@ -39,9 +43,11 @@ struct ControlString {
 
     /// The number of inputs that belong together; nil if the string is incomplete.
     var length: Int? {
-        let lengthWithBody = Self.openingLength + body.count
+        let lengthWithBody = (isEightBit ? 1 : Self.openingLength) + body.count
         if let terminatorLength { return lengthWithBody + terminatorLength }
-        if rest.isEmpty || (rest == [.escape] && !body.isEmpty) { return nil }
+
+        let mayBeAltKey = body.isEmpty && !isEightBit
+        if rest.isEmpty || (rest == [.escape] && !mayBeAltKey) { return nil }
 
         // Another key or sequence has broken the string off.
         return mayBeTyped ? Self.openingLength : lengthWithBody
@@ -64,7 +70,7 @@ struct ControlString {
     var mayBeTyped: Bool {
         // The replies of DCS and OSC are well known, so another start is good evidence of typing.
         let maxTypedCount = (opener == "P" || opener == "]") ? 8 : 1
-        return !beginsLikeReply && body.count <= maxTypedCount
+        return !isEightBit && !beginsLikeReply && body.count <= maxTypedCount
     }
 }
 
@@ -72,10 +78,15 @@ extension CursesScreen.Input {
     /// True if this input begins a control string when it follows Esc.
     var opensString: Bool { scalar.map("P]_^X".unicodeScalars.contains) ?? false }
 
+    /// True for the 8-bit controls DCS, SOS, OSC, PM and APC.
+    var opensEightBitString: Bool {
+        scalar.map("\u{90}\u{98}\u{9d}\u{9e}\u{9f}".unicodeScalars.contains) ?? false
+    }
+
     /// True for the terminators of one character: BEL, the 8-bit ST, and CAN and SUB, which cancel.
     fileprivate var endsString: Bool {
         scalar.map("\u{07}\u{9c}\u{18}\u{1a}".unicodeScalars.contains) ?? false
     }
 
-    fileprivate var isPartOfString: Bool { scalar != nil && self != .escape && !endsString }
+    fileprivate var isPartOfString: Bool { mayBePayload && !endsString }
 }

@@ -5,10 +5,7 @@ extension CursesScreen {
         case character(Unicode.Scalar)
         /// A special key that curses has recognized, such as an arrow.
         case key(Key)
-        /// The start of a mouse report, where curses has recognized it. The rest of the report
-        /// follows as characters.
-        case mouse
-        /// Anything that the dashboard has no use for, such as a function key.
+        /// Anything that the dashboard has no use for, such as a function key or an invalid byte.
         case other
     }
 }
@@ -17,6 +14,9 @@ extension CursesScreen {
 ///
 ///     Esc   [               1;5                C
 ///           opensSequence   isPartOfSequence   endsSequence
+///
+/// Some terminals send one *8-bit control* in place of Esc and the opener, such as U+009B (CSI) for
+/// `Esc [`.
 extension CursesScreen.Input {
     static let escape = character("\u{1b}")
 
@@ -26,9 +26,24 @@ extension CursesScreen.Input {
     /// True if this input begins an escape sequence when it follows Esc.
     var opensSequence: Bool { self == .character("[") || self == .character("O") }
 
-    /// True for the digits and semicolons of a mouse report.
-    var isPartOfMouseReport: Bool {
-        if case .character("0"..."9") = self { true } else { self == .character(";") }
+    /// Esc and the opener for which this 8-bit control stands, if it begins an escape sequence;
+    /// otherwise nil.
+    var sevenBitOpening: [Self]? {
+        switch self {
+        case .character("\u{9b}"): [.escape, .character("[")]
+        case .character("\u{8f}"): [.escape, .character("O")]
+        default: nil
+        }
+    }
+
+    /// True if this input may be a byte of a reply's text, or of a mouse report in the X10 format.
+    /// These can have any byte but Esc: an invalid one, and the one that curses reads as Backspace.
+    var mayBePayload: Bool {
+        switch self {
+        case .character: self != .escape
+        case .key(let key): key == .backspace
+        case .other: true
+        }
     }
 
     /// True for the characters that may stand between the start of a sequence and its end: the

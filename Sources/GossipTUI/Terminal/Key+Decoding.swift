@@ -13,16 +13,16 @@ extension Key {
         let rest = inputs.dropFirst()
         if rest.isEmpty { return inputs.first.flatMap(decode(single:)) }
 
-        // A mouse report. Its start, `Esc [ <`, arrives as the single input `.mouse` if curses has
-        // recognized it, and otherwise as three characters.
-        if inputs.first == .mouse { return Mouse(report: rest).map(Key.mouse) }
+        // Without Esc, several inputs are a control string with an 8-bit opening.
+        guard inputs.first == .escape else { return nil }
+
         if rest.starts(with: Mouse.reportPrefix) {
             return Mouse(report: rest.dropFirst(Mouse.reportPrefix.count)).map(Key.mouse)
         }
 
         if rest.count > 1, ControlString(startOf: inputs) != nil { return nil }
 
-        // Anything else begins with Esc, and is an Alt key or an escape sequence.
+        // Anything else is an Alt key or an escape sequence.
         let isSequence = rest.first?.opensSequence ?? false
         guard isSequence else { return decode(rest)?.withAlt }
         let sequence = String(String.UnicodeScalarView(rest.compactMap(\.scalar)))
@@ -71,7 +71,7 @@ extension Key {
             .control(Character(Unicode.Scalar(UInt8(ascii: "a") - 1 + UInt8(scalar.value))))
         case .character(let scalar) where scalar.properties.generalCategory != .control:
             .character(Character(scalar))
-        case .character, .mouse, .other: nil
+        case .character, .other: nil
         }
     }
 

@@ -72,6 +72,9 @@ struct KeyReader {
     private var lastArrival: ContinuousClock.Instant?
     /// The text so far while a paste is in progress; otherwise nil.
     private var pasted: String.UnicodeScalarView?
+    /// True if the paste in progress began with an 8-bit control. Only then does one end it,
+    /// because terminals remove Esc from pasted text, but not always these controls.
+    private var isPasteEightBit = false
 
     private var isHolding: Bool { [.heldEscape, .heldOpener, .heldString].contains(state) }
 
@@ -134,6 +137,7 @@ struct KeyReader {
         if leftover == [.escape] { return isPasting ? .pastedEscape : .heldEscape }
 
         if let string = ControlString(startOf: leftover[...]) {
+            if string.isEightBit { return .string }
             if string.body.isEmpty { return .releasedStringOpening }
             return string.mayBeTyped ? .heldString : .string
         }
@@ -224,20 +228,30 @@ struct KeyReader {
     private mutating func takeKeys(from inputs: inout Inputs) -> [Key] {
         var keys: [Key] = []
         while let length = Self.lengthOfFirstKey(in: inputs, isPasted: isPasting) {
-            let first = inputs.prefix(length)
+            let raw = inputs.prefix(length)
+            let first = withSevenBitOpening(raw)
             inputs = inputs.dropFirst(length)
 
             if first.elementsEqual(Paste.startMarker) {
-                if !isPasting { pasted = String.UnicodeScalarView() }
+                guard !isPasting else { continue }
+                pasted = String.UnicodeScalarView()
+                isPasteEightBit = raw.first != .escape
             } else if first.elementsEqual(Paste.endMarker) {
                 keys += endPaste()
             } else if isPasting {
-                pasted?.append(contentsOf: first.compactMap(\.scalar))
+                pasted?.append(contentsOf: raw.compactMap(\.scalar))
             } else if let key = Key.decode(first) {
                 keys.append(key)
             }
         }
         return keys
+    }
+
+    /// Returns `inputs` with Esc and an opener in place of an 8-bit control that begins a sequence.
+    private func withSevenBitOpening(_ inputs: Inputs) -> Inputs {
+        let isPlainText = isPasting && !isPasteEightBit
+        guard !isPlainText, let opening = inputs.first?.sevenBitOpening else { return inputs }
+        return Inputs(opening + Array(inputs.dropFirst()))
     }
 
     /// Returns true if a paste is in progress whose end marker seems to be lost: the `pause` before
@@ -251,7 +265,7 @@ struct KeyReader {
         // Pasted text usually arrives in large chunks, so a single key after a pause counts as
         // typed, unless it is the end marker itself.
         let isSingleKey = inputs.count == 1 || Self.lengthOfFirstKey(in: inputs) == inputs.count
-        return isSingleKey && !inputs.elementsEqual(Paste.endMarker)
+        return isSingleKey && !withSevenBitOpening(inputs).elementsEqual(Paste.endMarker)
     }
 
     /// Ends the paste in progress, if there is one, and returns its text as a single key.
@@ -272,21 +286,18 @@ struct KeyReader {
 
     /// Returns the number of inputs in the first key or mouse report; nil if there is none or it is
     /// incomplete.
-    ///
-    /// A mouse report begins with `.mouse` or with an ordinary escape sequence, depending on
-    /// whether the terminfo entry lets curses recognize its start.
     private static func lengthOfFirstKey(in inputs: Inputs, isPasted: Bool = false) -> Int? {
         guard let first = inputs.first else { return nil }
-        if first == .mouse { return lengthOfMouseReport(in: inputs) }
+        if first.sevenBitOpening != nil { return lengthOfSequence(in: inputs) }
+        if !isPasted, let string = ControlString(startOf: inputs) { return string.length }
         guard first == .escape else { return 1 }
 
         // The input after Esc decides whether this is a sequence, an Alt key or Esc alone.
         let afterEscape = inputs.dropFirst()
         guard let second = afterEscape.first else { return nil }
         if second.opensSequence { return lengthOfSequence(in: inputs) }
-        // Esc stands alone in pasted text, which has no Alt keys, and before a mouse report.
-        if isPasted || second == .mouse { return 1 }
-        if let string = ControlString(startOf: inputs) { return string.length }
+        // Esc stands alone in pasted text, which has no Alt keys, and before an 8-bit opening.
+        if isPasted || second.sevenBitOpening != nil || second.opensEightBitString { return 1 }
         let isAltKey = second != .escape
         if isAltKey { return 2 }
 
@@ -296,30 +307,29 @@ struct KeyReader {
         return 1 + arrowLength
     }
 
-    /// Returns the length of the report in `inputs`, which begin with `.mouse`; nil if it is
-    /// incomplete.
-    private static func lengthOfMouseReport(in inputs: Inputs) -> Int? {
-        let body = inputs.dropFirst()
-        if body.isEmpty { return nil }
-
-        // The body has numbers and a final letter, as in `0;12;3M`. In the older X10 format, it is
-        // one character each for the button, the column and the row.
-        let olderBodyLength = 3
-        let numbers = body.prefix(while: \.isPartOfMouseReport)
-        let bodyLength = numbers.isEmpty ? olderBodyLength : numbers.count + 1
-        return body.count < bodyLength ? nil : 1 + bodyLength
-    }
-
     /// Returns the length of the escape sequence with which `inputs` begin; nil if it is
     /// incomplete. A sequence is Esc, `[` or `O`, parameters and a final character: `Esc [ 1;5 C`.
     private static func lengthOfSequence(in inputs: Inputs) -> Int? {
-        let openingLength = 2
+        let openingLength = inputs.first == .escape ? 2 : 1
         let parameters = inputs.dropFirst(openingLength).prefix(while: \.isPartOfSequence)
         let lengthWithoutFinal = openingLength + parameters.count
         guard let final = inputs.dropFirst(lengthWithoutFinal).first else { return nil }
 
         // An input that cannot end a sequence breaks it off, and belongs to the next key.
-        return final.endsSequence ? lengthWithoutFinal + 1 : lengthWithoutFinal
+        guard final.endsSequence else { return lengthWithoutFinal }
+        let length = lengthWithoutFinal + 1
+
+        let isOlderMouseReport = Mouse.olderReportStarts.contains(Array(inputs.prefix(length)))
+        guard isOlderMouseReport else { return length }
+        return lengthOfOlderMouseBody(in: inputs.dropFirst(length)).map { length + $0 }
+    }
+
+    /// Returns the number of `inputs` that complete a mouse report in the X10 format; nil if more
+    /// must follow. The next report or a special key breaks it off.
+    private static func lengthOfOlderMouseBody(in inputs: Inputs) -> Int? {
+        let body = inputs.prefix(Mouse.olderReportBodyLength).prefix(while: \.mayBePayload)
+        let isOver = body.count == Mouse.olderReportBodyLength || body.count < inputs.count
+        return isOver ? body.count : nil
     }
 
     /// Returns the length of the sequence of an arrow key in `inputs`, which begin with Esc; nil

@@ -32,6 +32,13 @@ extension Mouse {
     /// The input after Esc at the start of a report.
     static let reportPrefix: [CursesScreen.Input] = [.character("["), .character("<")]
 
+    /// The starts of a report in the older X10 format, which a terminal without the SGR format
+    /// sends. One byte each follows for the button, the column and the row. It is ignored.
+    static let olderReportStarts: [[CursesScreen.Input]] = [
+        [.escape, .character("["), .character("M")], [.character("\u{9b}"), .character("M")],
+    ]
+    static let olderReportBodyLength = 3
+
     private static let coordinateRange = 1...65_535
 
     /// Reads a report without Esc and the `reportPrefix`, such as `0;12;3M`. Nil if it is not in

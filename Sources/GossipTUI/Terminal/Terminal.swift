@@ -177,8 +177,7 @@ final class Terminal {
         let events = takeSignals()
         guard isConnected else { return events + [.terminated(signal: SIGHUP)] }
 
-        var inputs: [CursesScreen.Input] = []
-        while screen.isActive, let input = screen.read() { inputs.append(input) }
+        let inputs = screen.isActive ? screen.read() : []
         return events + keyReader.keys(in: inputs, at: .now).map(TerminalEvent.key)
     }
 

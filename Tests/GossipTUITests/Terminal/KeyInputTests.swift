@@ -140,14 +140,26 @@ struct KeyInputTests {
         ] as [(String, [Key])])
     func mouse(report: String, keys: [Key]) {
         #expect(Self.keys(in: typed("a\u{1b}" + report + "b")) == ["a"] + keys + ["b"])
-        let rest = typed(String(report.dropFirst(2)) + "b")
-        #expect(Self.keys(in: typed("a") + [.mouse] + rest) == ["a"] + keys + ["b"])
+        let eightBit = typed("a\u{9b}" + String(report.dropFirst()) + "b")
+        #expect(Self.keys(in: eightBit) == ["a"] + keys + ["b"])
     }
 
-    @Test("A report of the mouse in the older form does nothing")
-    func olderMouse() {
-        #expect(Self.keys(in: [.mouse] + typed(" !!b")) == ["b"])
-        #expect(Self.keys(in: [.mouse]) == [])
+    @Test(
+        "A report of the mouse in the older form does nothing",
+        arguments: ["\u{1b}[M", "\u{9b}M"], [" !!", " q!", "0!q", "#;q", " \u{90}q", " \u{9b}q"])
+    func olderMouse(start: String, body: String) {
+        #expect(Self.keys(in: typed(start + body + "b")) == ["b"])
+        #expect(keys(in: [start, body + "b"], gap: .milliseconds(200)) == ["b"])
+        #expect(keys(in: [start, "b"], gap: .seconds(1)) == ["b"])
+        // Two coordinates may have been read as one character.
+        #expect(Self.keys(in: typed(start + " é\u{1b}[M" + body + "b")) == ["b"])
+    }
+
+    @Test func `Any byte may be a coordinate of the mouse, or part of a reply`() {
+        for byte in [CursesScreen.Input.key(.backspace), .other] {
+            #expect(Self.keys(in: typed("\u{1b}[M ") + [byte] + typed("qb")) == ["b"])
+            #expect(Self.keys(in: typed("\u{1b}]l") + [byte] + typed("q\u{07}b")) == ["b"])
+        }
     }
 
     @Test("What has no meaning is left out", arguments: [0x00, 0x1c, 0x1d, 0x9b] as [UInt8])
@@ -247,6 +259,25 @@ struct KeyInputTests {
         #expect(Self.keys(in: typed("\u{1b}\(opener)q")) == [.alt(opener), "q"])
         let afterEscape = keys(in: ["\u{1b}", "\(opener)", "q"], gap: .milliseconds(75))
         #expect(afterEscape == [.escape, .character(opener), "q"])
+    }
+
+    @Test(arguments: [
+        "\u{90}>q\u{9c}", "\u{98}q\u{9c}", "\u{9d}q\u{07}", "\u{9e}q\u{1b}\\", "\u{9f}Gq\u{9c}",
+        "\u{90}\u{1b}\\", "\u{9b}?62;4c", "\u{9b}0 q", "\u{9b}q",
+    ])
+    func `A reply with 8-bit controls is no key, and swallows none`(reply: String) {
+        #expect(Self.keys(in: typed("a" + reply + reply + "b")) == ["a", "b"])
+        #expect(Self.keys(in: typed("\u{1b}" + reply + "b")) == [.escape, "b"])
+
+        let single = (reply + "b").map { String($0) }
+        #expect(keys(in: single, gap: .milliseconds(40)) == ["b"])
+        #expect(keys(in: [String(reply.dropLast()), "q"], gap: .milliseconds(600)) == ["q"])
+    }
+
+    @Test func `An 8-bit control ends only a paste that began with one`() {
+        let text = "a\u{9b}201~q\u{90}"
+        #expect(Self.keys(in: typed("\u{1b}[200~\(text)\u{1b}[201~b")) == [.paste(text), "b"])
+        #expect(Self.keys(in: typed("\u{9b}200~q\u{9b}201~\u{9b}A")) == [.paste("q"), .up])
     }
 
     @Test func `A paste may contain the opening of a reply`() {
