@@ -4,8 +4,10 @@ Each test runs in an empty folder of its own. Those marked `alone` wait until no
 A test that exceeds its time limit fails, and its processes are ended.
 """
 
+import atexit
 import contextlib
 import fcntl
+import os
 import pathlib
 import re
 import signal
@@ -25,6 +27,11 @@ from time_limit import TEST_LIMIT, Countdown, end_descendants  # noqa: E402
 # The usual folder of macOS has a long path, which leads through a symbolic link.
 if sys.platform == "darwin":
     tempfile.tempdir = "/private/tmp"
+
+# The tester notes each command in the user's state folder.
+STATE = tempfile.TemporaryDirectory(prefix="state-")
+os.environ["XDG_STATE_HOME"] = STATE.name
+atexit.register(STATE.cleanup)
 
 # A shell in the background, and nohup, make their children ignore signals, and so would the
 # programs under test. A handler is not inherited.

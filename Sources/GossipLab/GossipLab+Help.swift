@@ -198,6 +198,7 @@ extension ShrinkCommand: DocumentedCommand {
             [
                 "gossip-lab shrink --nemesis partition",
                 "gossip-lab shrink store/latest",
-            ], options: ShortHelp.commonScenarioOptions + ["store", "stress"], takesScenario: true)
+            ], options: ShortHelp.commonScenarioOptions + ["bin", "store", "stress"],
+            takesScenario: true)
     }
 }

@@ -22,6 +22,9 @@ struct ShrinkCommand: ParsableCommand {
             requests, less time and no latency. The result usually fails in the same way. This takes \
             up to two minutes.
 
+            A log starts its program only if you have tested that program before, with the same \
+            arguments. For any other log, name the program with --bin.
+
             With options of 'gossip-lab run', it does the same with simulated nodes, in seconds: \
             gossip-lab shrink --nemesis partition
 
@@ -37,6 +40,16 @@ struct ShrinkCommand: ParsableCommand {
 
     @Argument(help: "The folder or the log of a run that failed.")
     var log: String?
+
+    @Option(
+        help: ArgumentHelp("The program to run in place of the log's own.", valueName: "file"),
+        completion: .file())
+    var bin: String?
+
+    @Argument(
+        parsing: .postTerminator,
+        help: ArgumentHelp("Arguments of the program of --bin, after --.", valueName: "argument"))
+    var arguments: [String] = []
 
     @Option(
         help: ArgumentHelp("The folder for the runs made while shrinking.", valueName: "folder"))
@@ -58,9 +71,14 @@ struct ShrinkCommand: ParsableCommand {
                 "name the folder of a run that failed, such as store/latest, or options of a simulated "
                     + "one, such as '--nemesis partition'.")
         }
-        if stress && !hasLog {
+        if (stress || bin != nil) && !hasLog {
+            let option = stress ? "--stress" : "--bin"
             throw ValidationError(
-                "'--stress' is for real nodes: name the folder of a run, such as store/latest.")
+                "'\(option)' is for real nodes: name the folder of a run, such as store/latest.")
+        }
+        if bin == nil && !arguments.isEmpty {
+            throw ValidationError(
+                "the words after '--' are arguments of a program: name it with '--bin'.")
         }
 
         let scenario = try options.scenario()
@@ -147,11 +165,39 @@ struct ShrinkCommand: ParsableCommand {
             throw InputFailure("the run in '\(path)' is valid, so there is nothing to shrink.")
         }
 
-        guard var shrinker = TestShrinker(record, storingIn: store) else {
-            throw InputFailure("the log in '\(path)' does not name its program.")
+        do {
+            let found = try TestShrinker(record, running: typedCommand(), storingIn: store)
+            guard var shrinker = found else {
+                throw InputFailure(
+                    "the log in '\(path)' does not name its program: name it with '--bin'.")
+            }
+            if stress { shrinker.addStress() }
+            return shrinker
+        } catch let refusal as TestPlan.UnknownProgram {
+            throw Self.failure(for: refusal)
         }
-        if stress { shrinker.addStress() }
-        return shrinker
+    }
+
+    /// Returns the absolute path of `--bin` with its arguments; empty without that option.
+    private func typedCommand() throws -> [String] {
+        guard let bin else { return [] }
+        guard case .executable(let path) = ProgramFile(path: bin) else {
+            throw InputFailure("'--bin \(bin)' cannot be run: give the path of an executable file.")
+        }
+        return [path] + arguments
+    }
+
+    /// Returns the error that shows the log's program, and the user's command with that program.
+    private static func failure(for refusal: TestPlan.UnknownProgram) -> InputFailure {
+        var words = Array(CommandLine.arguments.dropFirst().prefix { $0 != "--" })
+        words += ["--bin", refusal.program]
+        if !refusal.arguments.isEmpty { words += ["--"] + refusal.arguments }
+        return InputFailure(
+            """
+            \(refusal)
+            Name your own program with '--bin' or, if you trust that one, type:
+              \(Launcher.lab.command(words))
+            """)
     }
 
     /// Reads the log of a test, whose first line begins with `{"trace":`. `path` is the log or its

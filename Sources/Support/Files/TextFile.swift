@@ -15,7 +15,7 @@ import SystemPackage
 /// - `LineFile`: a file of whole lines, to which one program at a time appends.
 /// - `StandardOutput`, `StandardError`, `StatusLine`: results, messages and progress.
 /// - `FileIdentity`, `FileVersion`: tests for the same file, and for a changed file.
-/// - `Folder`: operations on folders and symbolic links.
+/// - `Folder`, `UserFolder`: operations on folders and symbolic links, and the per-user folders.
 /// - `SystemFailure`, `InputFailure`: the reason for an error, and the message for the user.
 /// - `Environment`, `MonotonicClock`: the environment variables and the clock.
 package struct TextFile {

@@ -261,6 +261,9 @@ struct WatchedTest: RealRun {
                 run.arguments = ["--build", build.command] + run.arguments
             }
             return (try WatchedTest(recordedIn: path), run)
+        } catch let refusal as TestPlan.UnknownProgram {
+            let command = Launcher.lab.command(["shrink", store])
+            throw NoMinimalRun("\(refusal); \(command) says how to start it")
         } catch {
             throw error as? NoMinimalRun ?? NoMinimalRun("the search failed: \(error)")
         }

@@ -24,7 +24,7 @@ import Workloads
         let record = try echoRun(isTalkative: true)
         #expect(record.exitStatus == 0)
         #expect(record.objection?.failure == "not passed (not a message)")
-        #expect(TestShrinker(record, storingIn: "store") != nil)
+        #expect(try TestShrinker(record, running: ["/node"], storingIn: "store") != nil)
     }
 
     @Test func aValueThatNobodyWroteIsAProvenMistake() throws {
@@ -45,7 +45,7 @@ import Workloads
     @Test func aCorrectNodeHasNone() throws {
         let record = try echoRun(isTalkative: false)
         #expect(record.objection == nil)
-        #expect(TestShrinker(record, storingIn: "store") == nil)
+        #expect(try TestShrinker(record, running: ["/node"], storingIn: "store") == nil)
     }
 
     @Test(arguments: [false, true])

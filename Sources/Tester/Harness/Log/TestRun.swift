@@ -53,8 +53,11 @@ package final class TestRun {
     /// Starts the nodes of `plan`, and makes the run's folder inside `root`.
     ///
     /// Throws a `ProgramFailure` if the program cannot be run, and a `SystemFailure` or an `Errno`
-    /// if the folder cannot be made.
+    /// if the folder cannot be made. The plan's program must be trusted.
     package convenience init(_ plan: TestPlan, storingIn root: String) throws {
+        precondition(plan.isProgramTrusted, "the user has not typed \(plan.command)")
+        plan.addToCommandHistory()
+
         let store = try RunStore(in: root, workload: plan.workload.name)
         let machine = try LocalMachine(
             programCount: plan.nodeNames.count, name: FileIdentity.resolved(store.path),

@@ -33,6 +33,7 @@ extension TestOptions {
             program: try programPath(), names: names, workload: try chosenWorkload(challenge),
             scenario: scenario)
         plan.arguments = try protocolArguments + arguments
+        plan.isProgramTrusted = true
         plan.build = build.map(Build.init)
         plan.challengeName = challenge?.name
         plan.options = try history.workloadOptions(challenge)

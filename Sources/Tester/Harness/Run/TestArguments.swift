@@ -25,6 +25,20 @@ package struct TestArguments: Hashable, Sendable {
         ownWords.contains { $0 == option || Self.isJoined($0, to: option) }
     }
 
+    /// Returns the value of `option`, the last if it is given several times; nil if it has none.
+    func value(of option: String) -> String? {
+        var value: String?
+        var rest = ownWords
+        while let word = rest.popFirst() {
+            if word == option {
+                value = rest.popFirst()
+            } else if word.hasPrefix(option + "=") {
+                value = String(word.dropFirst(option.count + 1))
+            }
+        }
+        return value
+    }
+
     /// Returns the arguments with `option`, such as `["--seed", "7"]`, unless they have it already.
     /// It comes first, where the reader sees it.
     package func adding(_ option: [String]) -> Self {

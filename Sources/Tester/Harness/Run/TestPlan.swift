@@ -12,8 +12,11 @@ package import Workloads
 ///
 /// A plan is a plain record that its maker fills in. `+JSON` stores it as the header of a log.
 package struct TestPlan: Sendable {
-    package private(set) var program: String
+    package internal(set) var program: String
     package var arguments: [String] = []
+    /// True if the user has typed the program and its arguments, now or for an earlier test. Only
+    /// then may the program be started (see `+Trust`).
+    var isProgramTrusted = false
     package private(set) var nodeNames: [String]
     package private(set) var workload: any MaelstromWorkload
     /// The challenge whose options these are, such as `3c`; nil for none.

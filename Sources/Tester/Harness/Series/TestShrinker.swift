@@ -67,7 +67,13 @@ package struct TestShrinker: Sendable {
 
     /// Creates a shrinker for `record`; nil if that run has no failure to reproduce, or if its
     /// program is unknown. New runs are stored in the folder `store`.
-    package init?(_ record: TestRecord, storingIn store: String, isLowPriority: Bool = false) {
+    ///
+    /// `typedCommand` replaces the recorded program and its arguments. If it is empty, throws a
+    /// `TestPlan.UnknownProgram` unless the user has tested that program before.
+    package init?(
+        _ record: TestRecord, running typedCommand: [String] = [], storingIn store: String,
+        isLowPriority: Bool = false
+    ) throws {
         // The failure to reproduce depends on the verdict:
         //
         // - Not valid: the first kind of failure, such as `a wrong sum`.
@@ -77,9 +83,12 @@ package struct TestShrinker: Sendable {
         let isValid = record.exitStatus == 0
         let isValidWithDefect = isValid && record.defect != nil
         let failureKind = isValidWithDefect ? record.objection?.failure : record.failureKinds.first
-        guard let failureKind, !record.plan.command.isEmpty else { return nil }
+        let hasProgram = !typedCommand.isEmpty || !record.plan.command.isEmpty
+        guard let failureKind, hasProgram else { return nil }
 
         var plan = record.plan
+        try plan.trustProgram(replacingItWith: typedCommand)
+
         // Some kinds of mistake are only *hypotheses*, which a smaller run lacks the evidence to
         // rule out. So new runs may report only those that the recorded run had.
         plan.allowedHypotheses = Set(record.mistakes.map(\.kind))
@@ -364,7 +373,7 @@ extension TestShrinker {
         }
         if reader.record.isCutOff { throw Self.cutOffLog(in: path) }
 
-        self.init(reader.record, storingIn: store, isLowPriority: isLowPriority)
+        try self.init(reader.record, storingIn: store, isLowPriority: isLowPriority)
     }
 
     package static func cutOffLog(in path: String, isEmpty: Bool = false) -> InputFailure {

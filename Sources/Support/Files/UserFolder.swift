@@ -1,16 +1,14 @@
-import Files
-
-/// A per-user folder of the dashboard, following the XDG Base Directory Specification.
-enum UserFolder {
+/// A per-user folder of our programs, following the XDG Base Directory Specification.
+package enum UserFolder {
     /// Holds the configuration file.
     case configuration
-    /// Holds sessions that are too long for a command line, the last screenshot, and the progress
-    /// in lessons.
+    /// Holds sessions that are too long for a command line, the last screenshot, the progress in
+    /// lessons, and the commands of the user's tests.
     case state
 
     /// Returns the path, such as `/home/ada/.config/gossip-tui`; nil if the environment does not
     /// determine it. `value` looks up an environment variable.
-    func path(in value: (String) -> String? = Environment.value(of:)) -> String? {
+    package func path(in value: (String) -> String? = Environment.value(of:)) -> String? {
         let (variable, defaultInHome) =
             switch self {
             case .configuration: ("XDG_CONFIG_HOME", ".config")
