@@ -43,6 +43,12 @@ def report(*words, **settings):
     return json.loads(run("run", *words, "--format", "json", **settings).stdout)
 
 
+def upgraded(line):
+    """Returns the words of a stored command line, after the changelog's step for `default-node`."""
+    words = shlex.split(line)
+    return [*words, "--no-hand-off"] if "default-node" in words else words
+
+
 def without(members, *names):
     return {name: value for name, value in members.items() if name not in names}
 
@@ -128,7 +134,7 @@ def test_each_seed_of_a_reopened_report_chooses_the_same_nodes(release, line):
 
 @for_each("do")
 def test_a_command_of_the_dashboard_gives_its_figures(path, expected):
-    program, *words = shlex.split(path.read_text())
+    program, *words = upgraded(path.read_text())
     again = report(*(words[1:] if program == "gossip-lab" else words), cwd=path.parent)
     assert as_released(again, expected) == expected
 
@@ -194,7 +200,7 @@ def test_a_lesson_has_its_chapters_answers_and_scores(path):
 
 @for_each("tables")
 def test_a_table_keeps_its_cells(path, expected):
-    assert_keeps_cells(path, run(*shlex.split(expected), cwd=path.parent).stdout)
+    assert_keeps_cells(path, run(*upgraded(expected), cwd=path.parent).stdout)
 
 
 @pytest.mark.parametrize(
@@ -207,7 +213,7 @@ def test_a_trace_is_explained_without_other_files(path):
     (release, line) for release in RELEASES[3:] for line in EXPECTED[release]["lines"]])
 def test_a_command_line_gives_its_figures(release, line):
     expected = EXPECTED[release]["lines"][line]
-    assert as_released(report(*shlex.split(line)[1:], cwd=release), expected) == expected
+    assert as_released(report(*upgraded(line)[1:], cwd=release), expected) == expected
 
 
 @pytest.mark.parametrize("line, verdict", EXPECTED[V9]["verdicts"].items())
@@ -278,7 +284,7 @@ def test_a_configuration_finds_its_latency_map():
 @pytest.mark.parametrize("release", [V9, V11, V12, V14, V15], ids=str)
 def test_a_race_keeps_its_members(release):
     stored = json.loads((release / "race.json").read_text())
-    text = run(*shlex.split(EXPECTED[release]["race"]), "--format", "json").stdout
+    text = run(*upgraded(EXPECTED[release]["race"]), "--format", "json").stdout
     text = re.sub(r'"version": ?"[^"]*"', f'"version": "{release.name}"', text)
     assert as_released(json.loads(text), stored) == stored
 
