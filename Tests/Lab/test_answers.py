@@ -132,7 +132,7 @@ def test_the_folder_of_a_test_names_a_lost_value_if_the_first_has_arrived():
 
 
 def test_a_value_is_found_in_the_folder_of_a_test():
-    assert lab(f"test --challenge 3c --seed 1 --bin {NODE} -- flood --topology line").returncode == 1
+    assert lab(f"test --challenge 3c --seed 1 --bin {NODE} -- flood line").returncode == 1
     assert "A cut stopped" in answer("explain --lost store/latest")
     assert "lack value 0" in answer("explain store/latest")
     assert facts("explain 11 store/latest") == facts("explain 11 --trace store/latest")

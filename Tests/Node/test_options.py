@@ -91,7 +91,8 @@ def test_the_node_names_an_option_that_only_a_simulation_has(line):
 
 @pytest.mark.parametrize("line", [
     "--send-empty-batches", "--no-gossip-relay", "--batch-clock poisson", "--strict-rounds",
-    "--gossip-peers neighbors", "--graft-after 1s", "--hand-off heap", "--batch-clock poisson heap"])
+    "--gossip-peers neighbors", "--graft-after 1s", "--hand-off heap",
+    "--batch-clock poisson heap"])
 def test_an_option_that_the_protocol_has_no_use_for_is_refused(line):
     assert log(line).startswith(f"Error: '{line.split()[0]}' ")
 
@@ -119,7 +120,8 @@ def test_the_partition_defeats_a_node_without_enough_repair(line):
     assert not survives_partition(line)
 
 
-@pytest.mark.parametrize("design", ["flood", "flood line", "plumtree", "gossipsub", "direct", "none"])
+@pytest.mark.parametrize("design", [
+    "flood", "flood line", "plumtree", "gossipsub", "direct", "none"])
 def test_a_design_without_repair_says_how_to_add_it(design):
     assert f"For repair, use '{PUSH}'" in log(design)
     assert "warning" not in log(f"{design} {PUSH}")
@@ -130,7 +132,7 @@ def test_a_design_without_repair_says_how_to_add_it(design):
 @pytest.mark.parametrize("seed", range(4))
 def test_random_options_are_refused_or_turn_repair_off_or_lose_nothing(seed):
     draw = random.Random(seed)
-    # Most options belong to other protocols, so those of the hub and the flood are drawn more often.
+    # Most options belong to other protocols, so those of the hub and the flood are favoured.
     usual = [option for option in protocol_options() if re.search("batch|gossip-|hand", option[0])]
     outcomes = []
     for _ in range(40):
