@@ -235,3 +235,19 @@ def test_a_pass_without_partitions_gives_the_command_that_tests_them(options, no
 
     again = run(LABORATORY, "test", "--seed", "1", *shlex.split(command[1]))
     assert again.returncode == status and "untested" not in again.stdout
+
+
+@pytest.mark.parametrize("challenge", ["3a", "3b", "3c"])
+@pytest.mark.parametrize("code", [11, 13])
+def test_a_node_that_refuses_all_broadcasts_but_its_first_does_not_pass(challenge, code):
+    refusal = f"""
+    elif body["type"] == "broadcast" and values:
+        send(message["src"], type="error", code={code}, in_reply_to=body["msg_id"])
+        continue
+    elif "message" in body:"""
+    program = CARELESS_NODE.replace('\n    elif "message" in body:', refusal)
+    ended = run(
+        LABORATORY, "test", "--challenge", challenge, "--seed", "1", "--bin", sys.executable,
+        "--", "-c", program, "none")
+    assert ended.returncode == 1, ended.stdout
+    assert re.search(r"answered .* broadcast requests.* with an error", unwrapped(ended.stdout))

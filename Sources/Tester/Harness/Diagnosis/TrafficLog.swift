@@ -87,6 +87,8 @@ struct TrafficLog: Sendable {
         var finalReadsStart: Instant?
         /// The latest time at which a dropped message was sent or a node had a fault; nil if never.
         var lastFault: Instant?
+        /// The time before which there was certainly no such fault; nil if there was none at all.
+        var earliestFault: Instant?
     }
 
     private struct Kill {
@@ -195,7 +197,9 @@ struct TrafficLog: Sendable {
     mutating func recordDrop(number: Int, because reason: DropReason) {
         guard let index = inFlightIndices.removeValue(forKey: number) else { return }
         messages[index].dropReason = reason
-        timing.lastFault = max(timing.lastFault ?? .zero, messages[index].sentAt)
+        let sentAt = messages[index].sentAt
+        timing.lastFault = max(timing.lastFault ?? .zero, sentAt)
+        timing.earliestFault = min(timing.earliestFault ?? sentAt, sentAt)
     }
 
     /// Records that the request with the `msg_id` `id` timed out. Returns the request; nil if it is
@@ -227,6 +231,7 @@ struct TrafficLog: Sendable {
         timing.end = end
         timing.timeout = timeout
         timing.lastFault = [timing.lastFault, lastNodeFault].compactMap(\.self).max()
+        if lastNodeFault != nil { timing.earliestFault = .zero }
         self.addedValueCount = addedValueCount
     }
 

@@ -61,46 +61,45 @@ extension Diagnosis {
     }
 
     /// Finds a node that answers with errors although no fault explains it:
-    /// `n0 answered its final read with an error`, or `… all 12 read requests with an error`.
+    /// `n0 answered its final read with an error`, or `… 11 of 12 read requests with an error`.
     func observationOfRefusals() -> Observation? {
         // In a workload with keys, such as `lin-kv`, a node may refer clients to its leader.
         guard !workload.hasKeys else { return nil }
 
-        let endOfFaults = trafficLog.timing.lastFault ?? .zero
         for node in nodeNames {
-            let afterFaults = trafficLog.requests(to: node).filter { $0.sentAt > endOfFaults }
-            let requestsByType = Dictionary(grouping: afterFaults, by: \.type)
+            let requestsByType = Dictionary(grouping: trafficLog.requests(to: node), by: \.type)
             for (_, requests) in requestsByType.sorted(by: { $0.key < $1.key }) {
-                if let found = refusal(of: requests, by: node) { return found }
+                guard let (refused, last) = unexplainedRefusals(among: requests) else { continue }
+                return Observation(
+                    .openRequests, at: last.sentAt, "\(node) answered \(refused) with an error",
+                    evidence: Message.timeline([last, trafficLog.answer(to: last)]), isDefect: true)
             }
         }
         return nil
     }
 
-    /// Judges the `requests` of one type that a node got after the last fault. Errors count if:
+    /// Judges the `requests` of one type that a node got. Errors count if:
     ///
-    /// 1. the run had no fault, and the node refused all of at least three requests; or
-    /// 2. the node refused its final read.
-    private func refusal(of requests: [Message], by node: String) -> Observation? {
+    /// 1. the node refused most of the requests before the first fault, and at least three; or
+    /// 2. the node refused its final read, after the last fault.
+    private func unexplainedRefusals(among requests: [Message]) -> (text: String, last: Message)? {
         let timing = trafficLog.timing
-        let replies = requests.map(trafficLog.answer)
-        let trailingErrorCount = replies.reversed().prefix { $0?.type == "error" }.count
-        guard let last = requests.last, trailingErrorCount > 0 else { return nil }
-
-        let areAllRefused = trailingErrorCount == requests.count
-        let isRunFaultless = timing.lastFault == nil
-        let refused: String
-        if isRunFaultless, areAllRefused, requests.count >= 3 {
-            refused = "all \(requests.count) \(last.type) requests"
-        } else if let finalReadsStart = timing.finalReadsStart, last.sentAt >= finalReadsStart {
-            refused = "its final read"
-        } else {
-            return nil
+        func isRefused(_ request: Message) -> Bool {
+            trafficLog.answer(to: request)?.type == "error"
         }
 
-        return Observation(
-            .openRequests, at: last.sentAt, "\(node) answered \(refused) with an error",
-            evidence: Message.timeline([last, trafficLog.answer(to: last)]), isDefect: true)
+        let undisturbed = requests.filter { $0.sentAt < timing.earliestFault ?? .distantFuture }
+        let refused = undisturbed.filter(isRefused)
+        if let last = refused.last, refused.count >= 3, 2 * refused.count > undisturbed.count {
+            let share = refused.count == undisturbed.count ? "all" : "\(refused.count) of"
+            let period = timing.earliestFault == nil ? "" : " before the first fault"
+            return ("\(share) \(undisturbed.count) \(last.type) requests\(period)", last)
+        }
+
+        guard let last = requests.last, let finalReadsStart = timing.finalReadsStart,
+            last.sentAt >= finalReadsStart, last.sentAt > timing.lastFault ?? .zero, isRefused(last)
+        else { return nil }
+        return ("its final read", last)
     }
 
     // MARK: Requests between nodes
