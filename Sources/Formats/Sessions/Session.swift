@@ -248,3 +248,15 @@ extension WatchedRun.Moment {
         return Self(instant: instant, eventCount: isBeforeFirstEvent ? 0 : .max)
     }
 }
+
+extension Session {
+    /// Throws a `ValidationError` if the run, or the run before it, exceeds a limit of
+    /// `RunEstimate`.
+    package func checkEstimate() throws {
+        let commands = entries.map { (instant: $0.moment.instant, command: $0.liveCommand) }
+        try RunEstimate(scenario, commands: commands, end: end?.instant).check()
+        if let predecessor = comparisonFacts.predecessor {
+            try RunEstimate(predecessor).check()
+        }
+    }
+}

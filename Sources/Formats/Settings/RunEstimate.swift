@@ -73,9 +73,13 @@ package struct RunEstimate {
 
     // MARK: The limits
 
-    // Both limits grow with the cluster, because whoever asks for a million nodes expects to wait.
+    // The limits grow with the cluster, and that on work also with the length of the run: whoever
+    // asks for a million nodes or for an hour expects to wait.
     private var maxBytes: Double { 1.5e9 + 4_000 * Double(scenario.nodeCount) }
-    private var maxSteps: Double { max(5e8, 10_000 * Double(scenario.nodeCount)) }
+    private var maxSteps: Double {
+        let usualRunCount = min(max(1, duration.inSeconds / 30), 20)
+        return max(5e8 * usualRunCount, 10_000 * Double(scenario.nodeCount))
+    }
 
     /// The reason to refuse the run, with advice; nil if the run is within the limits.
     package var excess: String? {
@@ -112,8 +116,6 @@ package struct RunEstimate {
         if scenario.nodeCount > 1 { sizes.append("'--node-count'") }
         let lowerSizes = sizes.isEmpty ? [] : ["lower \(sizes.joined(separator: " or "))"]
 
-        if share.option == RunStage.lengthOption { return lowerSizes.joined() }
-
         let setting = "'--\(share.option) \(share.scenario.text(of: share.option))'"
         let times = Int(min(factor, 1e15).rounded(.up)).grouped
         let change =
@@ -138,17 +140,5 @@ extension Scenario {
         guard let timeLimit = workload.timeLimit else { return nil }
         guard endsAtConvergence else { return timeLimit + recovery }
         return min(timeLimit, workload.warmUp + network.meanLatencies.upperBound * 10)
-    }
-}
-
-extension Session {
-    /// Throws a `ValidationError` if the run, or the run before it, exceeds a limit of
-    /// `RunEstimate`.
-    package func checkEstimate() throws {
-        let commands = entries.map { (instant: $0.moment.instant, command: $0.liveCommand) }
-        try RunEstimate(scenario, commands: commands, end: end?.instant).check()
-        if let predecessor = comparisonFacts.predecessor {
-            try RunEstimate(predecessor).check()
-        }
     }
 }

@@ -15,9 +15,6 @@ struct RunStage {
         var steps = 0.0
     }
 
-    /// The option that is blamed for costs which only the length of the run decides.
-    static let lengthOption = "time-limit"
-
     private static let bytesPerMessage = 200.0
     /// The memory for the record of a value or a fault, without its entry for each node.
     private static let bytesPerRecord = 300.0
@@ -49,7 +46,7 @@ struct RunStage {
     }
 
     var costs: [Cost] {
-        let ownCosts = [clientCost, retryCost, nemesisCost, batchCost, antiEntropyCost, idleCost]
+        let ownCosts = [clientCost, retryCost, nemesisCost, batchCost, antiEntropyCost]
         return (ownCosts + otherTimerCosts).compactMap(\.self)
     }
 
@@ -211,13 +208,6 @@ struct RunStage {
             timerCost("probe-interval", every: detector?.probeInterval, sending: 2),
             timerCost("rejoin-interval", every: detector?.rejoinInterval, sending: 0),
         ]
-    }
-
-    /// The cost of time in which nothing happens. A run reports its progress ten times a second,
-    /// and a hub exchanges a heartbeat with each node every three seconds.
-    private var idleCost: Cost {
-        let heartbeatSteps = rule.name == DisseminationRule.hub.name ? nodeCount : 0
-        return Cost(option: Self.lengthOption, steps: seconds * (10 + heartbeatSteps))
     }
 
     // MARK: Faults
