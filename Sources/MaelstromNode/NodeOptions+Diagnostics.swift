@@ -27,11 +27,12 @@ extension NodeOptions {
         let scenario: Scenario
         do {
             scenario = try self.scenario()
-        } catch let error as ValidationError where design == .defaultNode {
-            // The error may speak of a protocol that the user has not typed.
+        } catch let error as ValidationError where design != .named {
+            // The error may speak of a protocol that the user has not typed, or advise naming one.
+            let unnamed = design == .defaultNode ? "the hub protocol" : "a flood with repair"
             throw ValidationError(
-                "\(error.message) Without a preset, a protocol or a topology, the node runs the "
-                    + "hub protocol.")
+                "\(error.message)\nSo far, these options select \(unnamed). If you name another "
+                    + "protocol, add '\(Self.repairOptions)' to repair losses.")
         }
 
         if let option = unusedOption(in: scenario.broadcastProtocol) {
@@ -64,8 +65,7 @@ extension NodeOptions {
 
         let remedy =
             chosen.gossipsWithNeighbors
-            ? "Leave out '--gossip-peers'"
-            : "Shorten '--gossip-interval', or raise '--gossip-fanout'"
+            ? "Leave out '--gossip-peers'" : "Shorten '--gossip-interval'"
         let designOptions =
             design == .defaultNode
             ? "--preset default-node"

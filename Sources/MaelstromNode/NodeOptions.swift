@@ -29,7 +29,7 @@ struct NodeOptions {
     private(set) var dataFolder: String?
 
     var design: Design {
-        // `--protocol` stores a built-in protocol as `dissemination`, and a file under its own name.
+        // `--protocol` stores a built-in protocol as `dissemination`, and a file as `protocol`.
         let namesProtocol =
             given.contains("dissemination") || given.contains(Setting.protocolFile.name)
         if namesPreset || namesProtocol { return .named }
