@@ -117,6 +117,8 @@ struct LivenessTests {
             var cluster = defaultCluster {
                 $0.nodeCount = nodeCount
                 $0.network.latency.meanMilliseconds = latency
+                // Hand-offs end with the load, and play no part in the pushes.
+                $0.broadcastProtocol.rule[DisseminationRule.handOff] = false
             }
             return cluster.idleTraffic(from: 600, to: 900).messages
         }
@@ -254,7 +256,7 @@ struct LivenessTests {
     @Test(
         .longTier,
         arguments: [
-            (Claim(preset: "default-node"), 993, 1_000, 14),
+            (Claim(preset: "default-node"), 993, 1_000, 20),
             (Claim(preset: "blog-heap-batched"), 954, 1_000, 172),
             (Claim("the hub alone", .hub(batching: batches)), 783, 804, 287),
         ])

@@ -75,7 +75,7 @@ struct MemberlistProgramTests {
             open == [
                 "dissemination", "graft-after", "stall", "gossip-peers", "rumor-counter",
                 "round-interval", "strict-rounds", "protocol", "set", "retry-interval",
-                "batch-clock",
+                "batch-clock", "hand-off",
             ])
     }
 }

@@ -178,9 +178,9 @@ import Testing
             + "\(report.digest.digestText),false,"
         #expect(report.row.hasPrefix(start))
         let outcome = RunOutcome(report)
-        let metrics = cells.dropLast(66).suffix(RunFigure.all.count + 1).map { Double($0) }
+        let metrics = cells.dropLast(67).suffix(RunFigure.all.count + 1).map { Double($0) }
         #expect(metrics.dropLast() == RunFigure.all.map { outcome[$0] })
-        let deliveries = cells.dropLast(28).suffix(7).map { Double($0) }
+        let deliveries = cells.dropLast(29).suffix(7).map { Double($0) }
         #expect(deliveries == Metric.deliveryColumns.map { $0.value(in: report) })
         #expect(metrics.last == Double(EngineVersion.current.number))
         let header = """
