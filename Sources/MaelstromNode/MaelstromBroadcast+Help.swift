@@ -40,7 +40,7 @@ extension MaelstromBroadcast {
     private static let examples = [
         "node=$(command -v maelstrom-broadcast)  # or $(scripts/build-node --quick)",
         #"./maelstrom test -w broadcast --bin "$node" --time-limit 20 -- blog-heap"#,
-        #"gossip-lab test --challenge 3d --bin "$node" -- blog-heap"#,
+        #"gossip-lab test --challenge 3b --bin "$node" -- heap --batch-interval 50ms"#,
         #"gossip-lab test --challenge 3c --bin "$node""#,
     ]
 

@@ -90,7 +90,7 @@ def test_a_stored_result_beyond_the_limits_is_still_reported():
 
 
 @pytest.mark.parametrize("command", [
-    [NODE, *FLOOD_OF_BATCHES],
+    [NODE, "flood", *FLOOD_OF_BATCHES],
     [DASHBOARD, *FLOOD_OF_BATCHES, "--print", "80x24"],
     [DASHBOARD, "--node-count", "1", "--rest", "1us", "--print", "80x24"]])
 def test_the_other_programs_refuse_too(command):

@@ -80,20 +80,29 @@ extension Diagnosis {
 
     /// Judges the `requests` of one type that a node got. Errors count if:
     ///
-    /// 1. the node refused most of the requests before the first fault, and at least three; or
-    /// 2. the node refused its final read, after the last fault.
+    /// 1. the node refused most of the requests before the first fault, and at least three;
+    /// 2. it refused nine in ten of all requests, and at least ten, which no fault excuses; or
+    /// 3. it refused its final read, after the last fault.
     private func unexplainedRefusals(among requests: [Message]) -> (text: String, last: Message)? {
         let timing = trafficLog.timing
         func isRefused(_ request: Message) -> Bool {
             trafficLog.answer(to: request)?.type == "error"
         }
 
+        func phrase(_ refusedCount: Int, of count: Int, _ type: String) -> String {
+            "\(refusedCount == count ? "all" : "\(refusedCount) of") \(count) \(type) requests"
+        }
+
         let undisturbed = requests.filter { $0.sentAt < timing.earliestFault ?? .distantFuture }
-        let refused = undisturbed.filter(isRefused)
-        if let last = refused.last, refused.count >= 3, 2 * refused.count > undisturbed.count {
-            let share = refused.count == undisturbed.count ? "all" : "\(refused.count) of"
+        let early = undisturbed.filter(isRefused)
+        if let last = early.last, early.count >= 3, 2 * early.count > undisturbed.count {
             let period = timing.earliestFault == nil ? "" : " before the first fault"
-            return ("\(share) \(undisturbed.count) \(last.type) requests\(period)", last)
+            return (phrase(early.count, of: undisturbed.count, last.type) + period, last)
+        }
+
+        let refused = requests.filter(isRefused)
+        if let last = refused.last, refused.count >= 10, 10 * refused.count >= 9 * requests.count {
+            return (phrase(refused.count, of: requests.count, last.type), last)
         }
 
         guard let last = requests.last, let finalReadsStart = timing.finalReadsStart,
