@@ -19,14 +19,17 @@ struct BatchScreen {
     let maxima: [Int]
     let note: Comment
 
-    init(_ player: Player) throws {
-        let lines = try player.lines(of: .changeSummary).map {
+    init(_ player: Player) throws { try self.init(player.renderedScreen()) }
+
+    init(_ screen: RenderedScreen) throws {
+        let lines = try screen.lines(of: .changeSummary).map {
             $0.replacing(",", with: "").split { " ▪".contains($0) }.joined(separator: " ")
         }
-        note = "\(render(player.state).text)"
+        note = "\(screen.canvas.text)"
         title = lines[0]
+
+        let row = /(unbatched|none|\d+ ms) ([\d.]+) (?:–|([\d.]+) (m?s))/
         bars = lines.compactMap { line in
-            let row = /(unbatched|none|\d+ ms) ([\d.]+) (?:–|([\d.]+) (m?s))/
             guard let match = line.wholeMatch(of: row), let number = Double(match.2) else {
                 return nil
             }
@@ -36,7 +39,7 @@ struct BatchScreen {
                 seconds: match.4 == "ms" ? time / 1_000 : time)
         }
 
-        let found = try player.histogramHeadings().compactMap { heading in
+        let found = try screen.histogramHeadings().compactMap { heading in
             heading.firstMatch(of: /max (\d+)/).flatMap { Int($0.1) }
         }
         maxima = found.count == 2 ? found : []

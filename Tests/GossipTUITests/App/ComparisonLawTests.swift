@@ -41,13 +41,14 @@ struct ComparisonLawTests {
         player.play(for: 1 + random.integer(below: 2_000))
 
         let keys: [[Key]] = [["t"], ["t"], ["T"], ["i"], ["i"], ["p"], ["p", "p"], [.left, "b"]]
+        var replay = ReplayedRun(player.clusters.first.session)
         var laws: [Law] = []
         for _ in 0..<7 {
             for key in keys[random.integer(below: keys.count)] {
                 player.press(key)
                 for limit in [300, 1_000, 3_000] {
                     player.play(for: 1 + random.integer(below: limit))
-                    laws += try ScreenReading(player)?.check() ?? []
+                    laws += try ScreenReading(player, updating: &replay)?.check() ?? []
                 }
             }
         }
@@ -69,15 +70,19 @@ private struct ScreenReading {
     let note: Comment
 
     /// Nil unless the screen has the summary of a topology or of batches.
-    init?(_ player: Player) throws {
-        guard ScreenLayout(player.state).isVisible(.changeSummary) else { return nil }
-        let lines = try player.lines(of: .changeSummary).map { $0.replacing(",", with: "") }
-        title = lines[0]
-        guard player.comparison?.change.faults == nil else { return nil }
+    init?(_ player: Player, updating replay: inout ReplayedRun) throws {
+        guard ScreenLayout(player.state).isVisible(.changeSummary),
+            player.comparison?.change.faults == nil
+        else { return nil }
+        let session = player.clusters.first.session
+        replay.catchUp(with: session)
+        self.replay = replay
 
+        let screen = player.renderedScreen()
+        let lines = try screen.lines(of: .changeSummary).map { $0.replacing(",", with: "") }
+        title = lines[0]
         isAboutLatency = lines[1].contains(/^(max )?time/)
-        replay = ReplayedRun(player.clusters.first.session)
-        let table = try BatchScreen(player).bars
+        let table = try BatchScreen(screen).bars
         if table.isEmpty {
             let hasBars = isAboutLatency || lines[1].hasPrefix("messages per")
             bars = lines[2...3].filter { _ in hasBars }.map { line in
@@ -93,10 +98,9 @@ private struct ScreenReading {
             }
         }
 
-        headings = try player.histogramHeadings()
-        histogramLines = try player.lines(of: .latency)
-        let session = player.clusters.first.session
-        note = "\(session.arguments?.shellCommand ?? "")\n\(render(player.state).text)"
+        headings = try screen.histogramHeadings()
+        histogramLines = try screen.lines(of: .latency)
+        note = "\(session.arguments?.shellCommand ?? "")\n\(screen.canvas.text)"
     }
 
     private var maxima: [Double?] {

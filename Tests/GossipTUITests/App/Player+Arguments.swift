@@ -35,16 +35,7 @@ extension Player {
         play(to: now + .milliseconds(Int64(milliseconds)))
     }
 
-    /// Returns the headings of the upper and the lower histogram, without separators in numbers.
-    func histogramHeadings() throws -> [String] {
-        let pane = PaneFrame.contentArea(of: try #require(ScreenLayout(state).frame(of: .latency)))
-        let canvas = render(state)
-        return [pane.row, pane.bottomRows((pane.rows - 1) / 2 + 1).row].map { row in
-            let line = pane.columnRange.map { String(canvas[$0, row].glyph) }.joined()
-            return line.replacing(/(\d),(\d)/) { "\($0.1)\($0.2)" }.split(separator: " ")
-                .joined(separator: " ")
-        }
-    }
+    func histogramHeadings() throws -> [String] { try renderedScreen().histogramHeadings() }
 
     /// The nodes that the map draws in the colours of late arrivals.
     var orangeNodes: NodeSet {

@@ -40,20 +40,12 @@ struct Player {
     /// The value on the map; nil for none.
     var value: ValueSpread? { state.run.cluster.snapshot.spread(of: state.run.selection.value) }
 
-    /// Returns the lines of a pane with its title, without borders and bars.
-    func lines(of pane: PaneKind) throws -> [String] {
-        let frame = try #require(ScreenLayout(state).frame(of: pane))
-        let rows = render(state).text.split(separator: "\n", omittingEmptySubsequences: false)
-        return rows[frame.row..<frame.endRow - 1].map { row in
-            row.dropFirst(frame.column).prefix(frame.columns).split { " │─╭╮├┤■".contains($0) }
-                .joined(separator: " ")
-        }
-    }
+    /// Draws the screen. Keep the result to read several panes.
+    func renderedScreen() -> RenderedScreen { RenderedScreen(state) }
 
-    /// Returns the words of a pane on one line.
-    func text(of pane: PaneKind) throws -> String {
-        try lines(of: pane).filter { !$0.isEmpty }.joined(separator: " ")
-    }
+    func lines(of pane: PaneKind) throws -> [String] { try renderedScreen().lines(of: pane) }
+
+    func text(of pane: PaneKind) throws -> String { try renderedScreen().text(of: pane) }
 
     mutating func press(_ key: Key) {
         model.press(key)

@@ -77,18 +77,37 @@ struct RandomFaultsTests {
 private struct ScreenCheck {
     let player: Player
     let trace: TraceCount
+    let snapshot: ClusterSnapshot
     let screen: String
     let note: Comment
-
-    var snapshot: ClusterSnapshot { player.state.run.cluster.snapshot }
+    /// The hops from each node to each other; nil if the protocol is no flood.
+    private let hops: [[Int64]]?
 
     init(_ player: Player, options: String) throws {
         let session = player.clusters.first.session
         self.player = player
         trace = TraceCount(of: session, until: player.now)
+        snapshot = player.state.run.cluster.snapshot
+        hops = snapshot.scenario.broadcastProtocol.rule.floods ? Self.hops(in: snapshot) : nil
         screen = render(player.state).text
         let commands = (session.timedLines ?? []).joined(separator: " ")
         note = "\(options) \(session.scenario.faults) --do '\(commands)'\n\(screen)"
+    }
+
+    private static func hops(in snapshot: ClusterSnapshot) -> [[Int64]] {
+        let neighbors = snapshot.neighbors
+        let nodes = snapshot.nodeStates.indices.map(NodeID.init)
+        return nodes.map { origin in
+            nodes.map { node in
+                var reached = [origin]
+                var hops = Int64(0)
+                while !reached.contains(node) {
+                    reached = Array(Set(reached.flatMap { neighbors[$0.index] }))
+                    hops += 1
+                }
+                return hops
+            }
+        }
     }
 
     // MARK: The answer
@@ -108,16 +127,11 @@ private struct ScreenCheck {
     /// The shortest and the longest time in which a flood brings `value` to `node`; nil if the
     /// protocol is no flood.
     private func floodTime(of value: ValueID, to node: NodeID) -> ClosedRange<TimeSpan>? {
-        let spreading = snapshot.scenario.broadcastProtocol
-        guard spreading.rule.floods, let origin = trace.starts[value]?.origin else { return nil }
+        guard let origin = trace.starts[value]?.origin, let hops = hops?[origin.index][node.index]
+        else { return nil }
 
-        var reached = [origin]
-        var hops = Int64(0)
-        while !reached.contains(node) {
-            reached = Array(Set(reached.flatMap { snapshot.neighbors[$0.index] }))
-            hops += 1
-        }
-        let slowestHop = .milliseconds(105) + (spreading.batching.interval ?? .zero)
+        let interval = snapshot.scenario.broadcastProtocol.batching.interval
+        let slowestHop = .milliseconds(105) + (interval ?? .zero)
         return .milliseconds(100) * hops...(slowestHop * max(1, hops) + .milliseconds(50))
     }
 

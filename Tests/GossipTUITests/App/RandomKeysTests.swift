@@ -57,6 +57,7 @@ struct RandomKeysTests {
         player.play(to: .zero + .milliseconds(Int64(1 + random.integer(below: 2_000))))
         let map = ScreenLayout(player.state).mapFrame
 
+        var replay = ReplayedRun(player.clusters.first.session)
         var outcomes: [String] = []
         for _ in 0..<6 where player.state.run.cluster.phase == .operating {
             let key: Key = ["t", "p", "p", "i"][random.integer(below: 4)]
@@ -65,7 +66,8 @@ struct RandomKeysTests {
             for limit in [400, [300, 1_500, 4_000][random.integer(below: 3)]] {
                 player.play(to: player.now + .milliseconds(Int64(1 + random.integer(below: limit))))
                 guard player.state.run.cluster.phase == .operating else { break }
-                var audit = try Audit(player, seed: seed)
+                replay.catchUp(with: player.clusters.first.session)
+                var audit = try Audit(player, replay: replay, seed: seed)
                 try audit.check(after: key, earlier: earlier)
                 #expect(ScreenLayout(player.state).mapFrame == map)
                 outcomes += audit.outcomes
@@ -84,12 +86,13 @@ private struct Audit {
     let note: Comment
     var outcomes: [String] = []
 
-    init(_ player: Player, seed: UInt64) throws {
+    init(_ player: Player, replay: ReplayedRun, seed: UInt64) throws {
         let session = player.clusters.first.session
         self.player = player
-        replay = ReplayedRun(session)
-        canvas = render(player.state)
-        answer = try player.text(of: .changeSummary).replacing(",", with: "")
+        self.replay = replay
+        let screen = player.renderedScreen()
+        canvas = screen.canvas
+        answer = try screen.text(of: .changeSummary).replacing(",", with: "")
         note =
             "seed \(seed), --do '\((session.timedLines ?? []).joined(separator: " "))'\n\(canvas.text)"
     }

@@ -62,11 +62,26 @@ struct ReplayedRun {
     /// The latest cut, and the start of the settings at its time.
     private(set) var cut: (mark: Mark, settings: Mark, links: LinkGroup)?
     private(set) var healing: Mark?
+    /// The commands that have been repeated.
+    private var entries: [RunHistory.Entry] = []
 
     init(_ session: Session) {
-        var run = WatchedRun(session.scenario)
+        run = WatchedRun(session.scenario)
         settings = [Mark(instant: .zero, valueCount: 0, scenario: session.scenario)]
-        for entry in session.entries {
+        repeatRest(of: session)
+    }
+
+    /// Becomes the replay of `session`. It starts again only if the session has another past.
+    mutating func catchUp(with session: Session) {
+        let nextMoment = session.entries.dropFirst(entries.count).first?.moment ?? session.end
+        let isContinued =
+            session.scenario == run.scenario && session.entries.starts(with: entries)
+            && nextMoment?.instant ?? .zero >= run.now
+        if isContinued { repeatRest(of: session) } else { self = ReplayedRun(session) }
+    }
+
+    private mutating func repeatRest(of session: Session) {
+        for entry in session.entries.dropFirst(entries.count) {
             run.run(until: entry.moment.instant)
             let old = run.currentScenario
             run.apply(entry.liveCommand)
@@ -90,7 +105,7 @@ struct ReplayedRun {
             if case .healLinks = entry.liveCommand { healing = mark }
         }
         run.run(until: session.end?.instant ?? run.now)
-        self.run = run
+        entries = session.entries
     }
 
     /// Returns the values from `start` up to `end`, or up to now.

@@ -70,30 +70,30 @@ struct ViewAgreementTests {
 
 /// The views of one moment.
 private struct Views {
-    private let map: Player
-    private let statistics: Player
-    private let nodes: Player
+    private let state: DashboardState
+    private let snapshot: ClusterSnapshot
+    private let map: RenderedScreen
+    private let statistics: RenderedScreen
+    private let nodes: RenderedScreen
     /// The messages as the sequence diagram has them.
     private let records: [MessageRecord]
     private let note: Comment
 
-    private var snapshot: ClusterSnapshot { map.state.run.cluster.snapshot }
-
     init(_ player: Player, story: String) throws {
-        func opening(_ line: String) -> Player {
+        func opening(_ line: String) -> RenderedScreen {
             var copy = player
             copy.type(line)
-            return copy
+            return copy.renderedScreen()
         }
-        map = player
+        state = player.state
+        snapshot = state.run.cluster.snapshot
+        map = player.renderedScreen()
         statistics = opening("view statistics")
         nodes = opening("view nodes")
-        let count = player.state.run.cluster.snapshot.statistics.traffic.serverSendCount
+        let count = snapshot.statistics.traffic.serverSendCount
         records = (0..<count).compactMap(player.clusters.first.history.run.message(number:))
-        note = "\(story)\n\(render(map.state).text)\n\(render(statistics.state).text)"
-        try #require(
-            records.count == count && player.state.run.cluster.snapshot.statistics.since == .zero,
-            note)
+        note = "\(story)\n\(map.canvas.text)\n\(statistics.canvas.text)"
+        try #require(records.count == count && snapshot.statistics.since == .zero, note)
     }
 
     /// Returns the names of the figures that were on the screens.
@@ -101,8 +101,8 @@ private struct Views {
         try [outcomes(), cost(), duplicates(), maxima(), sets(), losses()].flatMap(\.self)
     }
 
-    private func text(of pane: PaneKind, in view: Player) throws -> String {
-        guard ScreenLayout(view.state).hasFrame(for: pane) else { return "" }
+    private func text(of pane: PaneKind, in view: RenderedScreen) throws -> String {
+        guard view.layout.hasFrame(for: pane) else { return "" }
         return try view.text(of: pane).replacing(/(\d),(\d)/) { "\($0.1)\($0.2)" }
     }
 
@@ -200,7 +200,7 @@ private struct Views {
         #expect(Set(maxima).count == 1, note)
 
         // The headline's number is in large digits.
-        let headline = MapView.headline(of: map.state).content(suspicion: nil)
+        let headline = MapView.headline(of: state).content(suspicion: nil)
         guard headline.heading.contains("time to"), snapshot.protocolState.headline == nil,
             let number = headline.number.flatMap({ Double($0.replacing(",", with: "")) })
         else { return ["maximum"] }
@@ -220,7 +220,7 @@ private struct Views {
             #expect(values.map { ValueID($0) }.setNotation() == "{\(set)}", note)
             return values
         }
-        let screen = render(nodes.state).text
+        let screen = nodes.canvas.text
         guard snapshot.nodeStates[4] != .down,
             let pane = try text(of: .node, in: nodes).firstMatch(
                 of: /has (all|\d+)[^,]*?values?(?:, lacks \{([\d -]*)\})?/)
@@ -228,7 +228,7 @@ private struct Views {
         let lacked = pane.2.map(values) ?? []
         let heldCount = Int(pane.1) ?? snapshot.valueStates.acceptedCount
 
-        let lines = (screen + render(map.state).text).matches(of: /n4 has \{([\d -]*)\}/).map(\.1)
+        let lines = (screen + map.canvas.text).matches(of: /n4 has \{([\d -]*)\}/).map(\.1)
         for set in lines + [tileSet].compactMap(\.self) {
             #expect(
                 values(set).count == heldCount && Set(values(set)).isDisjoint(with: lacked),
@@ -239,13 +239,12 @@ private struct Views {
 
     /// The set in the tile of n4, without its braces.
     private var tileSet: Substring? {
-        guard let (area, layout) = ScreenGeometry(state: map.state).pictures.first else {
+        guard let (area, layout) = ScreenGeometry(state: state).pictures.first else {
             return nil
         }
         let tile = layout.area(of: 4)
-        let canvas = render(map.state)
         let row = tile.columnRange.map {
-            String(canvas[area.column + $0, area.row + tile.endRow - 1].glyph)
+            String(map.canvas[area.column + $0, area.row + tile.endRow - 1].glyph)
         }
         return row.joined().firstMatch(of: /\{([\d -]*)\}/)?.1
     }
