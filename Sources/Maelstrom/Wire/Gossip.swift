@@ -147,17 +147,27 @@ extension Gossip {
 
         line.append(UInt8(ascii: "]"))
         for (key, member) in members {
-            line += ",\"\(key)\":".utf8
+            line.append(UInt8(ascii: ","))
+            line.append(json: key)
+            line.append(UInt8(ascii: ":"))
             switch member {
             case .flag: line += "true".utf8
             case .text(let text): line.append(json: text)
             case .values(let set): interner.writeList(set, into: &line)
             case .list(let array): interner.writeList(array, into: &line)
-            case .numbers(let numbers):
-                line += "[\(numbers.map(\.description).joined(separator: ","))]".utf8
+            case .numbers(let numbers): writeList(numbers, into: &line)
             }
         }
         line += "}}\n".utf8
+    }
+
+    private static func writeList(_ numbers: [Int], into line: inout [UInt8]) {
+        line.append(UInt8(ascii: "["))
+        for (index, number) in numbers.enumerated() {
+            if index > 0 { line.append(UInt8(ascii: ",")) }
+            line.append(decimal: number)
+        }
+        line.append(UInt8(ascii: "]"))
     }
 }
 
