@@ -41,18 +41,18 @@ final class NodeIdentity: Sendable {
         valueSizeLimit = Packet.lineLimit - emptyLine.count
     }
 
-    /// Returns this node's neighbours, without duplicates and without the node itself, from the
-    /// `lists` of a `topology` request.
+    /// Returns this node's neighbours, without duplicates, from the `lists` of a `topology`
+    /// request.
     ///
     /// Throws if a list names an unknown node, or if this node has no list.
     func neighbors(in lists: [Request.NeighborList]) throws(RequestError) -> [NodeID] {
         var own: [NodeID]?
         for list in lists {
             // These two calls throw at an unknown name, so they also run for other nodes' lists.
-            let node = try number(of: list.node)
+            _ = try number(of: list.node)
             let neighbors = try distinctNumbers(of: list.neighbors)
             // Unlike `==`, this tells different Unicode spellings apart, as `names` does.
-            if list.node.hasSameScalars(as: name) { own = neighbors.filter { $0 != node } }
+            if list.node.hasSameScalars(as: name) { own = neighbors }
         }
 
         guard let own else { throw .malformed("topology: \(name) is missing; it needs a list") }

@@ -26,11 +26,12 @@ struct SpreadingTests {
         #expect(destinations(of: after) == ["n8"])
     }
 
-    @Test func `a node that is listed as its own neighbour sends nothing to itself`() throws {
+    /// The article's heap has two self-loops, whose messages the simulator counts.
+    @Test func `a suggested self-loop is a link like any other`() throws {
         var driver = try driver(NodeSettings(seed: 1))
         _ = try driver.body(#""type":"topology","topology":{"n0":["n0","n1"]}"#)
         let sent = try driver.body(#""type":"broadcast","message":1"#)
-        #expect(destinations(of: sent) == ["n1"])
+        #expect(destinations(of: sent) == ["n0", "n1"])
     }
 
     @Test func `a topology chosen at the start is kept, and the suggestion acknowledged`() throws {
