@@ -24,8 +24,7 @@ def checked(machine):
     """A machine that has run the long tier, with stand-ins for the scripts of its steps."""
     os.symlink(shutil.which("readlink"), "bin/readlink")
     machine.add_python()
-    machine.add_swift("""test*) echo "long: $GOSSIP_LONG_TESTS" >>calls
-        echo "fewer: $GOSSIP_FEWER_SEEDS" >>calls; echo Test run with 7 ;;""")
+    machine.add_swift('test*) echo "long: $GOSSIP_LONG_TESTS" >>calls; echo Test run with 7 ;;')
     machine.add("gossip-tui-quick")
     machine.add("parallel", "echo GNU parallel")
     for tool in TOOLS:
@@ -48,11 +47,6 @@ def test_ci_runs_the_quick_tier_and_then_the_long_one(checked):
     said = checked.run(".ci/run")
     assert checked.calls("long:") == ["long: ", "long: 1"]
     assert re.search(r"is [0-9.]+ times the \d+ s of scripts/test", said.splitlines()[-1])
-
-
-def test_only_the_long_tier_of_ci_has_fewer_seeds(checked):
-    checked.run(".ci/run")
-    assert checked.calls("fewer:") == ["fewer: ", "fewer: ", "fewer: 1"]
 
 
 def test_it_ends_with_its_steps_and_its_20_slowest_tests(checked):

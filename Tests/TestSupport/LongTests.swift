@@ -13,12 +13,6 @@ public enum LongTests {
         ProcessInfo.processInfo.environment["GOSSIP_SLOW_TESTS"] != nil
     }
 
-    /// Returns the number of seeds for a random test that is slow with `all` of them: a quarter if
-    /// GOSSIP_FEWER_SEEDS is set, as in CI, and otherwise all.
-    public static func seedCount(of all: Int) -> Int {
-        ProcessInfo.processInfo.environment["GOSSIP_FEWER_SEEDS"] == nil ? all : all / 4
-    }
-
     /// Returns all `cases` in the long tier, and otherwise one in `step`, beginning with the first.
     public static func sample<Case>(_ cases: some Sequence<Case>, oneIn step: Int) -> [Case] {
         cases.enumerated().filter { areWanted || $0.offset % step == 0 }.map(\.element)

@@ -44,7 +44,7 @@ struct HubTests {
         scenario.nemesis.families = families
         scenario.nemesis.interval = .seconds(5)
         scenario.hasDurableNodes = families.contains(.kill)
-        for seed in 1...(LongTests.areWanted ? LongTests.seedCount(of: 100) : 1) {
+        for seed in 1...(LongTests.areWanted ? 100 : 1) {
             scenario.seed = UInt64(seed)
             let report = Experiment(scenario).run()
             #expect(report.propagation.incomplete.isEmpty, "seed \(seed)")

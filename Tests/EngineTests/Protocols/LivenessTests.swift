@@ -78,7 +78,7 @@ struct LivenessTests {
 
     @Test(.needsOptimizedEngine)
     func `Behind random one-way cuts, a long history causes little idle traffic`() {
-        for seed in 0..<(LongTests.areWanted ? LongTests.seedCount(of: 100) : 10) {
+        for seed in 0..<(LongTests.areWanted ? 100 : 10) {
             var run = LivenessRun(
                 of: NamedScenario.defaultNode.scenario, faults: [.oneWayCut], seed: seed)
             run.cutRandomLinks()

@@ -76,7 +76,7 @@ struct RecoveryDeadlineTests {
 
     @Test(.longTier, arguments: claims)
     func `Random triples, with pauses and crashes, are repaired in time`(claim: Claim) {
-        let runs = (0..<LongTests.seedCount(of: 10_000)).lazy.map { seed in
+        let runs = (0..<10_000).lazy.map { seed in
             var random = RandomStream(seed: UInt64(seed), purpose: .node, index: 1_000)
             var run = BriefFaultRun(of: claim.spreading, nodeCount: 3 + seed % 2, seed: seed)
 
@@ -95,8 +95,7 @@ struct RecoveryDeadlineTests {
 
     @Test(.needsOptimizedEngine, arguments: hubs)
     func `A hub recovers in time from cuts, loss and outages under any load`(claim: Claim) {
-        let seedCount = LongTests.areWanted ? LongTests.seedCount(of: 10_000) : 300
-        let runs = (0..<seedCount).lazy.map { seed in
+        let runs = (0..<(LongTests.areWanted ? 10_000 : 300)).lazy.map { seed in
             BriefFaultRun(withRandomFaultsOf: claim.spreading, seed: seed)
         }
         #expect(claim.failures(among: runs) == [])

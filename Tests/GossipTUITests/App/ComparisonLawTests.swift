@@ -22,7 +22,7 @@ struct ComparisonLawTests {
 
     @Test(.needsOptimizedEngine)
     func `Every comparison on the screen is fair`() throws {
-        let seedCount = LongTests.areWanted ? LongTests.seedCount(of: 240) : 12
+        let seedCount = LongTests.areWanted ? 240 : 12
         var counts: [Law: Int] = [:]
         for seed in 0..<seedCount {
             for law in try play(seed: seed) { counts[law, default: 0] += 1 }

@@ -195,9 +195,7 @@ struct ControlRunTests {
         #expect(try player.text(of: .changeSummary).hasPrefix("batches: fewer messages"))
     }
 
-    private static let rewindSeeds = LongTests.sample(0..<LongTests.seedCount(of: 60), oneIn: 7)
-
-    @Test(.needsOptimizedEngine, arguments: rewindSeeds)
+    @Test(.needsOptimizedEngine, arguments: LongTests.sample(0..<60, oneIn: 7))
     func `Rewinding, undo and a replay show the comparison of that moment`(seed: Int) throws {
         let options = [
             "", "--rate 20", "--protocol plumtree", "--loss 0.1", "--nemesis partition",

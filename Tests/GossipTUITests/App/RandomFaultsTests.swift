@@ -30,9 +30,7 @@ struct RandomFaultsTests {
         ("clog 700ms n1|*", "heal"), ("duplicate 0.5 *|*", "heal"),
     ]
 
-    private static let seeds = LongTests.sample(0..<LongTests.seedCount(of: 300), oneIn: 25)
-
-    @Test(.needsOptimizedEngine, arguments: seeds)
+    @Test(.needsOptimizedEngine, arguments: LongTests.sample(0..<300, oneIn: 25))
     func `The answer agrees with the trace, and its advice works`(seed: Int) throws {
         var random = RandomStream(seed: UInt64(seed), purpose: .faults)
         func draw<Element>(_ choices: [Element]) -> Element {

@@ -14,7 +14,7 @@ struct ViewAgreementTests {
     @Test(.needsOptimizedEngine, arguments: protocols)
     func `Two views give the same figures`(name: String) throws {
         var compared: Set<String> = []
-        for seed in 0..<(LongTests.areWanted ? LongTests.seedCount(of: 24) : 4) {
+        for seed in 0..<(LongTests.areWanted ? 24 : 4) {
             var random = RandomStream(seed: UInt64(seed), purpose: .faults)
             let options = "--protocol \(name) --node-count 9 --seed \(seed) \(Self.loads[seed % 4])"
             var player = try Player(options: options, columns: 200, rows: 60)
