@@ -1,4 +1,5 @@
 import Files
+import Formats
 import Maelstrom
 import Synchronization
 
@@ -37,15 +38,10 @@ final class DataFolder: ServiceStorage {
             case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "0")...UInt8(ascii: "9"),
                 UInt8(ascii: "-"), UInt8(ascii: "_"), UInt8(ascii: "."):
                 String(UnicodeScalar(byte))
-            default: percentEncoded(byte)
+            default: byte.percentEncoded.lowercased()
             }
         }
         return name.joined() + ".values"
-    }
-
-    private static func percentEncoded(_ byte: UInt8) -> String {
-        let digits = String(byte, radix: 16)
-        return digits.count == 1 ? "%0" + digits : "%" + digits
     }
 
     func open(_ node: String) throws -> [UInt8] {

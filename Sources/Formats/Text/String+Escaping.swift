@@ -34,12 +34,7 @@ extension String {
 
     /// Returns a percent sign and two hexadecimal digits for each byte: `%E2%82%AC` for `€`.
     private static func encoding(of scalar: Unicode.Scalar) -> String {
-        var encoded = ""
-        for byte in scalar.utf8 {
-            encoded += byte < 16 ? "%0" : "%"
-            encoded += String(byte, radix: 16, uppercase: true)
-        }
-        return encoded
+        scalar.utf8.map(\.percentEncoded).joined()
     }
 
     /// The text with each quotation encoded by `percentEncodedAsLiteral`: `kill "New York"`
@@ -68,6 +63,13 @@ extension String {
             }
         }
         return result
+    }
+}
+
+extension UInt8 {
+    /// A percent sign and two hexadecimal digits: `%0A` for a line feed.
+    package var percentEncoded: String {
+        (self < 16 ? "%0" : "%") + String(self, radix: 16, uppercase: true)
     }
 }
 

@@ -1,3 +1,5 @@
+import Text
+
 /// A consistency model, with the anomalies that it forbids according to Maelstrom.
 ///
 /// An anomaly is identified by its *type*, which is its name in Maelstrom. For example,
@@ -144,29 +146,8 @@ extension ConsistencyModel {
     /// Returns up to three names that are closest to `name`. Ties are broken by name.
     package static func names(near name: String) -> [String] {
         let knownNames = all.map(\.name) + aliases.keys
-        let candidates = knownNames.map { known in
-            (name: known, distance: editDistance(from: Array(name.utf8), to: Array(known.utf8)))
-        }
+        let candidates = knownNames.map { (name: $0, distance: name.editDistance(to: $0)) }
         let closestFirst = candidates.sorted { ($0.distance, $0.name) < ($1.distance, $1.name) }
         return closestFirst.prefix(3).map(\.name)
-    }
-
-    /// Returns the Levenshtein distance.
-    private static func editDistance(from source: [UInt8], to target: [UInt8]) -> Int {
-        // `row[n]` is the distance from the part of `source` so far to the first n target bytes.
-        var row = Array(0...target.count)
-        for (sourceIndex, sourceByte) in source.enumerated() {
-            // The previous row's value in the column to the left.
-            var diagonal = row[0]
-            row[0] = sourceIndex + 1
-            for (index, targetByte) in target.enumerated() {
-                let substitution = diagonal + (sourceByte == targetByte ? 0 : 1)
-                let insertion = row[index] + 1
-                let deletion = row[index + 1] + 1
-                diagonal = row[index + 1]
-                row[index + 1] = min(substitution, insertion, deletion)
-            }
-        }
-        return row[target.count]
     }
 }
