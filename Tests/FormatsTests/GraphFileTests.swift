@@ -23,7 +23,7 @@ import Testing
     }
 
     static let paths = [
-        "a b\nb c", "```text\na b\nb c\n```\n", "from,to,n\na,b,1\nb,c,1\n,,note\nTotal,,2",
+        "a b\nb c", "from,to,n\na,b,1\nb,c,1\n,,note\nTotal,,2",
         "\u{FEFF}a b\r\n\r\nb c\r\n", "a b\rb c\r",
         "# c\n% c\n// c\na  b # one\nb\tc\nc b",
         "a b {}\nb c {'weight': 1.5, 'kind': 'x y'}", "a b 1.5\nb c", "a,b\nb,c",
@@ -34,7 +34,7 @@ import Testing
         "node1,node2\na,b\nb,c",
         "left,right,km\na,b,1\nb,c,2", "| from | to |\n|---|---|\n| a | b |\n| b | c |",
         "a\t\tb\nb\tc",
-        "a -- b -- c", "a <-> b\nb - c 5", "a-b\nb-c", "(a, b)\n(b, c)", "a\u{A0}b\n“b” c",
+        "a -- b -- c", "a <-> b\nb - c 5", "(a, b)\n(b, c)", "a\u{A0}b\n“b” c",
         "graph { a -- b -- c }",
         "/* c */ STRICT Graph \"g\" {\n# 1\n b -- { a c } [x=1; y=\"]\"][z=<<b>>] }",
         "graph { a:p:n -- \"b\":w; rankdir=LR; node [label=\"x -- y\"] subgraph s { c } b -- subgraph s {} }",

@@ -68,11 +68,11 @@ import Testing
             ])
     }
 
-    @Test func rowsThatFitTwoFormatsGetAWarning() throws {
+    @Test func rowsThatFitTwoFormatsAreRefused() throws {
         let text = "[[1, 2], [2, 3], [3, 0], [0, 1]]"
-        let guessed = try TopologyGraph.read(text, called: "f")
-        #expect(guessed.graph.linkCount == 4)
-        #expect(guessed.metadata.warnings.first?.contains("format neighbor-list'") == true)
+        let error = try #require(throws: GraphFileError.self) { try TopologyGraph(parsing: text) }
+        #expect(error.problem.contains("edge-list' or '--topology-format neighbor-list'"))
+        #expect(try TopologyGraph.read(text, called: "f", format: .edgeList).graph.linkCount == 4)
         let chosen = try TopologyGraph.read(text, called: "f", format: .neighborList)
         #expect(chosen.graph.linkCount == 8 && chosen.metadata.warnings.isEmpty)
     }

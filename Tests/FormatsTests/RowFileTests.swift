@@ -7,7 +7,7 @@ import Testing
     /// Neighbour lists of the path 0, 1, 2.
     static let lists = [
         "0 1\n1 0 2\n2 1", "3\n0,1\n1,0,2\n2,1", "3 2\n0\t1\n1\t0\t2\n2\t1", "0 1\n1 2\n2",
-        "0: 1\n1: 0, 2\n2: 1", "0:1\n1:0,2\n2:1", "Node 0: 1\nNode 1: 0 2\nNode 2: 1",
+        "0: 1\n1: 0, 2\n2: 1", "0:1\n1:0,2\n2:1",
         "0 -> 1\n1 -> 0, 2\n2 -> 1", "0 -> 1 -> NULL\n1 -> 0 -> 2 -> NULL\n2 -> 1 -> NULL",
         "0 [1]\n1 [0, 2]\n2 [1]", "0=1\n1=0,2\n2=1", "0\t1\n1\t0,2\n2\t1",
         "node,neighbors\n0,\"1\"\n1,\"0,2\"\n2,\"1\"", "0 1 1\n1 2 0 2\n2 1 1",
@@ -42,7 +42,8 @@ import Testing
     }
 
     @Test(arguments: [
-        ("0 1 4\n1 0 2\n2 1 3\n3 2 4\n4 3 0", "0-1 0-4 1-2 2-3 3-4"),
+        ("0 1 4\n1 0 2\n2 1 3\n3 2 4\n4 3 0", "0-1 0-4 1-2 2-3 3-4"), ("a b c", "a-b a-c"),
+        ("a b end\nb end\nend", "a-b a-end b-end"),
         (",a,b,c\na,,1,\nb,1,,1\nc,,1,", "a-b b-c"),
         ("  | a b c\n--+------\na | 0 1 0\nb | 1 0 1\nc | 0 1 0", "a-b b-c"),
         (
@@ -67,7 +68,7 @@ import Testing
         ("Nodes\na\nb\nc\nEdges\na b\nb c", "a-b b-c"),
         ("0 1 0\n0 0 1\n1 0 0", "0>1 1>2 2>0"), ("0 1 1\n0 0 1\n0 0 0", "0-1 0-2 1-2"),
         ("0 -> 1, 2\n1 -> 3, 4\n2 -> 5, 6", "0>1 0>2 1>3 1>4 2>5 2>6"),
-        ("0 -> 1, 20\n1 -> 2, 30", "0>1 1>2"), ("(0, 1)\t1.0\n(1, 2)\t1.0", "0-1 1-2"),
+        ("0 -> 1, 20\n1 -> 2, 30", "0>1 1>2"),
         ("array([[0, 2, 3, 9],\n[2, 0, 0, 0],\n[3, 0, 0, 0],\n[9, 0, 0, 0]])", "0-1 0-2 0-3"),
     ])
     func theEvidenceDecides(text: String, links: String) throws {
@@ -85,18 +86,40 @@ import Testing
     }
 
     @Test(arguments: [
-        ("1 2 3\n2 3 4\n3 4 1\n4 1 2", "may be neighbour lists: say which with '--topology-format"),
-        ("0 1 2\n1 3 4\n2 5 6", "may be an edge list"),
-        ("0 3 16 4\n1 4 10 17\n4 2 3 8\n3 4 14 4", "may be an adjacency matrix"),
         ("{0: [1, 2], 1: [], 2: []}", "taken to go both ways"),
         ("0: 1 2\n1: 0 2\n2: 0 1\n3: 2", "f:4: '3' has a link to '2', but there is none back"),
         ("0 5 999 1\n5 0 2 999\n999 2 0 3\n1 999 3 0", "999 is taken for a missing link"),
-        ("3\n0 1 0\n1 0 1\n0 1 0\n0 2", "f:5: the text below the matrix"),
         ("0 localhost 5000\n1 localhost 5001", "a table of nodes"),
     ])
     func aGuessGetsAWarning(text: String, warning: String) throws {
         let warnings = try TopologyGraph.read(text, called: "f").metadata.warnings
         #expect(warnings.contains { $0.contains(warning) }, "\(warnings)")
+    }
+
+    @Test(arguments: [
+        ("0 1 2\n1 2 3\n2 3 4\n3 4 0\n4 0 1", GraphFormat.neighborList),
+        ("0 1 2\n1 3 4\n2 5 6", .neighborList), ("a,b,c\nb,d", .neighborList),
+        ("0 -> 1, 2\n1 -> 2, 3", .neighborList), ("1 4\n0 2\n1 3\n2 4\n0 3", .neighborList),
+        ("0 3 16 4\n1 4 10 17\n4 2 3 8\n3 4 14 4", .matrix),
+    ])
+    func rowsThatCouldBeTwoGraphsAreRefused(text: String, other: GraphFormat) throws {
+        let error = try #require(throws: GraphFileError.self) { try TopologyGraph(parsing: text) }
+        let options = "'--topology-format edge-list' or '--topology-format \(other.rawValue)'"
+        #expect(error.problem.contains("could be an edge list") && error.problem.contains(options))
+
+        let links = try TopologyGraph.read(text, called: "f", format: .edgeList).graph
+        #expect(try TopologyGraph.read(text, called: "f", format: other).graph != links)
+    }
+
+    @Test(arguments: [
+        "0 1 5\n1 2 3\n2 3 4", "0 1 2\n1 2 3\n2 3 1", "0 1 12\n1 2 30\n2 3 7\n3 0 55",
+        "1 2 3\n0 2 4\n0 1 3\n1 4 2\n0 3 2", "0 -> 1 3\n1 -> 2 4",
+        "source,target,ms,loss\n0,3,16,4\n1,4,10,17\n4,2,3,8\n3,4,14,4",
+    ])
+    func aWeightedEdgeListNeedsNoOption(text: String) throws {
+        let (graph, metadata) = try TopologyGraph.read(text, called: "f")
+        let given = try TopologyGraph.read(text, called: "f", format: .edgeList)
+        #expect(graph == given.graph && metadata.warnings == given.metadata.warnings)
     }
 
     @Test(arguments: [(GraphFormat.edgeList, 4), (.neighborList, 6)])
@@ -120,7 +143,16 @@ import Testing
         ("host: localhost\nport: 8080\nfanout: 3", "may be no node"),
         ("nodes:\n  - a\n  - b\nedges:\n  - [a, b]", "expected only links"),
         ("Paris, FR -> Lyon, FR\nLyon, FR -> Nice, FR", "names with commas in quotes"),
-        ("0-1, 1-2, 2-3", "several links"),
+        ("0-1, 1-2, 2-3", "several links"), ("a-b\nb-c", "a link needs two nodes"),
+        ("0 1\n1 2\n2 0\nEND", "f:4: expected only the graph"),
+        ("3\n0 1 0\n1 0 1\n0 1 0\n0 2", "f:5: expected nothing below the matrix"),
+        ("```text\na b\nb c\n```\n", "f:1: it is a block of Markdown"),
+        ("0 1 7 2 9\n1 0 7 2 8\n2 0 9 1 8", "as in 'a b:3 c:5'"),
+        ("(0, 1)\t1.0\n(1, 2)\t1.0", "the nodes are in parentheses"),
+        ("edge 0 1\nedge 1 2", "the links begin with a keyword"),
+        ("Node A: B C\nNode B: A C\nNode C: A B", "'Node A' is called 'A' in the lists"),
+        ("3 2\n0 1\n1 2", "f:1: the line could be the numbers of nodes and links, or a link"),
+        ("0 310 720\n1 150 480\n2 905 260\n0 1\n1 2", "lines 1 to 3 could be nodes or links"),
     ])
     func aBadFileGetsItsCause(text: String, message: String) {
         let error = #expect(throws: GraphFileError.self) {

@@ -119,11 +119,10 @@ extension GraphJSONParser {
     /// 2. The cells prove a format: `[[1], [0, 2], [1]]` lists each link at both of its ends.
     /// 3. Only one format fits the cells: `[["a", "b"], ["b", "c"]]` can only be links. For two
     ///    exceptions, see `refuseWeakFit`.
-    /// 4. Several formats fit, and the rows could be links: an edge list, with a warning. For
-    ///    example, `[[1, 2], [2, 3], [3, 0], [0, 1]]` could also be neighbour lists.
     ///
-    /// Throws if several formats fit, and the rows cannot be links.
-    mutating func detectFormat(
+    /// Throws if several formats fit: `[[1, 2], [2, 3], [3, 0], [0, 1]]` could be links or
+    /// neighbour lists.
+    func detectFormat(
         of table: Element, among formats: [GraphFormat]
     ) throws(GraphFileError) -> GraphFormat {
         if let userFormat = rowFormat, formats.contains(userFormat) { return userFormat }
@@ -135,15 +134,10 @@ extension GraphJSONParser {
 
         let fitting = evidence.fittingFormats
         if allowsEdgeList { try refuseWeakFit(of: table, to: fitting, evidence: evidence) }
-        if fitting.count == 1 { return fitting[0] }
-
-        let options = fitting.map { "'--topology-format \($0.rawValue)'" }.joined(separator: " or ")
-        guard evidence.couldBeLinks else {
-            throw makeError(
-                "the rows can be read in more than one way: choose \(options)", at: table)
+        guard fitting.count == 1 else {
+            throw makeError(GraphFileError.ambiguousRows(fitting).problem, at: table)
         }
-        warn("the rows are read as links, but fit another format too: choose \(options)", at: table)
-        return .edgeList
+        return fitting[0]
     }
 
     /// Throws if the only fitting format is a matrix, or neighbour lists of anything but row

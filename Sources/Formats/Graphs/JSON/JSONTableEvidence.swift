@@ -15,7 +15,7 @@ struct JSONTableEvidence {
     /// The rows as indices of other rows; nil if some row has anything else, or a repetition.
     private let indexLists: [[Int]]?
     /// True if an edge list is allowed, and each row has two ends and at most one more cell.
-    let couldBeLinks: Bool
+    private let couldBeLinks: Bool
 
     init(_ table: JSONElement, allowsEdgeList: Bool) {
         let rows = table.children.map(\.children)

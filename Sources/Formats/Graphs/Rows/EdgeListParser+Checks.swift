@@ -11,6 +11,28 @@ extension EdgeListParser {
 
     // MARK: Other formats
 
+    /// Throws if the rows have two fields or more, but the first two are not the ends of a link.
+    func refuseOtherNotations() throws(GraphFileError) {
+        let advice = "write only the two nodes and perhaps a weight, as in 'a b 5'"
+
+        // SciPy prints a sparse matrix as `(0, 1)  2.5`, perhaps below some headings.
+        if let last = rows.last, last.fields.count == 2, Double(last[1]) != nil,
+            let tuple = last[0].tupleComponents, tuple.prefix.isEmpty, tuple.parts.count == 2
+        {
+            throw GraphFileError("the nodes are in parentheses: \(advice)", line: last.line)
+        }
+
+        // `link a b`. But `edge core 5` is a link from the node `edge` beside `access edge 3`.
+        let rowsWithKeyword = rows.filter { row in
+            row.fields.count > 2 && ["link", "edge", "connect"].contains(row[0].lowercased())
+        }
+        if rowsWithKeyword.count > 1, let first = rowsWithKeyword.first,
+            !rows.contains(where: { $0[1] == first[0] })
+        {
+            throw GraphFileError("the links begin with a keyword: \(advice)", line: first.line)
+        }
+    }
+
     /// Throws if the rows, which still include any titles and header, are not links.
     func refuseOtherTables() throws(GraphFileError) {
         let first = rows[0]
@@ -103,7 +125,7 @@ extension EdgeListParser {
                 hasHeader: columns.header != nil, hasOneWidth: widths.count == 1)
         } else if columns.header == nil && mayBeNeighborLists(columns) {
             // With a separator such as a comma, names stay whole, so only neighbours are in doubt.
-            warnings.append(.ambiguousFormat(readAs: .edgeList, not: .neighborList))
+            throw GraphFileError.ambiguousRows([.edgeList, .neighborList])
         }
 
         if looksLikeNodeTable(columns) {

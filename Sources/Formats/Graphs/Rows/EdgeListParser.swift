@@ -40,14 +40,13 @@ struct EdgeListParser {
 
     private mutating func read() throws(GraphFileError) {
         splitSingleFields()
-        splitCoordinates()
 
         if hasArrows || hasArrowsBetweenLongNames {
             try readArrowRows()
             return
         }
 
-        try removeKeywords()
+        try refuseOtherNotations()
         if !isFormatGiven { try refuseOtherTables() }
 
         let columns = EdgeListColumns(of: rows)
@@ -127,16 +126,12 @@ struct EdgeListParser {
 
     // MARK: Unusual notations
 
-    // Each step leaves the rows of any other notation as they are.
-
     /// The symbols that may divide a single field, in the order in which they are tried. `-->` must
     /// come before `->`, which it contains.
-    private static let dividers = ["<->", "-->", "->", "--", "→", ";", ",", "\t", "-", "–"]
-    /// The words that may stand before the two nodes of a link.
-    private static let linkKeywords = ["link", "edge", "connect"]
+    private static let dividers = ["<->", "-->", "->", "--", "→", ";", ",", "\t"]
 
-    /// Splits the rows if each is one field with a link in it: `a->b`, `a-b`, `(a, b)`, or a whole
-    /// line of CSV that a spreadsheet has kept in one cell. An arrow becomes a field of its own.
+    /// Splits the rows if each is one field with a link in it: `a->b`, `(a, b)`, or a whole line of
+    /// CSV that a spreadsheet has kept in one cell. An arrow becomes a field of its own.
     private mutating func splitSingleFields() {
         guard rows.allSatisfy({ $0.fields.count == 1 }) else { return }
         let commonDivider = Self.dividers.first { divider in
@@ -146,8 +141,6 @@ struct EdgeListParser {
         let isArrow = Self.arrows[divider] != nil
         let parts = rows.map { $0[0].split(separator: divider, omittingEmptySubsequences: false) }
 
-        // With several hyphens in a row, some may belong to the names: `eu-west-us-east`.
-        if divider == "-" && parts.contains(where: { $0.count != 2 }) { return }
         // Commas are removed below, which would turn the list in `0->1,2` into the name `12`.
         if isArrow && parts.joined().contains(where: { $0.split(separator: ",").count > 1 }) {
             return
@@ -163,41 +156,6 @@ struct EdgeListParser {
             }
             rows[index].fields = fields
         }
-    }
-
-    /// Splits rows such as `(0, 1)  2.5`, in which SciPy prints a sparse matrix, into `0`, `1` and
-    /// `2.5`. Headings may stand above these rows, so it begins with the last row, and stops at the
-    /// first row of another form.
-    private mutating func splitCoordinates() {
-        for index in rows.indices.reversed() {
-            let row = rows[index]
-            guard row.fields.count == 2, let tuple = row[0].tupleComponents, tuple.prefix.isEmpty,
-                tuple.parts.count == 2, Double(row[1]) != nil
-            else { return }
-            rows[index].fields = tuple.parts + [row[1]]
-        }
-    }
-
-    /// Removes the word before the nodes in rows such as `link a b`. If two or more rows have such
-    /// a keyword, all rows must have one.
-    private mutating func removeKeywords() throws(GraphFileError) {
-        func hasKeyword(_ row: TableRow) -> Bool {
-            row.fields.count > 2 && Self.linkKeywords.contains(row[0].lowercased())
-        }
-        guard rows.count(where: hasKeyword) > 1, let first = rows.first(where: hasKeyword) else {
-            return
-        }
-
-        // `edge core 5` is a link from the node `edge` if another row is `access edge 3`.
-        let isKeywordANode = rows.contains { $0[1] == first[0] }
-        if isKeywordANode { return }
-
-        if let row = rows.first(where: { !hasKeyword($0) }) {
-            throw GraphFileError(
-                "the links begin with a keyword, but this line is no link: keep only the links",
-                line: row.line)
-        }
-        for index in rows.indices { rows[index].fields.removeFirst() }
     }
 
     // MARK: Arrows
@@ -376,12 +334,12 @@ struct EdgeListParser {
             return
         }
 
-        // 3. A link. It gets a warning if the names fit the counts, as with `5 2` above `1 2` and
-        // `2 4`, unless the user has said that the file is an edge list.
+        // 3. Either, if the names fit the counts, as with `5 2` above `1 2` and `2 4`. It is a link
+        // if they do not, or if the user has said that the file is an edge list.
         if (isNumberOfNames || areNamesInRange) && !isFormatGiven {
-            warn(
-                "the line is taken for a link: delete it if it has the numbers of nodes and "
-                    + "links", about: first)
+            throw GraphFileError(
+                "the line could be the numbers of nodes and links, or a link: delete it, or give "
+                    + "'--topology-format edge-list' for a link", line: first.line)
         }
     }
 

@@ -1,21 +1,18 @@
-/// The warnings that the parsers of edge lists, neighbour lists and matrices share.
+/// The errors and warnings that the parsers of edge lists, neighbour lists and matrices share.
 extension GraphFileError {
-    /// Returns a warning such as `the rows are read as an edge list, but may be neighbour lists:
-    /// say which with '--topology-format edge-list' or 'neighbor-list'`.
-    static func ambiguousFormat(
-        readAs format: GraphFormat, not other: GraphFormat
-    ) -> GraphFileError {
-        GraphFileError(
-            "the rows are read as \(phrase(for: format)), but may be \(phrase(for: other)): say "
-                + "which with '--topology-format \(format.rawValue)' or '\(other.rawValue)'")
+    /// Returns the error about rows that give another graph in each of `formats`, which are among
+    /// `.edgeList`, `.neighborList` and `.matrix`.
+    static func ambiguousRows(_ formats: [GraphFormat]) -> GraphFileError {
+        let readings = formats.map(reading).joined(separator: " or ")
+        let options = formats.map { "'--topology-format \($0.rawValue)'" }.joined(separator: " or ")
+        return GraphFileError("the rows could be \(readings): say which with \(options)")
     }
 
-    /// Returns the name in a sentence of `.matrix`, `.edgeList` or `.neighborList`.
-    private static func phrase(for rowFormat: GraphFormat) -> String {
+    private static func reading(in rowFormat: GraphFormat) -> String {
         switch rowFormat {
-        case .matrix: "an adjacency matrix"
-        case .edgeList: "an edge list"
-        default: "neighbour lists"
+        case .matrix: "an adjacency matrix (a column for each node)"
+        case .edgeList: "an edge list (one link in each row)"
+        default: "neighbour lists (all links of a node in each row)"
         }
     }
 

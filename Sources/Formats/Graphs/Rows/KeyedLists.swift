@@ -71,7 +71,8 @@ struct KeyedLists {
                 NeighborList(node: entry.key ?? "", neighbors: neighbors, line: entry.line))
         }
 
-        Self.matchNeighbors(in: &lists, toKeys: keys, of: entries)
+        Self.matchNeighbors(in: &lists, of: entries)
+        try Self.checkKeysAreNames(in: lists)
     }
 
     /// Returns true for `a [b c]` and `a: b, c`. A comma at the end of the line does not count.
@@ -191,19 +192,13 @@ struct KeyedLists {
 
     // MARK: Matching neighbours to keys
 
-    /// Gives each node the same name as a neighbour and as a key, in three steps:
+    /// Gives each node the same name as a neighbour and as a key, in two steps:
     ///
-    /// 1. Keys lose the words that neighbours lack: `Node 0` becomes `0`.
-    /// 2. Neighbours lose the weights that are attached to their names: `b(3)` becomes `b`.
-    /// 3. A neighbour that is several nodes is split: `(1, 2)` becomes `1` and `2`.
+    /// 1. Neighbours lose the weights that are attached to their names: `b(3)` becomes `b`.
+    /// 2. A neighbour that is several nodes is split: `(1, 2)` becomes `1` and `2`.
     ///
-    /// Each list was read from one of `entries`. `keys` are the keys of all lists, as the file
-    /// spells them.
-    private static func matchNeighbors(
-        in lists: inout [NeighborList], toKeys keys: Set<String>, of entries: [KeyedEntry]
-    ) {
-        shortenKeys(keys, in: &lists)
-
+    /// Each list was read from one of `entries`.
+    private static func matchNeighbors(in lists: inout [NeighborList], of entries: [KeyedEntry]) {
         if let weighted = lists.withAttachedWeights {
             // `(1, 2)` may be the neighbour 1 with the weight 2, or the neighbours 1 and 2:
             //
@@ -221,61 +216,35 @@ struct KeyedLists {
         return items.isEmpty || (items.count == 1 && items[0].text.hasPrefix("("))
     }
 
-    /// Shortens keys such as `Node 0` or `Neighbours of A` if the lists have only `0` or `A`.
-    private static func shortenKeys(_ keys: Set<String>, in lists: inout [NeighborList]) {
-        // A single key has no words in common with another. And if some neighbour is spelled like
-        // a key, the names match already.
-        guard keys.count > 1, !hasNeighbor(among: keys, in: lists) else { return }
+    /// Throws if the keys are like `Node 0` or `Neighbours of A`, whereas the lists have only `0`
+    /// or `A`. Each node would otherwise become two.
+    private static func checkKeysAreNames(in lists: [NeighborList]) throws(GraphFileError) {
+        guard lists.count > 1 else { return }
 
-        let shortKeys = withoutCommonEnds(lists.map(\.node))
-        let shortKeySet = Set(shortKeys)
-
-        // Use the short keys only if one of them appears as a neighbour. The neighbours may still
-        // have their weights here, as in `Node A: B(5)`, so look without the weights too.
-        let isShortKeyNeighbor =
-            hasNeighbor(among: shortKeySet, in: lists)
-            || hasNeighbor(among: shortKeySet, in: lists.withAttachedWeights ?? [])
-        guard isShortKeyNeighbor else { return }
-
-        for index in lists.indices { lists[index].node = shortKeys[index] }
-    }
-
-    private static func hasNeighbor(among names: Set<String>, in lists: [NeighborList]) -> Bool {
-        lists.contains { list in
-            list.neighbors.contains {
-                // Text that is too long for a name is not even hashed.
-                $0.name.utf8.count <= GraphBuilder.maximumNameLength && names.contains($0.name)
-            }
+        // The start that all keys share, up to a digit: `Node ` for `Node 10` and `Node 11`.
+        var start = lists[0].node.prefix { !$0.isNumber }
+        for list in lists {
+            while !list.node.hasPrefix(start) { start = start.dropLast() }
         }
-    }
+        guard !start.isEmpty else { return }
 
-    /// Returns the keys without the start and the end that all of them share: `A` and `B` for
-    /// `Node A has` and `Node B has`.
-    private static func withoutCommonEnds(_ keys: [String]) -> [String] {
-        let scalars = keys.map { Array($0.unicodeScalars) }
-        let prefixLength = commonPrefixLength(of: scalars)
-        let remainders = scalars.map { Array($0.dropFirst(prefixLength)) }
-        let suffixLength = commonPrefixLength(of: remainders.map { $0.reversed() })
-        return remainders.map { String(String.UnicodeScalarView($0.dropLast(suffixLength))) }
-    }
+        // Text that is too long for a name is not even hashed.
+        let names = lists.flatMap(\.neighbors).map(\.name)
+        let neighbors = Set(names.filter { $0.utf8.count <= GraphBuilder.maximumNameLength })
+        guard !lists.contains(where: { neighbors.contains($0.node) }) else { return }
 
-    /// Returns the length of the start that all `texts` share. That start never includes a digit,
-    /// so numbers stay whole: `Node 10` and `Node 11` share only `Node `. It never includes the
-    /// last character of a text either, so no key becomes empty.
-    private static func commonPrefixLength(of texts: [[Unicode.Scalar]]) -> Int {
-        let lengths = texts.map { text in
-            let shared = zip(text.dropLast(), texts[0]).prefix { own, other in
-                own == other && !("0"..."9").contains(own)
-            }
-            return shared.count
+        for list in lists {
+            let name = String(list.node.dropFirst(start.count).prefix { $0 != " " })
+            guard neighbors.contains(name) else { continue }
+            throw GraphFileError(
+                "\(list.node.quotedExcerpt) is called \(name.quotedExcerpt) in the lists: write "
+                    + "each node with the same name everywhere, as in 'a: b, c'", line: list.line)
         }
-        return lengths.min() ?? 0
     }
 
     /// Splits each neighbour that is several nodes, as in `0: (1, 2)`. A tuple stays whole if the
     /// keys are tuples too, as in `(0, 0): (0, 1), (1, 0)`.
     private static func splitGroups(in lists: inout [NeighborList]) {
-        // Collect the keys again, because `shortenKeys` may have changed them.
         let keys = Set(lists.map(\.node))
         let areKeysTuples = lists.first?.node.tupleComponents != nil
         for index in lists.indices {

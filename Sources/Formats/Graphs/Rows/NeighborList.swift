@@ -21,6 +21,8 @@ struct NeighborList {
     var node: String
     var neighbors: [Neighbor]
     let line: Int
+    /// True if the weights were fields of their own, as in `a b 3 c 4`.
+    fileprivate(set) var hasAlternatingWeights = false
 
     init(node: String, neighbors: [Neighbor], line: Int) {
         self.node = node
@@ -55,18 +57,20 @@ extension [NeighborList] {
 
     /// The lists in which a weight follows each neighbour: `a b 3 c 4`.
     var withAlternatingWeights: Self? {
-        guard allSatisfy(Self.hasAlternatingWeights) else { return nil }
+        guard allSatisfy(Self.isEverySecondNeighborANumber) else { return nil }
 
         return map { list in
             let fields = list.neighbors
             let neighbors = stride(from: 0, to: fields.count, by: 2).map { index in
                 NeighborList.Neighbor(fields[index].name, weight: fields[index + 1].name)
             }
-            return NeighborList(node: list.node, neighbors: neighbors, line: list.line)
+            var weighted = NeighborList(node: list.node, neighbors: neighbors, line: list.line)
+            weighted.hasAlternatingWeights = true
+            return weighted
         }
     }
 
-    private static func hasAlternatingWeights(_ list: NeighborList) -> Bool {
+    private static func isEverySecondNeighborANumber(_ list: NeighborList) -> Bool {
         let fields = list.neighbors
         guard fields.count.isMultiple(of: 2) else { return false }
         return stride(from: 1, to: fields.count, by: 2).allSatisfy {

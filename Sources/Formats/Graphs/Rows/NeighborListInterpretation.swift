@@ -4,23 +4,25 @@
 ///
 ///     0 1 2        the node, and its neighbours
 ///     0 2 1 2      the node, the number of its neighbours (its degree), and the neighbours
-///     0 1 7 2 9    the node, and a weight after each neighbour
-///     0 1:7 2:9    the same, with each weight attached to its neighbour
+///     0 1:7 2:9    the node, and its neighbours with their weights
 ///     1 2          only the neighbours: the first row is for node 0 or 1, and so on
 ///
+/// The layout `0 1 7 2 9`, with a weight after each neighbour, is recognized only to be refused. It
+/// would otherwise pass for more neighbours, or for one link with three attributes.
+///
 /// The rows come as `NeighborList`s, in which the first field is taken for the node and all other
-/// fields for its neighbours. `init(keyed:)` chooses among the first three layouts.
-/// `bestLayout(of:)` builds on it, and also tries the last two.
+/// fields for its neighbours. `init(keyed:)` looks for degrees and weights in them.
+/// `bestLayout(of:)` builds on it, and also tries the last two layouts.
 struct NeighborListInterpretation {
     /// The strength of the evidence that the rows are lists, and not an edge list; weakest first.
     enum Evidence: Comparable {
         /// The rows are valid lists, and nothing more.
         case none
-        /// The rows fit, but an edge list fits as well, and is preferred.
+        /// The rows fit, but an edge list may fit as well.
         case possible
-        /// An edge list would be a strange one. The rows are read as lists, with a warning.
+        /// An edge list would be a strange one.
         case likely
-        /// The rows are read as lists, without a warning.
+        /// The rows are lists, even if they are a valid edge list too.
         case conclusive
     }
 
@@ -123,6 +125,27 @@ struct NeighborListInterpretation {
 
     // MARK: Evidence
 
+    /// True if the rows are more than an edge list with a mistake, so that they are read as lists
+    /// if they are no valid edge list.
+    var areUnlikeLinks: Bool {
+        evidence >= .likely || (evidence == .possible && Self.hasNameInPlaceOfWeight(graph))
+    }
+
+    /// True if rows that are a valid edge list could just as well be these lists.
+    ///
+    /// Small weights often equal the numbers of nodes. So rows of three numbers are in doubt only
+    /// if each of the numbers begins a row, as in `0 1 2`, `1 2 3`, `2 3 0`, `3 0 1`.
+    var rivalsEdgeList: Bool {
+        guard evidence == .possible else { return evidence > .possible }
+
+        let areNodesImplicit = firstImplicitNodeNumber != nil
+        let neighborCountOfLink = areNodesImplicit ? 3 : 2
+        let areWeightedLinks =
+            graph.lists.allSatisfy { $0.neighbors.count == neighborCountOfLink }
+            && !Self.hasNameInPlaceOfWeight(graph)
+        return !areWeightedLinks || (graph.hasListForEveryNode && !areNodesImplicit)
+    }
+
     /// Returns the evidence that the rows have only neighbours. `graph` results from reading them
     /// in that way, and `areAllPairs` is true if each row has two fields.
     private static func evidence(forRowsWithoutNodes graph: NeighborListGraph, areAllPairs: Bool)
@@ -142,11 +165,7 @@ struct NeighborListInterpretation {
     private static func evidence(for graph: NeighborListGraph) -> Evidence {
         let lists = graph.lists
 
-        // A weight is a number, so a name in its place suggests a neighbour: the `c` in `a b c`.
-        let hasNameInPlaceOfWeight = lists.contains { list in
-            list.neighbors.dropFirst().contains { !$0.name.looksLikeNumber }
-        }
-        if hasNameInPlaceOfWeight {
+        if hasNameInPlaceOfWeight(graph) {
             if graph.hasListForEveryNode { return .conclusive }
             return graph.hasNeighborWithOwnList ? .likely : .possible
         }
@@ -165,6 +184,13 @@ struct NeighborListInterpretation {
 
         if isMostlySymmetric(graph) || needsAllColumns(graph) { return .likely }
         return .possible
+    }
+
+    /// Returns true if a list has a word where a link would have a number: the `c` in `a b c`.
+    private static func hasNameInPlaceOfWeight(_ graph: NeighborListGraph) -> Bool {
+        graph.lists.contains { list in
+            list.neighbors.dropFirst().contains { !$0.name.looksLikeNumber }
+        }
     }
 
     /// Returns true if there are at least 8 links, and three quarters are listed at both ends.

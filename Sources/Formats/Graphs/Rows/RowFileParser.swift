@@ -17,9 +17,8 @@
 /// A *reading* of the rows as lists is a `NeighborListInterpretation`. `RowFileParser+Recognition`
 /// has the rules for lines such as `a: b, c`, and for matrices.
 ///
-/// If two formats remain possible, a warning names both, and `--topology-format` silences it. That
-/// is not an error, because small edge lists with small weights often fit two formats, and must
-/// stay readable.
+/// If two formats remain possible, the file is refused: the error names both, and
+/// `--topology-format` chooses one.
 struct RowFileParser {
     /// The most *titles*: rows such as `Adjacency list:` or `5 4` above lists or a matrix.
     static let maximumTitleRowCount = 3
@@ -88,10 +87,10 @@ struct RowFileParser {
         guard !rows.isEmpty else { return givenFormat ?? .edgeList }
         builder.hasSemicolons = rows[0].separator == ";"
 
-        // 2. A matrix: in the rows as they are, split at spaces instead, or without the last rows.
+        // 2. A matrix: in the rows as they are, or split at spaces instead.
         if let matrix = evidentMatrix(in: rows) { return try add(matrix) }
         if let matrix = evidentMatrix(withSpaces: rows) { return try add(matrix) }
-        if let matrix = evidentMatrix(aboveNotes: rows) { return try add(matrix) }
+        try checkHasNoMatrixAboveText(rows)
         if givenFormat == .matrix { throw AdjacencyMatrix.formatError(in: rows) }
 
         // 3. Links or lists.
@@ -99,16 +98,18 @@ struct RowFileParser {
         return try readNodesAndLinks(rows)
     }
 
-    /// Returns the file as a table, without a last row such as `END`.
+    /// Returns the file as a table.
     private func tableRows() throws(GraphFileError) -> [TableRow] {
         // Rows in brackets, such as '[[0, 1], [1, 2]]', or else one row per line.
         var rows = BracketedRows.rows(in: bytes) ?? []
         if rows.isEmpty { rows = try TableReader(edgeList: bytes).graphRows() }
 
+        // A last row such as `END` would pass for a node without neighbours.
         if let last = rows.last, last.fields.count == 1,
-            ["end", "eof"].contains(last[0].lowercased())
+            ["end", "eof"].contains(last[0].lowercased()),
+            !rows.dropLast().contains(where: { $0.fields.contains(last[0]) })
         {
-            rows.removeLast()
+            throw GraphFileError("expected only the graph: delete this line", line: last.line)
         }
         return rows
     }
@@ -147,76 +148,60 @@ struct RowFileParser {
         }
     }
 
-    /// Reads the rows as neighbour lists, a matrix or an edge list, and returns the format. `lists`
-    /// are the same rows read as neighbour lists; nil if that is ruled out. Unless the format is
-    /// given, their evidence decides:
-    ///
-    ///     conclusive    lists
-    ///     likely        lists, with a warning
-    ///     possible      a matrix or an edge list; failing that, lists that name their nodes
-    ///     none          a matrix or an edge list
+    /// Reads the rows as neighbour lists or an edge list, and returns the format. Throws if they
+    /// could be two different graphs. `lists` are the same rows read as neighbour lists; nil if
+    /// that is ruled out.
     private mutating func readLinks(
         _ rows: [TableRow], or lists: NeighborListInterpretation?
     ) throws(GraphFileError) -> GraphFormat {
-        // 1. Lists, if they are at least likely.
         if let lists, lists.evidence == .conclusive || givenFormat == .neighborList {
             return try add(lists)
         }
-        if let lists, lists.evidence == .likely {
-            warn(readAs: .neighborList, not: .edgeList)
-            return try add(lists)
-        }
+        let areLikelyLists = lists?.evidence == .likely
+        if isGuessing && !areLikelyLists { try Self.checkIsNoMatrix(rows) }
 
-        // 2. A square table that was not evidently a matrix, but whose first two columns would make
-        // strange links, such as self-loops. Three rows may be square by chance.
-        let matrix = isGuessing ? AdjacencyMatrix(in: rows) : nil
-        if let matrix, !matrix.couldBeEdgeList, matrix.nodeCount > 3 {
-            warn(readAs: .matrix, not: .edgeList)
-            return try add(matrix)
-        }
-
-        // A matrix with a mistake, such as a missing entry, must not pass for an edge list.
-        if isGuessing && matrix == nil && AdjacencyMatrix.looksLikeMatrix(rows) {
-            throw AdjacencyMatrix.formatError(in: rows)
-        }
-
-        // 3. An edge list.
-        let mayBeLists = lists?.evidence == .possible
+        let ambiguity = GraphFileError.ambiguousRows([.edgeList, .neighborList])
         do {
             builder = try EdgeListParser.parse(rows, into: builder, isFormatGiven: !isGuessing)
         } catch {
-            // The rows are no edge list, so weak evidence is enough for lists, unless their nodes
-            // are implicit.
-            let rowsBeginWithNodes = lists?.firstImplicitNodeNumber == nil
-            guard let lists, mayBeLists, rowsBeginWithNodes else { throw error }
-            warn(readAs: .neighborList, not: .edgeList)
+            // Rows such as `a b c` are no edge list, so only one reading is left.
+            guard let lists, lists.areUnlikeLinks, error != ambiguity else { throw error }
             return try add(lists)
         }
-        linkRows = rows
 
-        if mayBeLists {
-            warn(readAs: .edgeList, not: .neighborList)
-        } else if let matrix, Self.isMoreThanSmallEdgeList(matrix) {
-            warn(readAs: .edgeList, not: .matrix)
-        }
+        if let lists, lists.rivalsEdgeList { throw ambiguity }
+        linkRows = rows
         return .edgeList
     }
 
     // MARK: Matrices
 
-    /// Returns the matrix above a few short rows of notes, and warns that they are ignored.
-    private mutating func evidentMatrix(aboveNotes rows: [TableRow]) -> AdjacencyMatrix? {
-        // A note has at most two fields, and there may be as many notes as titles above a matrix.
-        let lastRows = rows.suffix(Self.maximumTitleRowCount)
-        let notesFromEnd = lastRows.reversed().prefix { $0.fields.count <= 2 }
-        guard let firstNote = notesFromEnd.last,
-            let matrix = evidentMatrix(in: rows.dropLast(notesFromEnd.count)),
-            Self.isMoreThanSmallEdgeList(matrix)
-        else { return nil }
+    /// Throws if rows that are not evidently a matrix may still be meant as one.
+    private static func checkIsNoMatrix(_ rows: [TableRow]) throws(GraphFileError) {
+        guard let matrix = AdjacencyMatrix(in: rows) else {
+            // A matrix with a mistake, such as a missing entry, must not pass for an edge list.
+            if AdjacencyMatrix.looksLikeMatrix(rows) { throw AdjacencyMatrix.formatError(in: rows) }
+            return
+        }
 
-        builder.warnings.append(
-            GraphFileError("the text below the matrix is ignored", line: firstNote.line))
-        return matrix
+        let hasHeaderOfLinks = EdgeListColumns(of: rows).header?.linkColumns != nil
+        if isMoreThanSmallEdgeList(matrix) && !hasHeaderOfLinks {
+            throw GraphFileError.ambiguousRows([.edgeList, .matrix])
+        }
+    }
+
+    /// Throws if a few short rows follow a matrix. With them, it would pass for an edge list.
+    private func checkHasNoMatrixAboveText(_ rows: [TableRow]) throws(GraphFileError) {
+        let shortRows = rows.suffix(Self.maximumTitleRowCount).reversed()
+            .prefix { $0.fields.count <= 2 }
+        guard let firstShortRow = shortRows.last,
+            let matrix = evidentMatrix(in: rows.dropLast(shortRows.count)),
+            Self.isMoreThanSmallEdgeList(matrix)
+        else { return }
+
+        throw GraphFileError(
+            "expected nothing below the matrix: delete the text, or begin its lines with '#'",
+            line: firstShortRow.line)
     }
 
     private mutating func add(_ matrix: AdjacencyMatrix) throws(GraphFileError) -> GraphFormat {
@@ -282,11 +267,12 @@ struct RowFileParser {
     }
 
     /// Adds rows such as `a -> b, 5` as links with weights, and returns true, unless the numbers
-    /// are better taken for neighbours. With a slash for a line break:
+    /// are neighbours. Throws if they could be either. With a slash for a line break:
     ///
     ///     a -> b, 5 / b -> c, 7                  weights
     ///     0 -> 1, 2 / 0 -> 2, 1                  weights, because node 0 would have two lists
     ///     0 -> 1, 2 / 1 -> 0, 2 / 2 -> 0, 1      neighbours, because each number has a list
+    ///     0 -> 1, 2 / 1 -> 2, 3                  either, because the numbers are consecutive
     private mutating func addWeightedLinks(
         _ keyed: KeyedLists, evidenceForLists: NeighborListInterpretation.Evidence
     ) throws(GraphFileError) -> Bool {
@@ -308,7 +294,7 @@ struct RowFileParser {
             // The numbers continue the names of the nodes: '0 -> 1, 2' and '1 -> 3, 4'.
             if unweighted.hasConsecutiveNames {
                 if evidenceForLists >= .likely { return false }
-                warn(readAs: .edgeList, not: .neighborList)
+                throw GraphFileError.ambiguousRows([.edgeList, .neighborList])
             }
         }
 
@@ -323,6 +309,11 @@ struct RowFileParser {
         _ lists: NeighborListInterpretation
     ) throws(GraphFileError) -> GraphFormat {
         let graph = lists.graph
+        if let list = graph.lists.first(where: \.hasAlternatingWeights) {
+            throw GraphFileError(
+                "neighbours and weights seem to alternate: join each weight to its neighbour, as "
+                    + "in 'a b:3 c:5'", line: list.line)
+        }
         warn(about: lists.titleRows, above: graph)
 
         // Implicit nodes are a guess, unless each link is listed at both ends.
@@ -346,7 +337,7 @@ struct RowFileParser {
 
     // MARK: Nodes above the links
 
-    /// Adds the nodes, and returns true, unless the rows are better taken for links.
+    /// Adds the nodes, and returns true, unless the rows are links. Throws if they could be either.
     private mutating func addNodesIfEvident(_ section: NodeSection) throws(GraphFileError) -> Bool {
         if section.evidence == .conclusive {
             try NodeSection.add(section.nodeRows, to: &builder)
@@ -357,10 +348,9 @@ struct RowFileParser {
         let rows = "the rows in \(section.lineRangeDescription)"
         let advice = "give '--topology-format edge-list'"
         guard section.evidence == .likely else {
-            warn(
-                "\(rows) are read as links: if they are nodes, delete them, and otherwise \(advice)"
-            )
-            return false
+            throw GraphFileError(
+                "\(rows) could be nodes or links: for nodes, put a header such as 'id x y' above "
+                    + "them; for links, \(advice)")
         }
         try NodeSection.add(section.nodeRows, to: &builder)
         warn("\(rows) are read as nodes: if they are links, \(advice)")
@@ -371,11 +361,6 @@ struct RowFileParser {
 
     private mutating func warn(_ problem: String) {
         builder.warnings.append(GraphFileError(problem))
-    }
-
-    private mutating func warn(readAs format: GraphFormat, not other: GraphFormat) {
-        let warning = GraphFileError.ambiguousFormat(readAs: format, not: other)
-        if !builder.warnings.contains(warning) { builder.warnings.append(warning) }
     }
 
     /// Warns about each title that it is ignored. There is no warning for a caption such as
