@@ -90,17 +90,17 @@ import Testing
         #expect(try String(contentsOfFile: path, encoding: .utf8) == text + "\ne\nf\n")
     }
 
-    @Test func linesInUTF16AreReadButNoneAreAdded() throws {
+    @Test func linesInUTF16AreRefused() throws {
         let path = try Self.newPath()
         defer { Self.remove(path) }
         try "a\nb\n".write(toFile: path, atomically: true, encoding: .utf16)
-        #expect(try Self.lines(path) == (["a", "b"], false))
+        #expect(throws: SystemFailure.self) { try Self.lines(path) }
         var file = try LineFile(path: path, for: .appending)
         let failure = #expect(throws: SystemFailure.self) { try file.next() }
-        #expect(failure?.description.contains("save it as UTF-8") == true)
+        #expect(failure?.description.hasPrefix("line 1 is not UTF-8: save") == true)
     }
 
-    /// In UTF-8, the letter would be longer than in the file, and the line break before it be lost.
+    /// A crash may cut a character in two.
     @Test func whatIsRemovedFromAFileAreItsOwnBytes() throws {
         let path = try Self.newPath()
         defer { Self.remove(path) }

@@ -57,6 +57,12 @@ import Testing
         #expect(read.last?.end == .lineBreak)
     }
 
+    @Test func aCharacterMayLieBetweenThePartsOfALongLine() throws {
+        let text = String(repeating: "x€€", count: 50_000)
+        let read = try Self.lines(text, longest: 1)
+        #expect(read.count > 2 && read.flatMap(\.bytes) == Array(text.utf8))
+    }
+
     @Test func whatCannotBeReadSaysWhy() throws {
         for (path, reason) in [("/no/such/file", "No such file"), ("/tmp", "it is a directory")] {
             let failure = try #require(throws: SystemFailure.self) {

@@ -8,11 +8,12 @@ import Testing
     /// A text with characters of one to four bytes.
     private static let text = "n0 é 東京 😀\r\nend"
 
-    private static func read(_ bytes: Data) throws -> String {
+    private static func read(_ bytes: Data, needsOnlyFirstObject: Bool = false) throws -> String {
         let url = URL.temporaryDirectory.appending(path: UUID().uuidString)
         try bytes.write(to: url)
         defer { try? FileManager.default.removeItem(at: url) }
-        return try TextFile(path: url.path(percentEncoded: false)).text
+        let path = url.path(percentEncoded: false)
+        return try TextFile(path: path, needsOnlyFirstObject: needsOnlyFirstObject).text
     }
 
     private static func encoded(
@@ -21,12 +22,11 @@ import Testing
         Data(mark) + (try #require(text.data(using: encoding)))
     }
 
-    @Test func aTextIsTheSameInEveryEncoding() throws {
+    @Test func aTextIsTheSameInUTF8AndInUTF16WithAMark() throws {
         let files = [
             try Self.encoded(.utf8), try Self.encoded(.utf8, mark: [0xEF, 0xBB, 0xBF]),
             try Self.encoded(.utf16LittleEndian, mark: [0xFF, 0xFE]),
             try Self.encoded(.utf16BigEndian, mark: [0xFE, 0xFF]),
-            try Self.encoded(.utf16LittleEndian), try Self.encoded(.utf16BigEndian),
         ]
         for file in files { #expect(try Self.read(file) == Self.text) }
     }
@@ -34,7 +34,7 @@ import Testing
     @Test func shortFilesAreReadWhole() throws {
         for (bytes, text) in [
             ([], ""), ([0x61], "a"), ([0xEF, 0xBB, 0xBF], ""), ([0xFF, 0xFE], ""),
-            ([0xFF, 0xFE, 0x61, 0], "a"), ([0x61, 0], "a"), ([0xFF, 0xFE, 0x61, 0, 0x62], "a"),
+            ([0xFF, 0xFE, 0x61, 0], "a"),
         ] as [([UInt8], String)] {
             #expect(try Self.read(Data(bytes)) == text, "\(bytes)")
         }
@@ -54,23 +54,21 @@ import Testing
         }
     }
 
-    // MARK: Windows-1252
-
-    @Test func whatIsNotUTF8IsWindows1252() throws {
-        let text = "São Paulo; Zürich; 5 €; “x” – ÿ"
-        let bytes = try #require(text.data(using: .windowsCP1252))
-        #expect(try Self.read(bytes) == text)
-        // Somebody added a line in another editor.
-        #expect(try Self.read(bytes + Data("\nSão 😀".utf8)) == text + "\nSão 😀")
-        // Five bytes are no character.
-        #expect(try Self.read(Data([0x61, 0x81, 0xC3])) == "a\u{FFFD}Ã")
+    @Test func anyOtherEncodingIsRefusedWithAdvice() throws {
+        let files = [
+            try #require("São Paulo".data(using: .windowsCP1252)), Data("Zürich ".utf8) + [0xE3],
+            try #require("a b".data(using: .utf16LittleEndian)), try Self.encoded(.utf16BigEndian),
+            Data([0xFF, 0xFE, 0x61, 0, 0x62]),
+        ]
+        for file in files {
+            let failure = #expect(throws: SystemFailure.self) { try Self.read(file) }
+            #expect(failure?.description.hasPrefix("it is not UTF-8: save the file as") == true)
+        }
     }
 
-    @Test func everyByteOfWindows1252IsItsCharacter() throws {
-        let bytes = Data((0x80...0xFF).filter { ![0x81, 0x8D, 0x8F, 0x90, 0x9D].contains($0) })
-        // Without the letters between them, some bytes would be characters of UTF-8.
-        let spaced = Data(bytes.flatMap { [$0, UInt8(ascii: "a")] })
-        #expect(try Self.read(spaced) == String(data: spaced, encoding: .windowsCP1252))
+    @Test func aTraceMayBeCutOffWithinACharacter() throws {
+        let trace = Data("{}\n{\"é".utf8).dropLast()
+        #expect(try Self.read(trace, needsOnlyFirstObject: true) == "{}\n{\"")
     }
 
     @Test func charactersOfUTF8MayLieBetweenBlocks() throws {
@@ -82,9 +80,9 @@ import Testing
 
     // MARK: Compressed files
 
-    /// The lines "São Paulo" and "Zürich" in Windows-1252, made with `gzip -9n`.
+    /// The lines "São Paulo" and "Zürich", made with `gzip -9n`.
     private static let compressed = Data(
-        base64Encoded: "H4sIAAAAAAACAwt+nK8QkFiak88V9acoMzmDCwAGOqSMEQAAAA==")
+        base64Encoded: "H4sIAAAAAAACAws+vDhfISCxNCefK+rwnqLM5AwuABSFYxATAAAA")
 
     @Test func aCompressedFileIsReadLikeTheOriginal() throws {
         let file = try #require(Self.compressed)

@@ -29,7 +29,7 @@ import Testing
             var random = RandomStream(seed: seed, purpose: .faults)
             let separator = TableDialect().separators[random.integer(below: 3)]
             let lineBreak = ["\n", "\r\n", "\r"][random.integer(below: 3)]
-            var (file, line) = (random.coin() ? "\u{FEFF}" : "", 1)
+            var (file, line) = ("", 1)
             var expected: [TableRow] = []
             for _ in 0..<5 {
                 // The reader removes blanks at the ends of a field.

@@ -23,7 +23,7 @@ OPENINGS = {
     "grid": ("playground", []),
     "one node": ("playground", ["command node-count 1"]),
     "heap": ("playground", ["command preset blog-heap-batched"]),
-    "named nodes": ("playground", [f"command topology {STORED}/0.7.0/towns.csv"]),
+    "named nodes": ("playground", [f"command topology {STORED}/0.7.0/towns.txt"]),
     "large graph": ("playground", ["command topology scale-free node-count 300"]),
     "wave": ("playground", ["key w"]),
     "membership": ("playground", ["command preset memberlist-lan"]),

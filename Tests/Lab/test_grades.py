@@ -210,6 +210,16 @@ def test_no_file_of_a_folder_is_skipped_silently():
         assert part in notes
 
 
+def test_a_file_or_a_mail_in_another_encoding_is_named_and_loses_no_other():
+    write("class/Ada.txt", TWO.encode("utf-16"))
+    write("class/Bob.txt", f"Grüße\n{ONE}".encode("cp1252"))
+    message = mail("Cy <c@x.org>", f"Grüße\n{ONE}", charset="latin-1", cte="base64")
+    write("class/Cy.eml", bytes(message))
+    rows, notes = students("class")
+    assert rows == [ADA, ("Bob", "invalid", ""), ("Cy", "invalid", "")]
+    assert "'Bob.txt' is not plain text in UTF-8" in notes and "text that is not UTF-8" in notes
+
+
 @pytest.mark.parametrize("content, cause", [
     (b"PK\3\4", "workbook"), ("%PDF-1.4", "document"), (f'[{{"text": "{ONE}"}}]', "JSON")])
 def test_other_formats_are_refused(content, cause):

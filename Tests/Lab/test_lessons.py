@@ -19,7 +19,7 @@ CLASS = (
     "F,gossip-tui lesson lesson.md shortct --solution 'link n0 n6'\r\n")
 
 
-def test_a_lesson_is_checked_in_any_encoding():
+def test_a_lesson_is_checked_in_utf_16():
     pathlib.Path("mine.md").write_text(EXAMPLE.read_text(), encoding="utf-16", newline="\r\n")
     text = output("lesson", "mine.md")
     assert "answer: after 600 ms" in text

@@ -53,9 +53,10 @@ def test_lines_may_be_as_an_editor_or_another_version_leaves_them(summary, lines
     ended = run("report", "edited.ndjson")
     assert (ended.returncode, ended.stdout) == (0, summary)
     assert " and 99.0.0: the simulation may have been corrected" in ended.stderr
-    for encoding in ("utf-8-sig", "utf-16"):
-        pathlib.Path("edited.ndjson").write_text(whole, encoding)
-        assert output("report", "edited.ndjson") == summary
+    pathlib.Path("edited.ndjson").write_text(whole, "utf-8-sig")
+    assert output("report", "edited.ndjson") == summary
+    pathlib.Path("edited.ndjson").write_text(whole, "utf-16")
+    refusal("report", "edited.ndjson", says=["line 1 is not UTF-8", "iconv"])
 
 
 def test_an_empty_file_among_others_has_no_runs(summary):

@@ -44,10 +44,13 @@ def test_a_layout_has_few_more_crossings_than_that_of_neato(name):
     assert report("-", input=dot)["links"] == len(links) == EXPECTED[name]["links"]
 
 
-@pytest.mark.parametrize("encoding", ["utf-16", "utf-16-le", "cp1252"])
-def test_names_survive_an_encoding(encoding):
-    pathlib.Path("net.csv").write_bytes("a;Zürich\r\nZürich;c\r\n".encode(encoding))
-    assert report("net.csv")["cut-node-names"] == ["Zürich"]
+def test_names_survive_utf_16():
+    assert "Łódź" in output("topology", GRAPHS / "utf-16.csv", "--format", "dot")
+
+
+@pytest.mark.parametrize("name", ["windows-1250.csv", "latin2.graphml"])
+def test_another_encoding_is_refused(name):
+    refusal("topology", GRAPHS / name, says=[name, "it is not UTF-8", "'CSV UTF-8'", "iconv"])
 
 
 def test_another_format_is_named_with_a_conversion():

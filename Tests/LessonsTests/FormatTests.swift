@@ -31,8 +31,7 @@ import Text
             Example.question)
         let expected = try Lesson(plain, name: "a")
         let variants = [
-            "\u{FEFF}" + plain, plain.replacing("\n", with: "\r\n"),
-            plain.replacing("\n", with: "\r"),
+            plain.replacing("\n", with: "\r\n"), plain.replacing("\n", with: "\r"),
             plain.replacing("'grid'", with: "‘grid’").replacing("\"kill", with: "“kill")
                 .replacing("9\"", with: "9”"),
             plain.replacing("--", with: "–").replacing("n1-n2", with: "n1–n2"),

@@ -33,7 +33,7 @@ import Testing
     ])
     func `A line is read in any wrapping`(line: String) {
         #expect(
-            read("\u{FEFF}\r\n# a comment\r\n\(line)\r\n") == [
+            read("\r\n# a comment\r\n\(line)\r\n") == [
                 "3 Ada L / two: link n0 n1, drop n3>n4"
             ])
     }

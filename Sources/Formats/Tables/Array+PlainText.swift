@@ -1,15 +1,11 @@
 /// The cleaning of a file's text before it is parsed: these remove what editors, word processors
 /// and other systems add. The bytes are UTF-8, because `TextFile` has decoded the file.
 extension Array where Element == UInt8 {
-    /// The text without a byte-order mark, and with LF in place of CRLF and CR.
+    /// The text with LF in place of CRLF and CR.
     var withPlainLineBreaks: [UInt8] {
-        let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
-        var start = 0
-        while self[start...].starts(with: byteOrderMark) { start += byteOrderMark.count }
-
         // Ctrl-Z ends some files from Windows.
         let controlZ: UInt8 = 0x1A
-        let text = self[start...].dropLast(last == controlZ ? 1 : 0)
+        let text = dropLast(last == controlZ ? 1 : 0)
         guard text.contains(UInt8.carriageReturn) else { return Array(text) }
 
         var result: [UInt8] = []

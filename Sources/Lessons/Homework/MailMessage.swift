@@ -1,6 +1,11 @@
-import Files
 import Lessons
 import Text
+
+#if canImport(FoundationEssentials)
+    import FoundationEssentials
+#else
+    import Foundation
+#endif
 
 /// The sender and the text of an e-mail as a mail program saves it, in an `.eml` file or in an mbox
 /// (RFC 5322 and MIME).
@@ -21,8 +26,8 @@ struct MailMessage {
     let sender: String
     /// The decoded text, followed by the attachments that are text.
     private(set) var text = ""
-    /// The media types of the other attachments, such as `application/pdf`.
-    private(set) var unreadTypes: [String] = []
+    /// Phrases for the parts that could not be read, such as `text that is not UTF-8`.
+    private(set) var unreadParts: [String] = []
 
     private static let maxDepth = 8
     /// The number of characters of a field that a regular expression searches.
@@ -88,42 +93,42 @@ struct MailMessage {
 
     private mutating func readBody(of part: Part) {
         let body = part.body.joined(separator: "\n")
-        let bytes =
+        let bytes: [UInt8]? =
             switch part["content-transfer-encoding"].lowercased() {
             case "base64": Self.decodingBase64(body)
             case "quoted-printable": Self.decodingQuotedPrintable(body)
             default: Array(body.utf8)
             }
-        let content = Self.string(from: bytes)
+        let content = bytes.flatMap { String(bytes: $0, encoding: .utf8) }
+        let type = part.mediaType
 
-        if content.isBinaryOrRichText {
-            unreadTypes.append(part.mediaType)
+        if let content, !content.isBinaryOrRichText {
+            text += (type == "text/html" ? content.withoutHTML : content) + "\n\n"
+        } else if bytes == nil {
+            unreadParts.append("a part that is not valid Base64")
+        } else if content == nil && (type.isEmpty || type.hasPrefix("text/")) {
+            unreadParts.append("text that is not UTF-8")
         } else {
-            let plainText = part.mediaType == "text/html" ? content.withoutHTML : content
-            text += plainText + "\n\n"
+            unreadParts.append("an attachment, \(type.excerpt), that is not plain text")
         }
     }
 
     // MARK: Encodings
 
-    /// Decodes UTF-8, and takes each byte that is invalid in it as a character of Windows-1252.
-    private static func string(from bytes: [UInt8]) -> String {
-        String(decoding: bytes.utf8WithWindows1252Fallback, as: UTF8.self)
-    }
-
     /// Returns a field with its encoded words decoded (RFC 2047): `=?utf-8?q?J=C3=BCrgen?=` becomes
-    /// `Jürgen`. The white space between two encoded words is dropped.
+    /// `Jürgen`. The white space between two encoded words is dropped. A word that is not UTF-8
+    /// stays as it is.
     private static func decodingWords(in field: String) -> String {
         // `=?CHARSET?ENCODING?CONTENT?=`, with the white space after it if another `=?` follows.
         let encodedWord = #/=\?[^?]+\?(?<encoding>[BbQq])\?(?<content>[^?]*)\?=(?:\s+(?==\?))?/#
         let decoded = field.prefix(maxFieldLength).replacing(encodedWord) { word in
             // `B` is Base64. `Q` is quoted-printable, with `_` for a space.
             let content = String(word.content)
-            let bytes =
+            let bytes: [UInt8]? =
                 word.encoding.lowercased() == "b"
                 ? decodingBase64(content)
                 : decodingQuotedPrintable(content.replacingBytes(of: "_", with: " "))
-            return string(from: bytes)
+            return bytes.flatMap { String(bytes: $0, encoding: .utf8) } ?? String(word.0)
         }
         return decoded.trimmed
     }
@@ -145,33 +150,13 @@ struct MailMessage {
         return bytes
     }
 
-    private static let base64Values = Dictionary(
-        uniqueKeysWithValues: zip(
-            "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8, 0..<64))
-
-    /// Decodes text such as `bGluayBuMCBuNg==`, up to its first blank line. In an mbox, the start
-    /// of the next message follows that line.
-    private static func decodingBase64(_ text: String) -> [UInt8] {
+    /// Decodes text such as `bGluayBuMCBuNg==`, up to its first blank line; nil if it is damaged.
+    /// In an mbox, the start of the next message follows that line.
+    private static func decodingBase64(_ text: String) -> [UInt8]? {
         let paragraphs = text.trimmed.utf8.split(separator: "\n\n".utf8, maxSplits: 1)
         guard let digits = paragraphs.first else { return [] }
-
-        // Each digit shifts six bits into `bits`. The lowest `pendingBitCount` bits have not been
-        // written yet, and as soon as there are eight, they make a byte.
-        var bytes: [UInt8] = []
-        var bits = 0
-        var pendingBitCount = 0
-        for digit in digits {
-            // Skip line breaks and the padding `=`.
-            guard let value = base64Values[digit] else { continue }
-            bits = ((bits & 0xFF) << 6) | value
-            pendingBitCount += 6
-
-            if pendingBitCount >= 8 {
-                pendingBitCount -= 8
-                bytes.append(UInt8(truncatingIfNeeded: bits >> pendingBitCount))
-            }
-        }
-        return bytes
+        let decoded = Data(base64Encoded: Data(digits), options: .ignoreUnknownCharacters)
+        return decoded.map { Array($0) }
     }
 }
 

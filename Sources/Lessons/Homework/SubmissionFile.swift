@@ -121,13 +121,12 @@ package struct SubmissionFile: Sendable {
             message.text, scanner: scanner, author: author, line: message.line)
         self = parser.file
 
-        // The solution may be in an attachment that could not be read.
-        guard let unreadType = message.unreadTypes.first else { return }
-        let attachment = "an attachment, \(unreadType.excerpt), that is not plain text"
-        warn(message.line, "begins a message with \(attachment)")
+        // The solution may be in a part that could not be read.
+        guard let unreadPart = message.unreadParts.first else { return }
+        warn(message.line, "begins a message with \(unreadPart)")
 
         if let index = submissions.firstIndex(where: { $0.solution == nil && $0.id == author.id }) {
-            submissions[index].readFailure = "the message has \(attachment)"
+            submissions[index].readFailure = "the message has \(unreadPart)"
         }
     }
 
@@ -211,7 +210,7 @@ package struct SubmissionFile: Sendable {
         let isFromStudent = isFolder || !contents.rows.isEmpty || !contents.failures.isEmpty
         if keptRows.isEmpty && isFromStudent {
             var row = contents.rows.first ?? author.placed(in: entry.terminalEscaped)
-            row.readFailure = contents.failures.first
+            row.readFailure = contents.failures.first ?? row.readFailure
             submissions.append(row)
         }
 
@@ -240,7 +239,7 @@ package struct SubmissionFile: Sendable {
                 contents.failures.append("\(name.excerpt) is no regular file")
             } else if Folder.exists(path) {
                 queue += Self.visibleNames(in: path).map { "\(name)/\($0)" }
-            } else if let text = try? TextFile(path: path).text, !text.isBinaryOrRichText {
+            } else if let text = Self.plainText(at: path, failures: &contents.failures) {
                 // A lesson is a Markdown file with code blocks of the language `gossip`.
                 let isLesson = text.containsBytes("```gossip")
                 if isLesson {
@@ -250,8 +249,6 @@ package struct SubmissionFile: Sendable {
                 let file = Self(text, by: author, scanner: scanner)
                 warnings += file.warnings.map { "\(shownName): \($0)" }
                 contents.rows += file.submissions.map { $0.placed(in: shownName) }
-            } else {
-                contents.failures.append("\(name.pathParts.name.excerpt) is not plain text")
             }
         }
 
@@ -262,6 +259,19 @@ package struct SubmissionFile: Sendable {
     }
 
     // MARK: Files
+
+    /// Returns the text of a student's file; nil, with a reason in `failures`, if it has none.
+    private static func plainText(at path: String, failures: inout [String]) -> String? {
+        var failure = "\(path.pathParts.name.excerpt) is not plain text"
+        do throws(SystemFailure) {
+            let text = try TextFile(path: path).text
+            if !text.isBinaryOrRichText { return text }
+        } catch {
+            if error.isNotUTF8 { failure += " in UTF-8: save it as UTF-8" }
+        }
+        failures.append(failure)
+        return nil
+    }
 
     /// Reads one file of the student `author`, in the first format that fits:
     ///

@@ -26,10 +26,9 @@ extension StringProtocol {
         return String(result)
     }
 
-    /// The lines of the text, with any kind of line break, and without a byte-order mark.
+    /// The lines of the text, with any kind of line break.
     package var lines: [String] {
-        let text = String(self)
-        return text.dropFirst(text.first == "\u{FEFF}" ? 1 : 0)
+        String(self)
             .split(
                 omittingEmptySubsequences: false,
                 whereSeparator: { $0 == "\n" || $0 == "\r\n" || $0 == "\r" }

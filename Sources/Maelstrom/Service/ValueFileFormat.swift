@@ -1,3 +1,5 @@
+import Text
+
 /// The format of the append-only log of a `ValueStore`.
 ///
 ///     values of maelstrom-broadcast, format 1
@@ -133,9 +135,7 @@ enum ValueFileFormat {
 
     /// Returns `line` without what editors add: a byte-order mark, blanks and carriage returns.
     private static func trimmed(_ line: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
-        let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
-        let text = line.starts(with: byteOrderMark) ? line.dropFirst(byteOrderMark.count) : line
-
+        let text = line.withoutByteOrderMark
         let blanks = Array(" \t\r".utf8)
         guard let last = text.lastIndex(where: { !blanks.contains($0) }) else { return [] }
         return text[...last].drop { blanks.contains($0) }

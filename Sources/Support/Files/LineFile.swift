@@ -31,7 +31,7 @@ package struct LineFile: ~Copyable, Sendable {
         reader = try Self.openReader(of: path, for: use)
         isStream = TextFile.mayBlock(path: path)
         // If a machine crashes, the blocks that it had not written yet may be read as zeros.
-        reader.transcoder.allowsZeros = true
+        reader.blocks.allowsZeros = true
     }
 
     /// Opens the file with the lock that `use` needs. Standard input is never locked.
@@ -46,10 +46,7 @@ package struct LineFile: ~Copyable, Sendable {
         }
 
         if use == .reading { return LineReader(try LockedFile(path: path, .readOnly)) }
-
-        // Conversion to UTF-8 could change the length of a line, and `remove(unfinished:)` needs
-        // the length that the line has in the file.
-        return LineReader(try LockedFile(appendingTo: path), preservesBytes: true)
+        return LineReader(try LockedFile(appendingTo: path), isForAppending: true)
     }
 
     /// Returns true if there is a file of any kind at `path`.

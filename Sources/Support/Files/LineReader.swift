@@ -3,7 +3,7 @@ import SystemPackage
 /// Reads the lines of a file or a pipe one at a time, except for blank ones.
 ///
 /// For `a\n\nb\r\nc`, `next` returns `a`, `b` and `c`, with the line numbers 1, 3 and 4. The bytes
-/// come from the file in blocks, which a `UTF8Transcoder` converts to UTF-8.
+/// come from a `BlockReader`, and must be UTF-8.
 package struct LineReader: ~Copyable, Sendable {
     /// A line, or a part of a very long line.
     package struct Line: Hashable, Sendable {
@@ -32,6 +32,14 @@ package struct LineReader: ~Copyable, Sendable {
             return Array(bytes[...lastNonzero])
         }
 
+        /// Returns true if the line is UTF-8, apart from a character that is cut in two: between
+        /// the parts of a long line, or where a writer was interrupted.
+        func isUTF8(continuingLine: Bool) -> Bool {
+            var whole = end == .lineBreak ? bytes[...] : bytes[...].throughLastASCIIByte
+            if continuingLine { whole = whole.drop { !Unicode.ASCII.isASCII($0) } }
+            return String(validating: whole, as: UTF8.self) != nil
+        }
+
         var isBlank: Bool {
             bytes.allSatisfy { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }
         }
@@ -52,8 +60,8 @@ package struct LineReader: ~Copyable, Sendable {
     /// The end of the last line that was read, which may be blank.
     var lastEnd = Line.End.lineBreak
     var file: LockedFile
-    var transcoder: UTF8Transcoder
-    /// The bytes that the transcoder returned last.
+    var blocks: BlockReader
+    /// The bytes that `blocks` returned last.
     private var block: [UInt8] = []
     /// The index in `block` at which the next line begins.
     private var position = 0
@@ -67,13 +75,13 @@ package struct LineReader: ~Copyable, Sendable {
         self.init(LockedFile(path: path, descriptor: descriptor))
     }
 
-    /// Creates the reader of an open file. With `preservesBytes`, the lines are not transcoded.
-    init(_ file: consuming LockedFile, preservesBytes: Bool = false) {
+    /// Creates the reader of an open file. With `isForAppending`, a compressed file is refused.
+    init(_ file: consuming LockedFile, isForAppending: Bool = false) {
         self.file = file
-        transcoder = UTF8Transcoder(preservesBytes: preservesBytes)
+        blocks = BlockReader(isForAppending: isForAppending)
     }
 
-    /// Returns the next line that is not blank; nil at the end.
+    /// Returns the next line that is not blank; nil at the end. Throws if it is not UTF-8.
     ///
     /// A line of more than `maxLength` bytes may come in parts. Each part but the last ends with
     /// `.tooLong`, and is itself longer than `maxLength`.
@@ -84,6 +92,9 @@ package struct LineReader: ~Copyable, Sendable {
             let continuesLine = lastEnd == .tooLong
             if !continuesLine { lineNumber += 1 }
             lastEnd = line.end
+            guard line.isUTF8(continuingLine: continuesLine) else {
+                throw SystemFailure.notUTF8(line: lineNumber)
+            }
 
             // A blank part of a long line is kept, because the other parts may not be blank.
             let isPart = continuesLine || line.end == .tooLong
@@ -117,11 +128,22 @@ package struct LineReader: ~Copyable, Sendable {
             position = block.count
             if bytes.count > maxLength { return Line(bytes: bytes, end: .tooLong) }
 
-            block = try transcoder.next(from: file.descriptor)
+            block = try blocks.next(from: file.descriptor)
             position = 0
             guard !block.isEmpty else {
                 return bytes.isEmpty ? nil : Line(bytes: bytes, end: .endOfFile)
             }
         }
+    }
+}
+
+extension ArraySlice<UInt8> {
+    /// The bytes up to the last that is ASCII and not zero. Text that was cut off may end in half a
+    /// character, and then in the zeros that a crash leaves.
+    var throughLastASCIIByte: ArraySlice<UInt8> {
+        guard let last = lastIndex(where: { $0 != 0 && Unicode.ASCII.isASCII($0) }) else {
+            return []
+        }
+        return self[...last]
     }
 }

@@ -15,12 +15,24 @@ package struct SystemFailure: Error, CustomStringConvertible {
     package private(set) var isExternalChange = false
     /// True if nothing is wrong with the file, but standard output has been sent to it.
     package private(set) var isStandardOutput = false
+    /// True if the file has another encoding than UTF-8, or is no text at all.
+    package private(set) var isNotUTF8 = false
 
     /// The refusal to read a file that the program would change while reading it.
     static var inputIsStandardOutput: SystemFailure {
         var failure = SystemFailure(
             "it and standard output are the same file, so send the output to another file")
         failure.isStandardOutput = true
+        return failure
+    }
+
+    /// Returns the refusal of a file, or of its line with the number `line`, that is not UTF-8.
+    static func notUTF8(line: Int? = nil) -> SystemFailure {
+        let subject = line.map { "line \($0)" } ?? "it"
+        var failure = SystemFailure(
+            "\(subject) is not UTF-8: save the file as UTF-8 ('CSV UTF-8' in a spreadsheet), or "
+                + "convert it with 'iconv -f ENCODING -t UTF-8'")
+        failure.isNotUTF8 = true
         return failure
     }
 

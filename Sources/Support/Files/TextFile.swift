@@ -1,12 +1,19 @@
 import Synchronization
 import SystemPackage
 
+#if canImport(FoundationEssentials)
+    import FoundationEssentials
+#else
+    import Foundation
+#endif
+
 /// A file that a person wrote for the program to read, such as a lesson. It is read whole.
 ///
 /// This is the entry to the module `Files`, which knows nothing of gossip. For reading, a path goes
-/// in, and text in UTF-8 comes out. Editors add byte-order marks and blank lines, and no format
-/// should need its own rules for them. So text input passes through `UTF8Transcoder`, and
-/// `LineReader` skips blank lines. Read `UTF8Transcoder.swift` next. The main parts are:
+/// in, and text comes out. Editors add byte-order marks and blank lines, and no format should need
+/// its own rules for them. So the marks are removed here, and `LineReader` skips blank lines. No
+/// encoding is guessed, because a wrong guess would silently change names. Read `BlockReader.swift`
+/// next. The main parts are:
 ///
 /// - `LineReader`: a file or a pipe, read one line at a time.
 /// - `AtomicFile`: an output file that appears only when it is complete.
@@ -26,10 +33,13 @@ package struct TextFile {
     /// command-line option names is read twice: to validate the option, and to use it.
     private static let streamContents = Mutex<[String: String]>([:])
 
-    /// The file's text, whichever encoding it has.
+    /// The file's text, without a byte-order mark.
     package let text: String
 
     /// Reads the file at `path`; `-` is standard input.
+    ///
+    /// The text must be UTF-8. A regular file that is not compressed may also be UTF-16 with a
+    /// byte-order mark, unless `needsOnlyFirstObject` is true.
     ///
     /// A file of more than 16 MiB is an error, unless `needsOnlyFirstObject` is true. Then its
     /// start is read, up to the end of a JSON object that is indented or fills the first line.
@@ -41,11 +51,22 @@ package struct TextFile {
 
         let descriptor = try FileDescriptor.openInput(path)
         defer { try? descriptor.close() }
-        text = try Self.readText(from: descriptor, needsOnlyFirstObject: needsOnlyFirstObject)
+        var blocks = BlockReader()
+        let bytes = try Self.readBytes(
+            from: descriptor, with: &blocks, needsOnlyFirstObject: needsOnlyFirstObject)
 
-        if Self.isReadableOnlyOnce(path: path) {
-            Self.streamContents.withLock { [text] in $0[path] = text }
-        }
+        // Foundation follows a byte-order mark only in a whole file that it opens itself.
+        let isStream = Self.isReadableOnlyOnce(path: path)
+        let isWholeFile = !isStream && !blocks.isCompressed && !needsOnlyFirstObject
+        var encoding = String.Encoding.utf8
+        let decoded =
+            isWholeFile
+            ? try? String(contentsOfFile: path, usedEncoding: &encoding)
+            : String(validating: bytes, as: UTF8.self)
+        guard let decoded else { throw SystemFailure.notUTF8() }
+        text = decoded
+
+        if isStream { Self.streamContents.withLock { $0[path] = decoded } }
     }
 
     /// Returns true if reading the file at `path` could block, as with a pipe or a device.
@@ -61,14 +82,14 @@ package struct TextFile {
         return path == "/dev/stdin" || path.hasPrefix("/dev/fd/")
     }
 
-    private static func readText(
-        from descriptor: FileDescriptor, needsOnlyFirstObject: Bool
-    ) throws(SystemFailure) -> String {
-        var transcoder = UTF8Transcoder()
+    /// Reads the bytes, and throws as soon as there are too many.
+    private static func readBytes(
+        from descriptor: FileDescriptor, with blocks: inout BlockReader, needsOnlyFirstObject: Bool
+    ) throws(SystemFailure) -> ArraySlice<UInt8> {
         var bytes: [UInt8] = []
         var limit = maxSize
         while true {
-            let block = try transcoder.next(from: descriptor)
+            let block = try blocks.next(from: descriptor)
             if block.isEmpty { break }
             bytes += block
             guard bytes.count > limit else { continue }
@@ -79,7 +100,7 @@ package struct TextFile {
             }
             limit *= 2
         }
-        return String(decoding: bytes, as: UTF8.self)
+        return needsOnlyFirstObject ? bytes[...].throughLastASCIIByte : bytes[...]
     }
 
     /// Returns true if `bytes` begin with `{`, and that brace is alone in its line, or that line
